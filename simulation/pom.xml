@@ -9,5 +9,23 @@
     <dependency><groupId>io.massifdb</groupId><artifactId>server</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>testkit</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <!-- Tests of other modules that find planted bugs are run again with the bug. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <additionalClasspathElements>
+            <additionalClasspathElement>${project.basedir}/../raft/target/test-classes</additionalClasspathElement>
+            <additionalClasspathElement>${project.basedir}/../range-store/target/test-classes</additionalClasspathElement>
+            <additionalClasspathElement>${project.basedir}/../txn-layer/target/test-classes</additionalClasspathElement>
+            <additionalClasspathElement>${project.basedir}/../server/target/test-classes</additionalClasspathElement>
+          </additionalClasspathElements>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

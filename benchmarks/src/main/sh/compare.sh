@@ -76,7 +76,7 @@ spread_loads() {
 }
 
 warm() { # HOSTS MILLIS
-  "$massif" workload measure --url "jdbc:massif://$1/massif" --user massif --out "$work/warm.tsv" \
+  "$massif" workload measure --url "jdbc:massif://$1/massif?massif.connectionsTogether=1" --user massif --out "$work/warm.tsv" \
     --loads read,update,bank --connections 8 --warm-up-millis "$2" --windows 1 --window-millis 1000 >/dev/null
 }
 
@@ -88,7 +88,7 @@ massif_cluster() {
   # As with PostgreSQL, whose clients all go to the primary; then spread over the nodes.
   measure massif "jdbc:massif://${hosts%%,*}/massif" massif "$loads"
   warm "$hosts" 20000
-  measure massif-spread "jdbc:massif://$hosts/massif" massif "$(spread_loads)"
+  measure massif-spread "jdbc:massif://$hosts/massif?massif.connectionsTogether=1" massif "$(spread_loads)"
   massif_stop
 }
 

@@ -56,8 +56,8 @@ postgres_primary "$work/pg" "$port"
 run postgres "jdbc:postgresql://127.0.0.1:$port/postgres"
 version=$(postgres_query "$port" 'SELECT version()' | cut -d, -f1)
 postgres_stop "$work/pg"
-one_node massif1 1
-one_node massif3 3
+one_node single 1
+one_node cluster 3
 
 {
   echo "# TPC-H beside PostgreSQL 15"
@@ -70,11 +70,11 @@ one_node massif3 3
   echo "|---|---|---|---|---|---|---|"
   for q in $(seq 22) sum; do
     cells=()
-    for name in postgres massif1 massif3; do
+    for name in postgres single cluster; do
       cells+=("$(awk -F'\t' -v q="$q" 'q == "sum" || $1 == q {s += $2} END {printf "%.0f", s}' "$work/$name.tsv")")
     done
     answers=
-    [ "$q" = sum ] || answers="$(same "$q" massif1), $(same "$q" massif3)"
+    [ "$q" = sum ] || answers="$(same "$q" single), $(same "$q" cluster)"
     awk -v q="$q" -v p="${cells[0]}" -v a="${cells[1]}" -v b="${cells[2]}" -v s="$answers" \
       'BEGIN {printf "| %s | %d | %d | %d | %.1f | %.1f | %s |\n", q, p, a, b, a / (p > 0 ? p : 1), b / (p > 0 ? p : 1), s}'
   done

@@ -107,3 +107,11 @@ INSERT INTO like1 (id) VALUES (1) RETURNING *;
 CREATE TABLE like2 (extra int, LIKE d);
 -- differs: not supported yet
 SELECT column_name, is_nullable, column_default FROM information_schema.columns WHERE table_name = 'like2' ORDER BY ordinal_position;
+CREATE TABLE keyed (a int PRIMARY KEY, b text UNIQUE, c int);
+CREATE INDEX ON keyed (c, b);
+CREATE TABLE like3 (LIKE keyed INCLUDING ALL);
+INSERT INTO like3 VALUES (1, 'a', 1), (1, 'b', 1);
+SELECT indexrelid::regclass, indisprimary, indisunique FROM pg_index WHERE indrelid = 'like3'::regclass ORDER BY 1;
+CREATE TABLE like4 (LIKE keyed INCLUDING INDEXES, PRIMARY KEY (c));
+CREATE TABLE like5 (LIKE keyed);
+INSERT INTO like5 VALUES (1, 'a', 1), (1, 'a', 1);

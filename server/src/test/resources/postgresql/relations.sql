@@ -81,7 +81,6 @@ SELECT * FROM v2;
 CREATE RECURSIVE VIEW nums (n) AS VALUES (1) UNION ALL SELECT n + 1 FROM nums WHERE n < 5;
 -- differs: not supported yet
 SELECT sum(n) FROM nums;
--- differs: not supported yet
 CREATE VIEW v3 AS SELECT * FROM t WITH CHECK OPTION;
 -- differs: not supported yet
 SELECT table_name, view_definition IS NOT NULL FROM information_schema.views WHERE table_schema = 'public' ORDER BY 1;
@@ -91,7 +90,6 @@ COMMENT ON COLUMN t.v IS 'the value';
 COMMENT ON SCHEMA public IS 'std';
 COMMENT ON INDEX t_pkey IS 'the key';
 COMMENT ON CONSTRAINT t_pkey ON t IS 'the constraint';
--- differs: not supported yet
 COMMENT ON VIEW v3 IS 'a view';
 COMMENT ON COLUMN t.nosuch IS 'x';
 COMMENT ON TABLE nosuch IS 'x';

@@ -52,3 +52,10 @@ INSERT INTO p (id, name) SELECT unnest(ARRAY[20, 21]), unnest(ARRAY['a', 'b']) R
 INSERT INTO p SELECT * FROM unnest(ARRAY[30, 31], ARRAY['a', 'b']) RETURNING id, name;
 SELECT id, name FROM p WHERE (id, name) IN (SELECT * FROM unnest(ARRAY[30, 31], ARRAY['a', 'b'])) ORDER BY 1;
 UPDATE p SET name = u.n FROM unnest(ARRAY[30, 31], ARRAY['c', 'd']) AS u(i, n) WHERE p.id = u.i RETURNING p.id, p.name;
+-- section: keys that are there twice
+select a, count(*) from (values (1),(2)) v(a) group by rollup (a,a) order by 1,2;
+select a, count(*) from (values (1),(2)) v(a) group by grouping sets ((a),(a),()) order by 1,2;
+select a, b, count(*) from (values (1,5),(2,6)) v(a,b) group by cube (a,b,a) order by 1,2,3;
+select a, b, count(*) from (values (1,5),(2,6)) v(a,b) group by rollup ((a,b),a) order by 1,2,3;
+select a, count(*) from (values (1),(2)) v(a) group by a, rollup (a) order by 1,2;
+select min_scale('Infinity'::numeric), scale('NaN'::numeric), trim_scale('Infinity'::numeric);

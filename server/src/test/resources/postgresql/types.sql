@@ -67,7 +67,6 @@ SELECT '12.34'::money;
 SELECT B'101', '101'::bit(3), '1011'::varbit;
 -- differs: not supported yet
 SELECT '[1,5)'::int4range, int4range(1, 5) @> 3;
--- differs: not supported yet
 SELECT '192.168.0.1/24'::inet, '10.0.0.0/8'::cidr;
 -- differs: not supported yet
 SELECT '(1,2)'::point;
@@ -79,3 +78,16 @@ SELECT 99999999999::int;
 SELECT 'x'::int;
 SELECT ''::numeric;
 SELECT 'infinity'::timestamp, '-infinity'::date, 'NaN'::numeric, 'Infinity'::float8, 'infinity'::numeric;
+CREATE TABLE declared_arrays (a varchar(3)[], b numeric(5, 2)[], c char(2)[], d timestamp(0)[], e varchar(2)[][], f int[3]);
+INSERT INTO declared_arrays VALUES ('{abc,NULL}', '{1.235,-5}', '{a,b}', '{2024-01-01 00:00:00.6}', '{{a,b},{c,d}}', '{1,2,3,4}') RETURNING *;
+INSERT INTO declared_arrays (a) VALUES ('{abcd}');
+INSERT INTO declared_arrays (a) VALUES (ARRAY['ab', 'abcd']);
+INSERT INTO declared_arrays (b) VALUES ('{1000}');
+UPDATE declared_arrays SET b = ARRAY[1.005, 2] RETURNING b, c[1] || '|';
+UPDATE declared_arrays SET a[2] = 'abcd';
+SELECT '{abcd,a}'::varchar(2)[], ARRAY[1.255]::numeric(3, 2)[], ARRAY['x']::char(3)[];
+SELECT attname, format_type(atttypid, atttypmod) FROM pg_attribute WHERE attrelid = 'declared_arrays'::regclass AND attnum > 0 ORDER BY attnum;
+SELECT a || ARRAY['long text'] FROM declared_arrays;
+ALTER TABLE declared_arrays ALTER a TYPE varchar(2)[];
+ALTER TABLE declared_arrays ALTER a TYPE varchar(10)[];
+INSERT INTO declared_arrays (a) VALUES ('{abcdefghij}') RETURNING a;

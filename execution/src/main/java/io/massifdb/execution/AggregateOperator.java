@@ -3,6 +3,7 @@ package io.massifdb.execution;
 import io.massifdb.execution.spill.SpillFile;
 import io.massifdb.execution.spill.SpillReader;
 import io.massifdb.expression.Batch;
+import io.massifdb.expression.KeyFilter;
 import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,6 +30,15 @@ final class AggregateOperator implements Operator {
     this.plan = plan;
     this.input = input;
     this.context = context;
+  }
+
+  /// Whole groups can be left out, if the column tells all groups apart.
+  @Override
+  public void restrict(int column, KeyFilter keys) {
+    if (column < plan.groups().size()
+        && plan.groupSets().stream().allMatch(set -> set.contains(column))) {
+      input.restrict(plan.groups().get(column), keys);
+    }
   }
 
   @Override

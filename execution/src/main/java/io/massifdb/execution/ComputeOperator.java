@@ -3,21 +3,36 @@ package io.massifdb.execution;
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.CompiledExpression;
 import io.massifdb.expression.EvaluationContext;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.KeyFilter;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Filter and projections.
 final class ComputeOperator implements Operator {
+  private final Compute plan;
   private final Operator input;
   private final EvaluationContext context;
   private final @Nullable CompiledExpression filter;
   private final @Nullable Expressions projections;
 
   ComputeOperator(Compute plan, Operator input, EvaluationContext context) {
+    this.plan = plan;
     this.input = input;
     this.context = context;
     this.filter = Expressions.compile(plan.filter());
     this.projections = plan.projections() == null ? null : new Expressions(plan.projections());
+  }
+
+  @Override
+  public void restrict(int column, KeyFilter keys) {
+    List<Expression> shown = plan.projections();
+    if (shown == null) {
+      input.restrict(column, keys);
+    } else if (shown.get(column) instanceof Expression.Column source) {
+      input.restrict(source.index(), keys);
+    }
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.massifdb.expression.DoubleVector;
 import io.massifdb.expression.Interval;
 import io.massifdb.expression.LongVector;
 import io.massifdb.expression.Numeric;
+import io.massifdb.expression.NumericVector;
 import io.massifdb.expression.ObjectVector;
 import io.massifdb.expression.RecordValue;
 import io.massifdb.expression.SqlType;
@@ -30,6 +31,7 @@ final class DatumOrder {
       case DoubleVector doubles ->
           compareDoubles(doubles.getDouble(leftRow), ((DoubleVector) right).getDouble(rightRow));
       case BytesVector bytes -> compareBytes(bytes, leftRow, (BytesVector) right, rightRow);
+      case NumericVector numbers -> numbers.compare(leftRow, (NumericVector) right, rightRow);
       case ObjectVector objects ->
           compareObjects(present(objects.get(leftRow)), present(right.get(rightRow)));
     };

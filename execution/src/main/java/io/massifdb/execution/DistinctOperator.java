@@ -5,11 +5,13 @@ import io.massifdb.execution.spill.SpillPartitions;
 import io.massifdb.execution.spill.SpillReader;
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.KeyBytes;
+import io.massifdb.expression.KeyFilter;
 import io.massifdb.expression.KeyTable;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.Vector;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,13 @@ final class DistinctOperator implements Operator {
     this.columns = keys.stream().mapToInt(Integer::intValue).toArray();
     this.input = input;
     this.context = context;
+  }
+
+  @Override
+  public void restrict(int column, KeyFilter keys) {
+    if (Arrays.stream(columns).anyMatch(key -> key == column)) {
+      input.restrict(column, keys);
+    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.massifdb.execution;
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.KeyFilter;
 import io.massifdb.expression.ScanOutput;
 import io.massifdb.expression.ScanProgram;
 import io.massifdb.expression.SqlType;
@@ -37,7 +38,10 @@ final class LookupJoinOperator implements Operator {
 
   private final IndexLayout index;
   private final PhysicalPlan.IndexScan entries;
+  private final Operator input;
   private final InputGroups groups;
+  private final JoinRestriction restriction;
+  private final ScanRestriction tests;
   private final Expressions keys;
   private final boolean findsOne;
   private final OneBatch group = new OneBatch();
@@ -52,11 +56,17 @@ final class LookupJoinOperator implements Operator {
   LookupJoinOperator(LookupJoin plan, Operator input, ExecutionContext context) {
     this.entries = plan.entries();
     this.index = entries.index();
+    this.input = input;
     this.groups = new InputGroups(input, plan.input().types());
+    this.tests = new ScanRestriction(entries, null);
     this.keys = new Expressions(plan.keys());
     this.findsOne = index.unique() && plan.keys().size() == index.keyColumns().size();
     this.context = context;
-    this.join = new HashJoinOperator(matching(plan), group, group, context);
+    HashJoin matching = matching(plan);
+    this.join = new HashJoinOperator(matching, group, group, context);
+    this.restriction =
+        new JoinRestriction(
+            plan.kind(), plan.input().columns().size(), matching.leftKeys(), matching.rightKeys());
   }
 
   /// The join of a group with its entries.
@@ -78,8 +88,13 @@ final class LookupJoinOperator implements Operator {
   }
 
   @Override
+  public void restrict(int column, KeyFilter keys) {
+    restriction.restrict(column, keys, input, tests);
+  }
+
+  @Override
   public void open() {
-    ScanProgram bound = ScanOperator.program(entries, context.evaluation());
+    ScanProgram bound = tests.take(ScanOperator.program(entries, context.evaluation()));
     types = bound.outputTypes();
     program = bound.encode();
     groupRows = FIRST_ROWS;

@@ -1,6 +1,7 @@
 package io.massifdb.execution;
 
 import io.massifdb.expression.Batch;
+import io.massifdb.expression.KeyFilter;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,11 @@ final class MeasuredOperator implements Operator {
 
   Operator operator() {
     return operator;
+  }
+
+  @Override
+  public void restrict(int column, KeyFilter keys) {
+    operator.restrict(column, keys);
   }
 
   @Override

@@ -1,8 +1,14 @@
 package io.massifdb.execution;
 
 import io.massifdb.expression.Batch;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.KeyFilter;
 import io.massifdb.expression.Vector;
+import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.MergeJoin;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Reads both inputs once, side by side, in the order of the join keys. Of the right one it keeps
@@ -10,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class MergeJoinOperator extends PairingOperator {
   private final MergeJoin plan;
   private final ExecutionContext context;
+  private final Operator left;
   private final Operator right;
   private final int[] leftKeys;
   private final int[] rightKeys;
@@ -35,10 +42,27 @@ final class MergeJoinOperator extends PairingOperator {
         context);
     this.plan = plan;
     this.context = context;
+    this.left = left;
     this.right = right;
     this.leftKeys = plan.leftKeys().stream().mapToInt(Integer::intValue).toArray();
     this.rightKeys = plan.rightKeys().stream().mapToInt(Integer::intValue).toArray();
     this.matches = new RowStore(plan.right().types(), context.memory());
+  }
+
+  @Override
+  public void restrict(int column, KeyFilter keys) {
+    new JoinRestriction(
+            plan.kind(),
+            plan.left().columns().size(),
+            columns(plan.leftKeys(), plan.left()),
+            columns(plan.rightKeys(), plan.right()))
+        .restrict(column, keys, left, right);
+  }
+
+  private static List<Expression> columns(List<Integer> places, PhysicalPlan input) {
+    List<Expression> columns = new ArrayList<>();
+    places.forEach(place -> columns.add(new Column(place, input.columns().get(place).type())));
+    return columns;
   }
 
   @Override

@@ -68,6 +68,12 @@ final class RowConstraints {
   }
 
   private SqlException checkViolation(RowCheck check, Batch rows, int i) {
+    if (check.ofView()) {
+      return new SqlException(
+              SqlState.WITH_CHECK_OPTION_VIOLATION,
+              "new row violates check option for view \"" + check.name() + "\"")
+          .withDetail(failingRow(rows, i));
+    }
     return new SqlException(
             SqlState.CHECK_VIOLATION,
             "new row for relation \""

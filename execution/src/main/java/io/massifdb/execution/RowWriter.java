@@ -20,6 +20,11 @@ final class RowWriter {
   private final List<IndexLayout> indexes;
   private final DataAccess data;
   private final EvaluationContext context;
+
+  /// Whether the rows are stored under numbers of [RowIdSource]. Nobody else has them, so that
+  /// nothing is looked up: what a long COPY has read must be valid at its commit.
+  private final boolean numbered;
+
   private final List<KeyValue> pending = new ArrayList<>();
 
   RowWriter(TableLayout table, DataAccess data, EvaluationContext context) {
@@ -27,6 +32,9 @@ final class RowWriter {
     this.indexes = table.indexes();
     this.data = data;
     this.context = context;
+    this.numbered =
+        table.primary().keyOrdinals().stream()
+            .anyMatch(ordinal -> table.columns().get(ordinal).hidden());
   }
 
   void insert(@Nullable Object[] row) {
@@ -39,7 +47,8 @@ final class RowWriter {
 
   private void insert(IndexLayout index, @Nullable Object[] row) {
     KeyValue entry = index.entry(row);
-    if (index.mayConflict(row)) {
+    boolean mayBeTaken = index.mayConflict(row) && !(numbered && index.primary());
+    if (mayBeTaken) {
       pending.add(entry);
       if (pending.size() >= PENDING_MAX) {
         flush();

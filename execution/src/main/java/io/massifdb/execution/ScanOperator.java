@@ -3,6 +3,7 @@ package io.massifdb.execution;
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.KeyFilter;
 import io.massifdb.expression.ScanAggregation;
 import io.massifdb.expression.ScanOutput;
 import io.massifdb.expression.ScanProgram;
@@ -25,6 +26,7 @@ final class ScanOperator implements Operator {
   /// Null when the scan's rows are delivered.
   private final @Nullable ScanAggregation aggregation;
 
+  private final ScanRestriction restriction;
   private final DataAccess data;
   private final EvaluationContext context;
 
@@ -41,6 +43,7 @@ final class ScanOperator implements Operator {
   ScanOperator(IndexScan plan, DataAccess data, EvaluationContext context) {
     this.plan = plan;
     this.aggregation = null;
+    this.restriction = new ScanRestriction(plan, null);
     this.data = data;
     this.context = context;
     this.profile = null;
@@ -54,9 +57,15 @@ final class ScanOperator implements Operator {
       @Nullable PlanProfile profile) {
     this.plan = plan.input();
     this.aggregation = plan.aggregation();
+    this.restriction = new ScanRestriction(plan.input(), plan.aggregation());
     this.data = data;
     this.context = context;
     this.profile = profile;
+  }
+
+  @Override
+  public void restrict(int column, KeyFilter keys) {
+    restriction.restrict(column, keys);
   }
 
   @Override
@@ -72,7 +81,7 @@ final class ScanOperator implements Operator {
     rowsLeft =
         Expressions.count(
             plan.limit(), SqlState.INVALID_ROW_COUNT_IN_LIMIT_CLAUSE, "LIMIT", context);
-    ScanProgram bound = program(plan, context);
+    ScanProgram bound = restriction.take(program(plan, context));
     if (aggregation != null) {
       bound = bound.aggregating(aggregation);
     }

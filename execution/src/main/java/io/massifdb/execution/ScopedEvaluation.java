@@ -4,6 +4,7 @@ import io.massifdb.expression.AdvisoryLocks;
 import io.massifdb.expression.Backends;
 import io.massifdb.expression.CatalogFunctions;
 import io.massifdb.expression.EvaluationContext;
+import io.massifdb.expression.LargeObjects;
 import io.massifdb.expression.Notifications;
 import io.massifdb.expression.SequenceAccess;
 import java.time.ZoneId;
@@ -125,6 +126,11 @@ final class ScopedEvaluation implements EvaluationContext {
   @Override
   public AdvisoryLocks advisoryLocks() {
     return session.advisoryLocks();
+  }
+
+  @Override
+  public LargeObjects largeObjects() {
+    return session.largeObjects();
   }
 
   @Override

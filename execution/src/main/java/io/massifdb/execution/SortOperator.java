@@ -1,6 +1,7 @@
 package io.massifdb.execution;
 
 import io.massifdb.expression.Batch;
+import io.massifdb.expression.KeyFilter;
 import io.massifdb.planner.plan.PhysicalPlan.Sort;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,11 @@ final class SortOperator implements Operator {
     this.plan = plan;
     this.input = input;
     this.context = context;
+  }
+
+  @Override
+  public void restrict(int column, KeyFilter keys) {
+    input.restrict(column, keys);
   }
 
   @Override

@@ -4,7 +4,9 @@ import io.massifdb.execution.spill.SpillFile;
 import io.massifdb.execution.spill.SpillPartitions;
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.KeyBytes;
+import io.massifdb.expression.KeyFilter;
 import io.massifdb.expression.KeyTable;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.Vector;
@@ -58,6 +60,16 @@ final class SpillingHashJoin implements Operator {
   }
 
   @Override
+  public void restrict(int column, KeyFilter keys) {
+    // NOT IN looks at all rows of its right side.
+    if (!plan.nullAware()) {
+      new JoinRestriction(
+              plan.kind(), plan.left().columns().size(), plan.leftKeys(), plan.rightKeys())
+          .restrict(column, keys, left, right);
+    }
+  }
+
+  @Override
   public void open() {
     RowStore rows = new RowStore(plan.right().types(), context.memory());
     SpillPartitions overflow;
@@ -68,11 +80,27 @@ final class SpillingHashJoin implements Operator {
       throw failure;
     }
     if (overflow == null) {
+      restrictLeft(rows);
       HashJoinOperator inMemory = new HashJoinOperator(plan, left, right, context);
       join = inMemory;
       inMemory.openWith(rows);
     } else {
       partition(overflow);
+    }
+  }
+
+  /// Lets left rows without a partner stay where they are, if nobody asks for them.
+  private void restrictLeft(RowStore rows) {
+    boolean wanted = plan.kind().keepsLeft() || plan.kind() == JoinKind.ANTI;
+    for (int i = 0; i < plan.leftKeys().size() && !wanted && rows.size() > 0; i++) {
+      if (plan.leftKeys().get(i) instanceof Column column
+          && plan.rightKeys().get(i) instanceof Column partner
+          && !plan.nullEqual().get(i)) {
+        KeyFilter keys = KeyFilter.of(rows.columns()[partner.index()]);
+        if (keys != null) {
+          left.restrict(column.index(), keys);
+        }
+      }
     }
   }
 

@@ -22,10 +22,12 @@ final class MapDataAccess implements DataAccess {
   private final TreeMap<Key, byte[]> map = new TreeMap<>();
   private TreeMap<Key, byte[]> statementStart = new TreeMap<>();
   private int requests;
+  private int insertedWithCheck;
 
   void beginStatement() {
     statementStart = new TreeMap<>(map);
     requests = 0;
+    insertedWithCheck = 0;
   }
 
   /// Forgets what the statement wrote.
@@ -36,6 +38,11 @@ final class MapDataAccess implements DataAccess {
 
   int requests() {
     return requests;
+  }
+
+  /// Entries of the last statement whose keys had to be free.
+  int insertedWithCheck() {
+    return insertedWithCheck;
   }
 
   int size() {
@@ -125,6 +132,7 @@ final class MapDataAccess implements DataAccess {
 
   @Override
   public @Nullable Key insert(List<KeyValue> entries) {
+    insertedWithCheck += entries.size();
     for (KeyValue entry : entries) {
       byte[] value = entry.value();
       if (value == null || map.putIfAbsent(entry.key(), value) != null) {

@@ -62,6 +62,17 @@ class SemiJoinTest {
     assertThat(plan).contains("Anti Join").doesNotContain("Apply", "Aggregate");
   }
 
+  /** A comparison is cheaper than the search for a partner. */
+  @Test
+  void whatIsComparedWithOneValueIsLeftOutBeforeTheJoin() {
+    String sql =
+        "SELECT o.id FROM few o WHERE NOT EXISTS (SELECT 1 FROM many i WHERE i.a = o.a)"
+            + " AND o.id > (SELECT avg(id) FROM few)";
+    String plan = String.join("\n", database.explain(sql));
+    assertThat(plan.indexOf("Anti Join")).isBetween(0, plan.indexOf("> avg)"));
+    assertThat(sorted(sql)).isEqualTo(sorted(sql.replace("(SELECT avg(id) FROM few)", "10.5")));
+  }
+
   @Test
   void datesAreComparedAsDates() {
     database.run("CREATE TABLE days (d date PRIMARY KEY)");

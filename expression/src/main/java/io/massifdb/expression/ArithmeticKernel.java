@@ -58,8 +58,8 @@ final class ArithmeticKernel extends CompiledExpression {
       }
       case DoubleVector doubles ->
           doubles(rows, ((DoubleVector) a).values(), ((DoubleVector) b).values(), doubles);
-      case ObjectVector numerics -> numerics(rows, (ObjectVector) a, (ObjectVector) b, numerics);
-      case BytesVector _ -> throw new AssertionError("no arithmetic on " + type());
+      case NumericVector numerics -> numerics(rows, (NumericVector) a, (NumericVector) b, numerics);
+      case BytesVector _, ObjectVector _ -> throw new AssertionError("no arithmetic on " + type());
     }
     return result;
   }
@@ -116,13 +116,13 @@ final class ArithmeticKernel extends CompiledExpression {
     }
   }
 
-  private void numerics(Rows rows, ObjectVector a, ObjectVector b, ObjectVector result) {
+  private void numerics(Rows rows, NumericVector a, NumericVector b, NumericVector result) {
     for (int i = 0; i < rows.count(); i++) {
       int row = rows.row(i);
-      if (!result.isNull(row)) {
+      if (!result.isNull(row) && !isCompact(a, b, row, result)) {
         Numeric x = a.getNumeric(row);
         Numeric y = b.getNumeric(row);
-        result.setValue(
+        result.setNumeric(
             row,
             switch (operator) {
               case '+' -> NumericArithmetic.add(x, y);
@@ -131,5 +131,38 @@ final class ArithmeticKernel extends CompiledExpression {
             });
       }
     }
+  }
+
+  /// Computes without objects, if the operands and the result need none.
+  private boolean isCompact(NumericVector a, NumericVector b, int row, NumericVector result) {
+    if (!a.isCompact(row) || !b.isCompact(row)) {
+      return false;
+    }
+    long x = a.unscaled(row);
+    long y = b.unscaled(row);
+    int scale = a.scale(row);
+    if (operator == '*') {
+      long product = x * y;
+      if (Math.multiplyHigh(x, y) != product >> 63) {
+        return false;
+      }
+      result.setNumber(row, product, scale + b.scale(row));
+      return true;
+    }
+    int digits = scale - b.scale(row);
+    if (digits > 0 ? !CompactDecimals.canShift(y, digits) : !CompactDecimals.canShift(x, -digits)) {
+      return false;
+    }
+    if (digits > 0) {
+      y = CompactDecimals.shift(y, digits);
+    } else {
+      x = CompactDecimals.shift(x, -digits);
+    }
+    long sum = operator == '+' ? x + y : x - y;
+    boolean overflows = operator == '+' ? ((x ^ sum) & (y ^ sum)) < 0 : ((x ^ y) & (x ^ sum)) < 0;
+    if (!overflows) {
+      result.setNumber(row, sum, digits > 0 ? scale : scale - digits);
+    }
+    return !overflows;
   }
 }

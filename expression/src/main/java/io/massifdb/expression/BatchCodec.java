@@ -10,7 +10,7 @@ import java.util.List;
 ///   long vectors:   width 1, 4 or 8 (1), then the values, big-endian two's complement
 ///   double vectors: 8 bytes for each row
 ///   bytes vectors:  length(varint) of each row, then all bytes
-///   object vectors: the values of the rows that are not NULL
+///   numeric and object vectors: the values of the rows that are not NULL
 /// ```
 ///
 /// The value of a NULL row is zero or empty.
@@ -31,6 +31,7 @@ public final class BatchCodec {
         case LongVector vector -> writeLongs(out, batch, vector);
         case DoubleVector vector -> writeDoubles(out, batch, vector);
         case BytesVector vector -> writeBytes(out, batch, vector);
+        case NumericVector vector -> writeNumerics(out, batch, vector);
         case ObjectVector vector -> writeObjects(out, batch, vector);
       }
     }
@@ -56,6 +57,7 @@ public final class BatchCodec {
         case LongVector vector -> readLongs(in, vector);
         case DoubleVector vector -> readDoubles(in, vector);
         case BytesVector vector -> readBytes(in, vector);
+        case NumericVector vector -> readNumerics(in, vector);
         case ObjectVector vector -> readObjects(in, vector);
       }
       columns[c] = column;
@@ -157,6 +159,23 @@ public final class BatchCodec {
     for (int row = 0; row < lengths.length; row++) {
       int at = in.skip(lengths[row]);
       vector.setBytes(row, in.buffer(), at, at + lengths[row]);
+    }
+  }
+
+  private static void writeNumerics(ByteWriter out, Batch batch, NumericVector vector) {
+    for (int i = 0; i < batch.size(); i++) {
+      int row = batch.row(i);
+      if (!vector.isNull(row)) {
+        DatumCodec.writeNumeric(out, vector, row);
+      }
+    }
+  }
+
+  private static void readNumerics(ByteReader in, NumericVector vector) {
+    for (int row = 0; row < vector.size(); row++) {
+      if (!vector.isNull(row)) {
+        DatumCodec.readNumeric(in, vector, row);
+      }
     }
   }
 

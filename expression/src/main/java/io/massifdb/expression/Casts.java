@@ -187,7 +187,7 @@ public final class Casts {
     }
     SqlType toElement = to.element();
     if (value instanceof ArrayValue array && toElement != null) {
-      return castArray(array, toElement, explicit, context);
+      return applyModifiers(castArray(array, toElement, explicit, context), to, explicit);
     }
     if (isString(to) || to.kind() == TypeKind.INTERNAL_CHAR) {
       return applyModifiers(toText(value, from, to, context), to, explicit);
@@ -418,6 +418,9 @@ public final class Casts {
 
   /// Fits a value of the kind into the length, precision and scale of the type.
   static Object applyModifiers(Object value, SqlType type, boolean explicit) {
+    if (value instanceof ArrayValue array && type.isArray()) {
+      return fitElements(array, type.declaredElement(), explicit);
+    }
     if (type.kind() == TypeKind.INTERVAL) {
       return applyInterval((Interval) value, type);
     }
@@ -436,6 +439,17 @@ public final class Casts {
       case TIME, TIMESTAMP, TIMESTAMPTZ -> DateTimes.round((Long) value, type.precision());
       default -> value;
     };
+  }
+
+  private static ArrayValue fitElements(ArrayValue array, SqlType element, boolean explicit) {
+    if (element.typmod() < 0) {
+      return array;
+    }
+    List<@Nullable Object> values = new ArrayList<>();
+    for (Object value : array.values()) {
+      values.add(value == null ? null : applyModifiers(value, element, explicit));
+    }
+    return new ArrayValue(array.element(), values, array.dimensions(), array.lowerBounds());
   }
 
   private static Interval applyInterval(Interval value, SqlType type) {

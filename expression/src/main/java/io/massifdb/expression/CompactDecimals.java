@@ -43,7 +43,23 @@ final class CompactDecimals {
         : null;
   }
 
-  private static boolean canShift(long value, int digits) {
+  /// Order of two numbers of which only one has to be brought to the scale of the other.
+  ///
+  /// @return null when that does not fit
+  static @Nullable Integer compare(long x, int scaleX, long y, int scaleY) {
+    int digits = scaleX - scaleY;
+    if (digits > 0) {
+      return canShift(y, digits) ? Long.compare(x, y * POWERS_OF_TEN[digits]) : null;
+    }
+    return canShift(x, -digits) ? Long.compare(x * POWERS_OF_TEN[-digits], y) : null;
+  }
+
+  static long shift(long value, int digits) {
+    return value * POWERS_OF_TEN[digits];
+  }
+
+  /// Whether there is room for so many more digits at the end.
+  static boolean canShift(long value, int digits) {
     if (digits >= POWERS_OF_TEN.length) {
       return false;
     }

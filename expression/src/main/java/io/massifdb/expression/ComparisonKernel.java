@@ -75,7 +75,8 @@ final class ComparisonKernel extends CompiledExpression {
       case DoubleVector doubles ->
           compareDoubles(rows, doubles.values(), ((DoubleVector) b).values(), result);
       case BytesVector bytes -> compareBytes(rows, bytes, (BytesVector) b, result);
-      case ObjectVector numbers -> compareNumerics(rows, numbers, (ObjectVector) b, result);
+      case NumericVector numbers -> compareNumerics(rows, numbers, (NumericVector) b, result);
+      case ObjectVector _ -> throw new AssertionError("no kernel for " + left.type());
     }
     Kernels.copyNulls(rows, a, b, result);
     return result;
@@ -122,11 +123,11 @@ final class ComparisonKernel extends CompiledExpression {
     }
   }
 
-  private void compareNumerics(Rows rows, ObjectVector a, ObjectVector b, LongVector result) {
+  private void compareNumerics(Rows rows, NumericVector a, NumericVector b, LongVector result) {
     for (int i = 0; i < rows.count(); i++) {
       int row = rows.row(i);
       if (!a.isNull(row) && !b.isNull(row)) {
-        int order = a.getNumeric(row).compareTo(b.getNumeric(row));
+        int order = a.compare(row, b, row);
         result.setBoolean(row, holds(order) != inverted);
       }
     }

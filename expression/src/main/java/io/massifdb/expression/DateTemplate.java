@@ -172,7 +172,8 @@ final class DateTemplate {
 
   private String dateValue(String pattern, LocalDate date) {
     int year = date.getYear() > 0 ? date.getYear() : 1 - date.getYear();
-    int isoYear = date.get(IsoFields.WEEK_BASED_YEAR);
+    int week = date.get(IsoFields.WEEK_BASED_YEAR);
+    int isoYear = week > 0 ? week : 1 - week; // before Christ
     return switch (pattern) {
       case "YYYY" -> number(year, 4);
       case "YYY" -> number(year % 1000, 3);

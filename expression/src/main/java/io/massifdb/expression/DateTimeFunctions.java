@@ -21,6 +21,8 @@ final class DateTimeFunctions {
   /** As AS OF SYSTEM TIME counts it: late enough for any replica. */
   private static final long FOLLOWER_READ_LAG_MICROS = 4_800_000;
 
+  private static final BigDecimal SECONDS_PER_DAY = BigDecimal.valueOf(86_400);
+
   private DateTimeFunctions() {}
 
   static void register(FunctionRegistry registry) {
@@ -193,7 +195,7 @@ final class DateTimeFunctions {
     return scale(interval, BigDecimal.ONE, BigDecimal.valueOf(divisor));
   }
 
-  /// Fractions of months go to days (of 1/30), fractions of days to µs.
+  /// Fractions of months go to days (of 1/30), fractions of days to seconds, rounded to µs.
   private static Interval scale(Interval interval, BigDecimal factor, BigDecimal divisor) {
     try {
       BigDecimal months = part(interval.months(), factor, divisor);
@@ -206,16 +208,16 @@ final class DateTimeFunctions {
       BigDecimal wholeMonthDays = monthDays.setScale(0, RoundingMode.DOWN);
       BigDecimal days = part(interval.days(), factor, divisor);
       BigDecimal wholeDays = days.setScale(0, RoundingMode.DOWN);
-      BigDecimal restDays =
+      BigDecimal seconds =
           days.subtract(wholeDays)
               .add(monthDays.subtract(wholeMonthDays))
-              .setScale(11, RoundingMode.HALF_EVEN);
-      BigDecimal micros =
-          part(interval.micros(), factor, divisor)
-              .add(restDays.multiply(BigDecimal.valueOf(DateTimes.MICROS_PER_DAY)));
+              .multiply(SECONDS_PER_DAY)
+              .setScale(6, RoundingMode.HALF_EVEN);
+      BigDecimal[] more = seconds.divideAndRemainder(SECONDS_PER_DAY);
+      BigDecimal micros = part(interval.micros(), factor, divisor).add(more[1].movePointRight(6));
       return new Interval(
           wholeMonths.intValueExact(),
-          wholeDays.add(wholeMonthDays).intValueExact(),
+          wholeDays.add(wholeMonthDays).add(more[0]).intValueExact(),
           micros.setScale(0, RoundingMode.HALF_EVEN).longValueExact());
     } catch (ArithmeticException _) {
       throw DateTimes.intervalOutOfRange();

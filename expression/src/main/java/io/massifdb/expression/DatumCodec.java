@@ -109,7 +109,7 @@ final class DatumCodec {
           };
       case OBJECT ->
           switch (type.kind()) {
-            case NUMERIC -> readNumeric(in);
+            case NUMERIC -> readNumeric(in, in.readByte());
             case INTERVAL ->
                 new Interval((int) in.readSigned(), (int) in.readSigned(), in.readSigned());
             case ARRAY, INT2VECTOR, OIDVECTOR -> readArray(in);
@@ -145,8 +145,29 @@ final class DatumCodec {
     }
   }
 
-  private static Numeric readNumeric(ByteReader in) {
-    return switch (in.readByte()) {
+  /// The number of a row, as [#write] has it.
+  static void writeNumeric(ByteWriter out, NumericVector numbers, int row) {
+    if (numbers.isCompact(row)) {
+      out.writeByte(SMALL);
+      out.writeVarint(numbers.scale(row));
+      out.writeSigned(numbers.unscaled(row));
+    } else {
+      writeNumeric(out, numbers.getNumeric(row));
+    }
+  }
+
+  static void readNumeric(ByteReader in, NumericVector numbers, int row) {
+    int form = in.readByte();
+    if (form == SMALL) {
+      int scale = in.readCount();
+      numbers.setNumber(row, in.readSigned(), scale);
+    } else {
+      numbers.setNumeric(row, readNumeric(in, form));
+    }
+  }
+
+  private static Numeric readNumeric(ByteReader in, int form) {
+    return switch (form) {
       case NAN -> Numeric.NAN;
       case INFINITY -> Numeric.INFINITY;
       case NEGATIVE_INFINITY -> Numeric.NEGATIVE_INFINITY;

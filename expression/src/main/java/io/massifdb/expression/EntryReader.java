@@ -85,11 +85,28 @@ final class EntryReader {
     }
   }
 
+  /// Sets the rows with these numbers in the vector of one column that comes from the key.
+  void readKeyColumn(int column, byte[][] keys, int[] numbers, int count, Vector target) {
+    int part = 0;
+    while (keyPlaces[part] != column) {
+      part++;
+    }
+    for (int i = 0; i < count; i++) {
+      KeyReader reader = new KeyReader(keys[numbers[i]]);
+      reader.readId();
+      reader.readId();
+      for (int before = 0; before < part; before++) {
+        reader.read(program.keyColumns().get(before));
+      }
+      reader.readInto(program.keyColumns().get(part), target, numbers[i]);
+    }
+  }
+
   /// Sets the rows with these numbers in the vector of a column that comes from the value.
-  void readValues(int column, byte[][] values, int[] numbers, int count, Vector[] target) {
+  void readValues(int column, byte[][] values, int[] numbers, int count, Vector target) {
     for (int i = 0; i < valuePlaces.length; i++) {
       if (valuePlaces[i] == column) {
-        rowReader.readColumn(i, values, numbers, count, target[column]);
+        rowReader.readColumn(i, values, numbers, count, target);
       }
     }
   }

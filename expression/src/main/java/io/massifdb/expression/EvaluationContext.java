@@ -100,6 +100,10 @@ public interface EvaluationContext {
     throw gatewayOnly("pg_advisory_lock");
   }
 
+  default LargeObjects largeObjects() {
+    throw gatewayOnly("lo_open");
+  }
+
   default Backends backends() {
     throw gatewayOnly("pg_terminate_backend");
   }

@@ -30,13 +30,13 @@ final class FormattingFunctions {
         (a, _) -> NumberTemplate.format(BigDecimal.valueOf(integer(a, 0)), text(a, 1)));
     registry.strict(
         "to_char(numeric,text) text",
-        (a, _) -> NumberTemplate.format(finite(Arguments.numeric(a, 0)), text(a, 1)));
+        (a, _) -> NumberTemplate.format(Arguments.numeric(a, 0), text(a, 1)));
     registry.strict(
         "to_char(float4,text) text",
-        (a, _) -> NumberTemplate.format(finite(Numeric.of(Arguments.real(a, 0), 6)), text(a, 1)));
+        (a, _) -> NumberTemplate.format(Arguments.real(a, 0), 6, text(a, 1)));
     registry.strict(
         "to_char(float8,text) text",
-        (a, _) -> NumberTemplate.format(finite(Numeric.of(Arguments.real(a, 0))), text(a, 1)));
+        (a, _) -> NumberTemplate.format(Arguments.real(a, 0), 15, text(a, 1)));
     registry.strict(
         "to_date(text,text) date",
         (a, _) -> DateTimes.timestampToDate(DateTemplateParser.parse(text(a, 0), text(a, 1))));
@@ -49,13 +49,5 @@ final class FormattingFunctions {
         .with(Flag.STABLE);
     registry.strict(
         "to_number(text,text) numeric", (a, _) -> NumberTemplate.parse(text(a, 0), text(a, 1)));
-  }
-
-  private static BigDecimal finite(Numeric value) {
-    if (!value.isFinite()) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "to_char does not support NaN and infinity");
-    }
-    return value.value();
   }
 }

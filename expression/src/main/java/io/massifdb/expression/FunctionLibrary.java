@@ -37,6 +37,7 @@ public final class FunctionLibrary {
     Shards.register(registry);
     SessionFunctions.register(registry);
     AdvisoryFunctions.register(registry);
+    LargeObjectFunctions.register(registry);
     NotificationFunctions.register(registry);
     CatalogueFunctions.register(registry);
     CatalogueSets.register(registry);

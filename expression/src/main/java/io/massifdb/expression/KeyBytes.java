@@ -54,6 +54,13 @@ public final class KeyBytes {
         int end = text.type().kind() == TypeKind.CHAR ? text.unpaddedEnd(row) : text.end(row);
         putBytes(text.data(), text.start(row), end);
       }
+      case NumericVector numbers -> {
+        if (numbers.isCompact(row)) {
+          putNumeric(numbers.unscaled(row), numbers.scale(row));
+        } else {
+          putNumeric(numbers.getNumeric(row));
+        }
+      }
       case ObjectVector objects -> putObject(objects.get(row));
     }
   }
@@ -103,6 +110,10 @@ public final class KeyBytes {
   }
 
   private void putNumeric(Numeric numeric) {
+    if (numeric.isCompact()) {
+      putNumeric(numeric.unscaled(), numeric.scale());
+      return;
+    }
     if (!numeric.isFinite()) {
       putText(numeric.toString());
       return;
@@ -111,6 +122,23 @@ public final class KeyBytes {
     putLong(stripped.signum() == 0 ? 0 : stripped.scale());
     byte[] digits = stripped.unscaledValue().toByteArray();
     putBytes(digits, 0, digits.length);
+  }
+
+  /// As a large number of the same value: the shortest two's complement without zeros at the end.
+  private void putNumeric(long unscaled, int scale) {
+    long digits = unscaled;
+    long stripped = digits == 0 ? 0 : scale;
+    while (digits != 0 && digits % 10 == 0) {
+      digits /= 10;
+      stripped--;
+    }
+    putLong(stripped);
+    int bits = Long.SIZE - Long.numberOfLeadingZeros(digits < 0 ? ~digits : digits);
+    int width = bits / 8 + 1;
+    putLong(width);
+    for (int shift = (width - 1) * 8; shift >= 0; shift -= 8) {
+      putByte((byte) (digits >> shift));
+    }
   }
 
   private void putInterval(Interval interval) {

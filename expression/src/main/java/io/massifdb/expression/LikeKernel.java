@@ -92,9 +92,11 @@ final class LikeKernel extends CompiledExpression {
     return -1;
   }
 
+  /// Its first and last byte are looked at first: nearly all places fail there.
   private static boolean isAt(byte[] data, int at, int end, byte[] piece) {
-    return end - at >= piece.length
-        && (piece.length == 0 || data[at] == piece[0])
+    int last = piece.length - 1;
+    return end - at > last
+        && (last < 0 || (data[at] == piece[0] && data[at + last] == piece[last]))
         && Arrays.equals(data, at, at + piece.length, piece, 0, piece.length);
   }
 }

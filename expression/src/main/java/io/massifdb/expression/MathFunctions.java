@@ -46,10 +46,15 @@ final class MathFunctions {
         "sign(numeric) numeric",
         (a, _) -> numeric(a, 0).isNaN() ? Numeric.NAN : Numeric.of(numeric(a, 0).signum()));
     registry.strict("sign(float8) float8", (a, _) -> sign(real(a, 0)));
-    registry.strict("scale(numeric) int4", (a, _) -> (long) numeric(a, 0).scale());
+    registry.strict(
+        "scale(numeric) int4",
+        (a, _) -> numeric(a, 0).isFinite() ? (Object) (long) numeric(a, 0).scale() : null);
     registry.strict(
         "min_scale(numeric) int4",
-        (a, _) -> (long) Math.max(0, numeric(a, 0).value().stripTrailingZeros().scale()));
+        (a, _) ->
+            numeric(a, 0).isFinite()
+                ? (Object) (long) Math.max(0, numeric(a, 0).value().stripTrailingZeros().scale())
+                : null);
     registry.strict(
         "trim_scale(numeric) numeric",
         (a, _) ->

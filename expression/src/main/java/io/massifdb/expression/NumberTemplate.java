@@ -20,18 +20,16 @@ final class NumberTemplate {
   private int decimal = -1;
   private boolean signWritten;
 
-  private NumberTemplate(BigDecimal value, String template) {
+  /// @param digits with the decimals to show, which may be fewer than the template has; or NaN
+  private NumberTemplate(String digits, boolean negative, String template) {
     String upper = template.toUpperCase(Locale.ROOT);
     this.fill = !upper.contains("FM");
     this.template = upper.replace("FM", "");
+    this.negative = negative;
     int point = pointOf(this.template);
     String wholePart = point < 0 ? this.template : this.template.substring(0, point);
     int wholeDigits = countDigits(wholePart);
-    int decimals = point < 0 ? 0 : countDigits(this.template.substring(point));
-    BigDecimal rounded = value.setScale(decimals, RoundingMode.HALF_UP);
-    this.negative =
-        rounded.signum() < 0 || (rounded.signum() == 0 && value.signum() < 0 && decimals > 0);
-    String digits = rounded.abs().toPlainString();
+    int decimals = decimals(this.template);
     int dot = digits.indexOf('.');
     String integral = dot < 0 ? digits : digits.substring(0, dot);
     this.fraction = dot < 0 ? "" : digits.substring(dot + 1);
@@ -64,6 +62,11 @@ final class NumberTemplate {
     return zero < 0 ? -1 : countDigits(wholePart.substring(0, zero));
   }
 
+  private static int decimals(String template) {
+    int point = pointOf(template);
+    return point < 0 ? 0 : countDigits(template.substring(point));
+  }
+
   static String format(BigDecimal value, String template) {
     String upper = template.toUpperCase(Locale.ROOT);
     if (upper.contains("RN")) {
@@ -77,16 +80,58 @@ final class NumberTemplate {
       int digits = countDigits(upper.substring(shift));
       return format(value.movePointRight(digits), upper.replace("V", ""));
     }
-    return new NumberTemplate(value, template).format();
+    BigDecimal rounded = value.setScale(decimals(upper), RoundingMode.HALF_UP);
+    return new NumberTemplate(rounded.abs().toPlainString(), rounded.signum() < 0, template)
+        .format();
+  }
+
+  /// As C prints it: the nearest to its exact value, a zero with its sign, and no more digits than
+  /// it can hold, however many the template has.
+  ///
+  /// @param digitsMax 6 for real, 15 for double precision
+  static String format(double value, int digitsMax, String template) {
+    if (!Double.isFinite(value)) {
+      return notFinite(value, template);
+    }
+    String upper = template.toUpperCase(Locale.ROOT);
+    int shift = upper.indexOf('V');
+    if (upper.contains("RN") || upper.contains("EEEE")) {
+      return format(BigDecimal.valueOf(value), template);
+    }
+    if (shift >= 0) {
+      double moved = value * Math.pow(10, countDigits(upper.substring(shift)));
+      return format(moved, digitsMax, upper.replace("V", ""));
+    }
+    BigDecimal exact = new BigDecimal(value);
+    int whole = exact.abs().setScale(0, RoundingMode.HALF_EVEN).precision();
+    int shown = Math.min(decimals(upper), Math.max(0, digitsMax - whole));
+    boolean negative = Math.copySign(1, value) < 0;
+    String digits = exact.abs().setScale(shown, RoundingMode.HALF_EVEN).toPlainString();
+    return new NumberTemplate(digits, negative, template).format();
+  }
+
+  static String format(Numeric value, String template) {
+    return value.isFinite()
+        ? format(value.value(), template)
+        : notFinite(value.doubleValue(), template);
+  }
+
+  /// An infinite number is too long for any template.
+  private static String notFinite(double value, String template) {
+    String upper = template.toUpperCase(Locale.ROOT);
+    if (upper.contains("RN") || upper.contains("EEEE")) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "RN and EEEE do not support NaN and infinity");
+    }
+    String digits = "9".repeat(upper.length() + 1) + "." + "9".repeat(decimals(upper));
+    return new NumberTemplate(Double.isNaN(value) ? "NaN" : digits, value < 0, template).format();
   }
 
   private static String scientific(BigDecimal value, String template) {
     if (!template.matches("[90]*[.D]?[90]*EEEE")) {
       throw new SqlException(SqlState.SYNTAX_ERROR, "\"EEEE\" is incompatible with other formats");
     }
-    int point = pointOf(template);
-    int decimals = point < 0 ? 0 : countDigits(template.substring(point));
-    String text = String.format(Locale.ROOT, "%." + decimals + "e", value);
+    String text = String.format(Locale.ROOT, "%." + decimals(template) + "e", value);
     return value.signum() < 0 ? text : " " + text;
   }
 
@@ -134,7 +179,7 @@ final class NumberTemplate {
       case '9', '0' -> appendDigit(brackets);
       case '.', 'D' -> {
         appendSign(brackets);
-        out.append('.');
+        out.append(fraction.isEmpty() ? "" : ".");
         decimal = 0;
       }
       case ',', 'G' -> {
@@ -172,7 +217,9 @@ final class NumberTemplate {
 
   private void appendDigit(boolean brackets) {
     if (decimal >= 0) {
-      out.append(overflow ? '#' : fraction.charAt(decimal));
+      if (decimal < fraction.length()) {
+        out.append(overflow ? '#' : fraction.charAt(decimal));
+      }
       decimal++;
       return;
     }
@@ -199,7 +246,11 @@ final class NumberTemplate {
     while (strip - dot - 1 > kept && text.charAt(strip - 1) == '0') {
       strip--;
     }
-    return text.substring(0, strip) + text.substring(end);
+    boolean bare = strip == dot + 1 && (dot == 0 || !Character.isDigit(text.charAt(dot - 1)));
+    return text.substring(0, dot)
+        + (bare ? "0" : "")
+        + text.substring(dot, strip)
+        + text.substring(end);
   }
 
   private static String roman(BigDecimal value, String template) {
@@ -232,8 +283,7 @@ final class NumberTemplate {
     if (digits.isEmpty() || digits.toString().equals(".")) {
       throw TextParser.invalid(SqlType.NUMERIC, text.isBlank() ? " " : text);
     }
-    int point = pointOf(upper);
-    int scale = point < 0 ? 0 : countDigits(upper.substring(point));
+    int scale = decimals(upper);
     BigDecimal value = new BigDecimal(digits.toString());
     BigDecimal scaled = value.scale() > scale ? value.setScale(scale, RoundingMode.DOWN) : value;
     return Numeric.of(negative ? scaled.negate() : scaled);

@@ -155,6 +155,12 @@ public final class Numeric implements Comparable<Numeric> {
     if (scale == other.scale && isCompact()) {
       return Long.compare(unscaled, other.unscaled);
     }
+    if (isCompact() && other.isCompact()) {
+      Integer order = CompactDecimals.compare(unscaled, scale, other.unscaled, other.scale);
+      if (order != null) {
+        return order;
+      }
+    }
     int byKind = kind.compareTo(other.kind);
     return byKind != 0 ? byKind : decimal().compareTo(other.decimal());
   }

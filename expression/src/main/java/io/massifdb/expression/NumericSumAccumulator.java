@@ -60,10 +60,15 @@ final class NumericSumAccumulator extends BoxedAccumulator<NumericSumAccumulator
         }
       }
     } else {
-      ObjectVector numbers = (ObjectVector) arguments[0];
+      NumericVector numbers = (NumericVector) arguments[0];
       for (int i = 0; i < batch.size(); i++) {
         int row = batch.row(i);
-        if (!numbers.isNull(row)) {
+        if (numbers.isNull(row)) {
+          continue;
+        }
+        if (numbers.isCompact(row)) {
+          sum(groups[i]).add(numbers.unscaled(row), numbers.scale(row));
+        } else {
           sum(groups[i]).add(numbers.getNumeric(row));
         }
       }

@@ -4,17 +4,13 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Values that have no flat form: numeric, interval, arrays, records.
+/// Values that have no flat form: interval, arrays, records.
 public final class ObjectVector extends Vector {
   private @Nullable Object[] values;
 
   public ObjectVector(SqlType type, int capacity) {
     super(type, capacity);
     this.values = new @Nullable Object[capacity];
-  }
-
-  public Numeric getNumeric(int row) {
-    return (Numeric) value(row);
   }
 
   @Override

@@ -135,6 +135,7 @@ public final class RowReader {
                   ? Float.intBitsToFloat(ByteReader.intAt(row, from))
                   : Double.longBitsToDouble(ByteReader.longAt(row, from)));
       case BytesVector uuids -> uuids.setBytes(at, row, from, from + 16);
+      case NumericVector _ -> throw new AssertionError("numeric has no fixed width");
       case ObjectVector intervals ->
           intervals.setValue(
               at,
@@ -165,6 +166,10 @@ public final class RowReader {
       bytes.setBytes(at, row, start, end);
     } else {
       body.reset(row, start, end);
+      if (vector instanceof NumericVector numbers) {
+        DatumCodec.readNumeric(body, numbers, at);
+        return;
+      }
       vector.setValue(at, DatumCodec.readBody(body, vector.type()));
     }
   }

@@ -1,5 +1,6 @@
 package io.massifdb.expression;
 
+import io.massifdb.kvapi.port.RowBlock;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,10 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
     Expression condition = program.filter();
     this.filters = condition != null;
     this.rowTest = condition != null && this.rowByRow ? new RowTest(program, condition) : null;
-    this.batch = new EntryBatch(program, this.rowByRow ? List.of() : conjuncts(condition));
+    this.batch =
+        this.rowByRow
+            ? new EntryBatch(program, List.of(), List.of())
+            : new EntryBatch(program, program.joinKeys(), conjuncts(condition));
     this.projections =
         program.projections().stream().map(Evaluator::compile).toArray(CompiledExpression[]::new);
     ScanAggregation aggregation = program.aggregation();
@@ -42,7 +46,7 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
   private static List<Expression> conjuncts(@Nullable Expression condition) {
     return switch (condition) {
       case null -> List.of();
-      case Expression.And and -> and.operands();
+      case Expression.And and -> ConditionOrder.cheapestFirst(and.operands());
       default -> List.of(condition);
     };
   }
@@ -93,8 +97,28 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
     }
   }
 
+  @Override
+  public void accept(RowBlock block, int from, int to) {
+    if (rowByRow || EntryBatch.areFew(to - from, block)) {
+      ScanEvaluator.Evaluation.super.accept(block, from, to);
+      return;
+    }
+    try {
+      if (batch.size() > 0) {
+        flush();
+      }
+      deliver(batch.take(block, from, to));
+    } catch (SqlException exception) {
+      throw SqlFailures.toProgramFailure(exception);
+    }
+  }
+
   private void flush() {
-    Batch passed = batch.take();
+    deliver(batch.take());
+    batchBytes = 0;
+  }
+
+  private void deliver(Batch passed) {
     if (!rowByRow) {
       rows += passed.size();
     }
@@ -106,7 +130,6 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
         groups.add(rows);
       }
     }
-    batchBytes = 0;
   }
 
   private void write(Batch rows) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param projections output columns over the wanted columns; empty = the wanted columns
 /// @param limit rows to deliver at most; -1 = no limit
 /// @param aggregation over the projected rows, without a limit; null = they are sent themselves
+/// @param joinKeys rows that fail these tests may be left out; without a limit
 public record ScanProgram(
     List<KeyColumn> keyColumns,
     RowLayout layout,
@@ -21,7 +22,13 @@ public record ScanProgram(
     @Nullable Expression filter,
     List<Expression> projections,
     long limit,
-    @Nullable ScanAggregation aggregation) {
+    @Nullable ScanAggregation aggregation,
+    List<JoinKey> joinKeys) {
+  /// A column that a join compares with what its other side has.
+  ///
+  /// @param column place in [#columns], of a type whose values are whole numbers
+  public record JoinKey(int column, KeyFilter partners) {}
+
   /// Where a wanted column comes from.
   public sealed interface Source {
     /// Place in [#keyColumns].
@@ -35,7 +42,8 @@ public record ScanProgram(
     keyColumns = List.copyOf(keyColumns);
     columns = List.copyOf(columns);
     projections = List.copyOf(projections);
-    if (aggregation != null && limit >= 0) {
+    joinKeys = List.copyOf(joinKeys);
+    if ((aggregation != null || !joinKeys.isEmpty()) && limit >= 0) {
       throw new AssertionError("a limit of rows that are not sent");
     }
   }
@@ -48,12 +56,19 @@ public record ScanProgram(
       @Nullable Expression filter,
       List<Expression> projections,
       long limit) {
-    this(keyColumns, layout, columns, filter, projections, limit, null);
+    this(keyColumns, layout, columns, filter, projections, limit, null, List.of());
   }
 
   /// The same program, which sends groups.
   public ScanProgram aggregating(ScanAggregation newAggregation) {
-    return new ScanProgram(keyColumns, layout, columns, filter, projections, limit, newAggregation);
+    return new ScanProgram(
+        keyColumns, layout, columns, filter, projections, limit, newAggregation, joinKeys);
+  }
+
+  /// The same program, which may leave out rows without a partner.
+  public ScanProgram joining(List<JoinKey> newJoinKeys) {
+    return new ScanProgram(
+        keyColumns, layout, columns, filter, projections, limit, aggregation, newJoinKeys);
   }
 
   /// First byte of a program that sends rows.
@@ -62,9 +77,20 @@ public record ScanProgram(
   /// First byte of one that sends groups; the aggregation stands at its end.
   private static final int GROUPS = 2;
 
+  /// First byte of join keys; behind them stands a program of one of the other kinds.
+  private static final int JOIN_KEYS = 3;
+
   /// The bytes that a scan request carries.
   public byte[] encode() {
     ByteWriter out = new ByteWriter(256);
+    if (!joinKeys.isEmpty()) {
+      out.writeByte(JOIN_KEYS);
+      out.writeVarint(joinKeys.size());
+      for (JoinKey key : joinKeys) {
+        out.writeVarint(key.column());
+        key.partners().writeTo(out);
+      }
+    }
     out.writeByte(aggregation == null ? ROWS : GROUPS);
     writeTo(out);
     if (aggregation != null) {
@@ -99,10 +125,20 @@ public record ScanProgram(
   }
 
   public static ScanProgram decode(byte[] bytes) {
-    ByteReader in = new ByteReader(bytes);
+    return decode(new ByteReader(bytes));
+  }
+
+  private static ScanProgram decode(ByteReader in) {
     return switch (in.readByte()) {
       case ROWS -> readFrom(in);
       case GROUPS -> readFrom(in).aggregating(ScanAggregation.readFrom(in));
+      case JOIN_KEYS -> {
+        List<JoinKey> keys = new ArrayList<>();
+        for (int count = in.readCount(); count > 0; count--) {
+          keys.add(new JoinKey(in.readCount(), KeyFilter.readFrom(in)));
+        }
+        yield decode(in).joining(keys);
+      }
       default -> throw ByteReader.corrupted();
     };
   }

@@ -41,6 +41,7 @@ public record SqlState(String code) {
   public static final SqlState RESTRICT_VIOLATION = new SqlState("23001");
   public static final SqlState NOT_NULL_VIOLATION = new SqlState("23502");
   public static final SqlState FOREIGN_KEY_VIOLATION = new SqlState("23503");
+  public static final SqlState WITH_CHECK_OPTION_VIOLATION = new SqlState("44000");
   public static final SqlState UNIQUE_VIOLATION = new SqlState("23505");
   public static final SqlState CHECK_VIOLATION = new SqlState("23514");
   public static final SqlState INVALID_CURSOR_STATE = new SqlState("24000");
@@ -97,7 +98,6 @@ public record SqlState(String code) {
   public static final SqlState INVALID_TABLE_DEFINITION = new SqlState("42P16");
   public static final SqlState INVALID_OBJECT_DEFINITION = new SqlState("42P17");
   public static final SqlState INDETERMINATE_DATATYPE = new SqlState("42P18");
-  public static final SqlState WITH_CHECK_OPTION_VIOLATION = new SqlState("44000");
   public static final SqlState INSUFFICIENT_RESOURCES = new SqlState("53000");
   public static final SqlState DISK_FULL = new SqlState("53100");
   public static final SqlState OUT_OF_MEMORY = new SqlState("53200");

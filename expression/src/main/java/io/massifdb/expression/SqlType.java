@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 /// A type of a value: its kind, its modifiers, and the element type of an array. Whether a column
 /// admits NULL is not part of its type.
 ///
-/// @param precision digits of numeric, length of varchar and char, fractional digits of times; -1 =
-///   none given
+/// @param precision digits of numeric, length of varchar and char, fractional digits of times; of
+///   an array those of its elements; -1 = none given
 /// @param scale scale of numeric; -1 when there is no precision (a numeric scale may be negative);
 ///   of interval its fields ([IntervalFields])
-/// @param element element type of an ARRAY, else null
+/// @param element element type of an ARRAY, without modifiers, else null
 /// @param user what makes it one of the users' own types: of an ENUM, of a domain, or of a NAMED
 ///   type that is still to be looked up; else null
 public record SqlType(
@@ -107,6 +107,13 @@ public record SqlType(
     return new SqlType(TypeKind.ARRAY, -1, -1, element.withoutModifiers());
   }
 
+  /// An array type as it is declared: the element's modifiers hold for each element.
+  public static SqlType declaredArray(SqlType element) {
+    return element.user == null
+        ? new SqlType(TypeKind.ARRAY, element.precision, element.scale, element.withoutModifiers())
+        : array(element);
+  }
+
   /// The type with this `pg_type.oid` and modifier (-1 = none); UNKNOWN's own oid for 0.
   public static @Nullable SqlType fromOid(int oid, int typmod) {
     SqlType plain = BY_OID.get(oid);
@@ -185,6 +192,9 @@ public record SqlType(
 
   /// `atttypmod` of a column of this type.
   public int typmod() {
+    if (element != null) {
+      return declaredElement().typmod();
+    }
     if (kind == TypeKind.INTERVAL && scale != IntervalFields.ALL) {
       return (scale << 16) | (precision & 0xffff);
     }
@@ -200,6 +210,9 @@ public record SqlType(
   }
 
   private SqlType withTypmod(int typmod) {
+    if (element != null) {
+      return declaredArray(element.withTypmod(typmod));
+    }
     return switch (kind) {
       case NUMERIC -> {
         int packed = typmod - 4;
@@ -240,7 +253,7 @@ public record SqlType(
       return user.name();
     }
     if (element != null) {
-      return element.sqlName() + "[]";
+      return declaredElement().sqlName() + "[]";
     }
     if (kind == TypeKind.INTERVAL && scale != IntervalFields.ALL) {
       return "interval "
@@ -283,6 +296,14 @@ public record SqlType(
       case OIDVECTOR -> OID;
       default -> throw new AssertionError(kind + " has no elements");
     };
+  }
+
+  /// The element type of an array with the modifiers that the array was declared with.
+  SqlType declaredElement() {
+    SqlType plain = elementType();
+    return precision < 0 && scale < 0
+        ? plain
+        : new SqlType(plain.kind, precision, scale, plain.element, plain.user);
   }
 
   /// Same type when modifiers are left aside.

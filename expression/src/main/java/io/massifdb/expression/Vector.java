@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
 /// | [LongVector] | boolean; int2, int4, int8, oid and its aliases; date (days since 1970), time, timestamp, timestamptz (µs since 1970), timetz ([ZonedTimes]) | Boolean; Long |
 /// | [DoubleVector] | float4 (rounded), float8 | Double |
 /// | [BytesVector] | text and its family, json, jsonb; bytea; uuid | String; byte[]; UUID |
-/// | [ObjectVector] | numeric; interval; arrays; record | Numeric; Interval; ArrayValue; RecordValue |
-public abstract sealed class Vector permits LongVector, DoubleVector, BytesVector, ObjectVector {
+/// | [NumericVector] | numeric | Numeric |
+/// | [ObjectVector] | interval; arrays; record | Interval; ArrayValue; RecordValue |
+public abstract sealed class Vector
+    permits LongVector, DoubleVector, BytesVector, NumericVector, ObjectVector {
   private final SqlType type;
   private long[] nulls;
   private boolean hasNulls;
@@ -32,7 +34,10 @@ public abstract sealed class Vector permits LongVector, DoubleVector, BytesVecto
       case LONG -> new LongVector(type, capacity);
       case DOUBLE -> new DoubleVector(type, capacity);
       case BYTES -> new BytesVector(type, capacity);
-      case OBJECT -> new ObjectVector(type, capacity);
+      case OBJECT ->
+          type.kind() == TypeKind.NUMERIC
+              ? new NumericVector(type, capacity)
+              : new ObjectVector(type, capacity);
     };
   }
 

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.massifdb.expression.ScanProgram.Source;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +66,20 @@ class ScanProgramTest {
     ScanProgram program = new ScanProgram(KEY, LAYOUT, COLUMNS, null, List.of(), -1);
     assertThat(run(program, 0)).hasSize(3000).last().isEqualTo(List.of(29990L, 2999L));
     assertThat(run(program, 5)).hasSize(5);
+  }
+
+  @Test
+  void rowsWithoutAPartnerInAJoinAreLeftOut() {
+    ScanProgram all = new ScanProgram(KEY, LAYOUT, COLUMNS, null, List.of(), -1);
+    KeyFilter partners = Objects.requireNonNull(KeyFilter.of(numbers(7L, null, 2900L)));
+    ScanProgram program = all.joining(List.of(new ScanProgram.JoinKey(1, partners)));
+    assertThat(run(program, 0)).containsExactly(List.of(70L, 7L), List.of(29000L, 2900L));
+  }
+
+  private static Vector numbers(@Nullable Long... values) {
+    Vector vector = Vector.create(SqlType.INT4, values.length);
+    Arrays.asList(values).forEach(vector::append);
+    return vector;
   }
 
   @Test

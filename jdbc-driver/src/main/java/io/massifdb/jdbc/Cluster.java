@@ -19,10 +19,11 @@ final class Cluster {
 
   Cluster(MassifUrl url, List<HostAddress> hosts) throws SQLException {
     this.url = url;
+    int together = DriverOption.CONNECTIONS_TOGETHER.number(url.properties());
     this.selector =
         new HostSelector(
             hosts,
-            DriverOption.LOAD_BALANCE.isTrue(url.properties()),
+            DriverOption.LOAD_BALANCE.isTrue(url.properties()) ? together : 0,
             DriverOption.HOST_DOWN_SECONDS.number(url.properties()));
     this.staggerMillis = DriverOption.CONNECT_STAGGER_MILLIS.number(url.properties());
   }

@@ -20,10 +20,12 @@ enum DriverOption {
       "massif.askFate",
       "true",
       "Ask another host what became of a transaction whose connection was lost in COMMIT"),
-  LOAD_BALANCE(
-      "massif.loadBalance",
-      "true",
-      "Start with a different host for each connection, else in order"),
+  LOAD_BALANCE("massif.loadBalance", "true", "Use all hosts, else the first one that answers"),
+  CONNECTIONS_TOGETHER(
+      "massif.connectionsTogether",
+      "32",
+      "So many connections in a row go to the same host, where their data comes to; 1: each to"
+          + " another"),
   CONNECT_STAGGER_MILLIS(
       "massif.connectStaggerMillis",
       "250",

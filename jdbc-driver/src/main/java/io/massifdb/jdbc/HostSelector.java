@@ -9,26 +9,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The order in which hosts are tried: round robin from a random start, hosts that failed a moment
- * ago last. What one connection learns about a host serves all connections of the process. Thread
- * safe.
+ * The order in which hosts are tried: from a random one on, hosts that failed a moment ago last. So
+ * many connections in a row begin at the same host, the next ones at the next: what a process works
+ * on comes to the node where it is connected. What one connection learns about a host serves all
+ * connections of the process. Thread safe.
  */
 final class HostSelector {
   private static final Map<HostAddress, Long> DOWN_UNTIL_NANOS = new ConcurrentHashMap<>();
   private static final Map<List<HostAddress>, AtomicInteger> NEXT_START = new ConcurrentHashMap<>();
 
   private final List<HostAddress> hosts;
-  private final boolean balanced;
+  private final int together;
   private final long downNanos;
 
-  HostSelector(List<HostAddress> hosts, boolean balanced, int downSeconds) {
+  /**
+   * @param together connections that begin at the same host; 0: all begin at the first
+   */
+  HostSelector(List<HostAddress> hosts, int together, int downSeconds) {
     this.hosts = hosts;
-    this.balanced = balanced;
+    this.together = together;
     this.downNanos = TimeUnit.SECONDS.toNanos(downSeconds);
   }
 
   List<HostAddress> order() {
-    int start = balanced ? nextStart() : 0;
+    int start = together == 0 ? 0 : nextStart();
     List<HostAddress> up = new ArrayList<>();
     List<HostAddress> down = new ArrayList<>();
     for (int i = 0; i < hosts.size(); i++) {
@@ -60,7 +64,8 @@ final class HostSelector {
   private int nextStart() {
     AtomicInteger counter =
         NEXT_START.computeIfAbsent(
-            hosts, list -> new AtomicInteger(ThreadLocalRandom.current().nextInt(list.size())));
-    return Math.floorMod(counter.getAndIncrement(), hosts.size());
+            hosts,
+            list -> new AtomicInteger(ThreadLocalRandom.current().nextInt(list.size()) * together));
+    return Math.floorMod(Math.floorDiv(counter.getAndIncrement(), together), hosts.size());
   }
 }

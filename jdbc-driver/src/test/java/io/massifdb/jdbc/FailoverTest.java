@@ -66,7 +66,7 @@ class FailoverTest {
   }
 
   private static Connection connect() throws SQLException {
-    return DriverManager.getConnection(both());
+    return DriverManager.getConnection(both() + "?massif.connectionsTogether=1");
   }
 
   private static HostAddress host(Connection c) throws SQLException {

@@ -15,6 +15,8 @@ public record Key(byte[] bytes) implements Comparable<Key> {
   /** Above every key of the store: all real keys start with a byte below 0xFF. */
   public static final Key MAX = new Key(new byte[] {(byte) 0xFF, (byte) 0xFF});
 
+  private static final int GUESS_BYTES = 8;
+
   public static Key of(int... unsignedBytes) {
     byte[] bytes = new byte[unsignedBytes.length];
     for (int i = 0; i < bytes.length; i++) {
@@ -38,6 +40,26 @@ public record Key(byte[] bytes) implements Comparable<Key> {
       }
     }
     return MAX;
+  }
+
+  /**
+   * An end for a span that is taken from no key of the store. Unlike other ends it may extend the
+   * key of any row; it carries a mark by which a store knows to look for that row.
+   */
+  public static Key guessedEnd(byte[] bytes) {
+    byte[] marked = Arrays.copyOf(bytes, bytes.length + GUESS_BYTES);
+    Arrays.fill(marked, bytes.length, marked.length, (byte) 0xFF);
+    return new Key(marked);
+  }
+
+  /** May be true of another key too: to look is never wrong. */
+  public boolean isGuessedEnd() {
+    for (int i = bytes.length - GUESS_BYTES; i < bytes.length; i++) {
+      if (i < 0 || bytes[i] != (byte) 0xFF) {
+        return false;
+      }
+    }
+    return true;
   }
 
   public boolean startsWith(Key prefix) {

@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  * transaction is alive. {@code readSequence}: of the transaction's own intents, reads see the
  * newest value at or below it (a statement does not see what it wrote itself).
  *
- * <p>A {@link #beginning} header has no B yet: the batch is the first read of a transaction that
- * only reads, and the leaseholder draws B for it.
+ * <p>A {@link #beginning} header has no B yet: the batch is the first read of a transaction, by
+ * key, and the leaseholder draws B for it. It waits for nobody: with another transaction in the way
+ * it is refused with {@code LOCK_NOT_AVAILABLE} and B, and comes again in its own name.
  */
 public record TransactionHeader(
     TransactionId id,

@@ -17,9 +17,12 @@ import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCorrelVariable;
 import org.apache.calcite.rex.RexFieldAccess;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.util.ImmutableBitSet;
 
 /// What Calcite's rewrites of sub-queries do not get right by themselves.
 ///
@@ -44,7 +47,10 @@ final class Correlations {
   /// order in which an aggregate takes its rows. It loses rows too where a sub-query of a sub-query
   /// reads the row two levels up, and where an inner join asks for an aggregate over nothing: `FROM
   /// a, LATERAL (SELECT max(b.y) FROM b WHERE b.x = a.x)` has every row of `a`. Of a join whose two
-  /// sides read the outer row it forgets what one of them read.
+  /// sides read the outer row it forgets what one of them read. Groups by nothing but constants, of
+  /// which there are none for no rows, become one aggregate of all, of which there is one; ROLLUP
+  /// loses its total of no rows, and columns behind a constant by which rows are grouped are taken
+  /// for others. A window function sees the rows of all outer rows at once.
   static boolean mayGo(RelNode root) {
     OuterReads reads = new OuterReads();
     root.accept(reads);
@@ -74,7 +80,15 @@ final class Correlations {
         notTrusted |=
             aggregate.getAggCallList().stream()
                 .anyMatch(call -> !call.getCollation().getFieldCollations().isEmpty());
+        notTrusted |= isByConstants(aggregate) && RelOptUtil.getVariablesUsed(aggregate).isEmpty();
+        boolean misplaced = constantKeys(aggregate) > 0 && !isByConstants(aggregate);
+        notTrusted |=
+            (hasTotal(aggregate) || misplaced) && !RelOptUtil.getVariablesUsed(aggregate).isEmpty();
       } else {
+        notTrusted |=
+            node instanceof LogicalProject project
+                && RexOver.containsOver(project.getProjects(), null)
+                && !RelOptUtil.getVariablesUsed(project).isEmpty();
         node.accept(
             new RexShuttle() {
               @Override
@@ -93,6 +107,25 @@ final class Correlations {
               && aggregate.getGroupSet().isEmpty()
               && GroupedCorrelations.reads(aggregate, outer))
           || node.getInputs().stream().anyMatch(input -> aggregatesAll(input, outer));
+    }
+
+    /// Whether one of several sets of keys is empty, and so has a row even for no rows.
+    private static boolean hasTotal(Aggregate aggregate) {
+      return !aggregate.getGroupSet().isEmpty()
+          && aggregate.getGroupSets().stream().anyMatch(ImmutableBitSet::isEmpty);
+    }
+
+    private static boolean isByConstants(Aggregate aggregate) {
+      return !aggregate.getGroupSet().isEmpty()
+          && constantKeys(aggregate) == aggregate.getGroupCount();
+    }
+
+    private static long constantKeys(Aggregate aggregate) {
+      return aggregate.getInput() instanceof LogicalProject project
+          ? aggregate.getGroupSet().asList().stream()
+              .filter(key -> project.getProjects().get(key) instanceof RexLiteral)
+              .count()
+          : 0;
     }
 
     /// Whether a condition reads the outer row and nothing else.

@@ -93,10 +93,24 @@ final class JoinBuilder {
       equalities.stream().map(Equality::conjunct).forEach(all::add);
       return build(kind, left, right, List.of(), all);
     }
-    if (!kind.showsRight() && !equalities.isEmpty() && right.rows() > left.rows()) {
+    if (equalities.isEmpty() || right.rows() <= left.rows()) {
+      return build(kind, left, right, equalities, rest);
+    }
+    if (!kind.showsRight()) {
       return marked(kind, left, right, equalities, rest);
     }
-    return build(kind, left, right, equalities, rest);
+    JoinKind mirrored =
+        switch (kind) {
+          case LEFT -> JoinKind.RIGHT;
+          case RIGHT -> JoinKind.LEFT;
+          default -> kind;
+        };
+    return build(
+        mirrored,
+        /* left= */ right,
+        /* right= */ left,
+        equalities.stream().map(JoinBuilder::mirror).toList(),
+        rest);
   }
 
   /// SEMI or ANTI with the left side in memory.
@@ -122,7 +136,7 @@ final class JoinBuilder {
     return new Piece(join, left.positions(), rows);
   }
 
-  /// Null when the inputs do not come in the order of the keys.
+  /// Null when the inputs do not come in the order of the keys, or a join by hash is cheaper.
   private @Nullable Piece merged(
       JoinKind kind, Piece left, Piece right, List<Equality> equalities, List<Expression> rest) {
     if (kind == JoinKind.RIGHT || kind == JoinKind.FULL) {
@@ -152,7 +166,10 @@ final class JoinBuilder {
         equalShare(left, right, equalities)
             * estimator.pairShare(left, right, ExpressionTree.and(pairs.map(rest)));
     double rows = CardinalityEstimator.joinRows(kind, left.rows(), right.rows(), share);
-    return new Piece(join, shape.positions(), rows);
+    boolean isCheaper =
+        JoinCosts.merge(left.rows(), right.rows())
+            <= JoinCosts.hash(left.rows(), right.rows(), rows);
+    return isCheaper || !settings.hashJoins() ? new Piece(join, shape.positions(), rows) : null;
   }
 
   /// Equalities in an order in which both sides are sorted, as many as there are.
@@ -344,7 +361,14 @@ final class JoinBuilder {
     }
     LookupPaths.Path path =
         paths.cheapest(target, ordinal -> keyEquality(target, ordinal, equalities) != null);
-    if (path == null || !isWorthwhile(left, right, path)) {
+    if (path == null) {
+      return null;
+    }
+    double share =
+        equalShare(left, right, equalities)
+            * estimator.pairShare(left, right, ExpressionTree.and(pairs(left, right).map(rest)));
+    double rows = CardinalityEstimator.joinRows(kind, left.rows(), right.rows(), share);
+    if (!isWorthwhile(left, right, rows, path)) {
       return null;
     }
     List<Expression> keys = new ArrayList<>();
@@ -375,10 +399,6 @@ final class JoinBuilder {
     if (found == null) {
       return null;
     }
-    double share =
-        equalShare(left, right, equalities)
-            * estimator.pairShare(left, right, ExpressionTree.and(pairs(left, right).map(rest)));
-    double rows = CardinalityEstimator.joinRows(kind, left.rows(), right.rows(), share);
     return new Piece(found.plan(), found.positions(), rows);
   }
 
@@ -395,10 +415,10 @@ final class JoinBuilder {
     return shard;
   }
 
-  private boolean isWorthwhile(Piece left, Piece right, LookupPaths.Path path) {
+  private boolean isWorthwhile(Piece left, Piece right, double rows, LookupPaths.Path path) {
     double lookups = JoinCosts.REQUEST + left.rows() * path.cost();
     return !settings.hashJoins()
-        || lookups < JoinCosts.scan(right) + JoinCosts.hash(left.rows(), right.rows());
+        || lookups < JoinCosts.scan(right) + JoinCosts.hash(left.rows(), right.rows(), rows);
   }
 
   /// All that is wanted is in the entries of the index.

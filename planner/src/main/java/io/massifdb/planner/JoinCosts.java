@@ -1,7 +1,6 @@
 package io.massifdb.planner;
 
-/// What joins cost. The unit is one row that is read from a table and tested, about a fifth of a
-/// microsecond. Figures are measured ratios, rounded.
+/// What joins cost. The unit is one row that a scan reads and tests. Figures are ratios, rounded.
 final class JoinCosts {
   /// A row put into a hash table.
   static final double BUILD = 1;
@@ -9,12 +8,15 @@ final class JoinCosts {
   /// A row looked up in one.
   static final double PROBE = 0.5;
 
+  /// A row of which it is found out beside the data that it has no partner.
+  static final double TEST = 0.1;
+
   /// A pair of rows put together.
   static final double OUTPUT = 0.2;
 
-  /// The way to the first index entry of a key, when many are looked up at once: two to three
-  /// microseconds.
-  static final double SEEK = 12;
+  /// The way to the first index entry of a key, when many are looked up at once: five microseconds,
+  /// on one processor, where scans take as many as there are.
+  static final double SEEK = 60;
 
   /// What one request costs beyond its rows.
   static final double REQUEST = 200;
@@ -28,7 +30,19 @@ final class JoinCosts {
   }
 
   /// A join by hash of inputs that are there, without what it delivers.
-  static double hash(double left, double right) {
-    return Math.min(left * PROBE + right * BUILD, left * BUILD + right * PROBE);
+  ///
+  /// @param joined rows that it delivers
+  static double hash(double left, double right, double joined) {
+    return Math.min(probe(left, joined) + right * BUILD, left * BUILD + probe(right, joined));
+  }
+
+  /// A join of inputs in the order of their keys, without what it delivers.
+  static double merge(double left, double right) {
+    return (left + right) * PROBE;
+  }
+
+  /// Most rows without a partner never reach the join.
+  private static double probe(double rows, double joined) {
+    return rows * TEST + Math.min(rows, joined) * PROBE;
   }
 }

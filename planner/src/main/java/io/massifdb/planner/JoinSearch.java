@@ -68,7 +68,7 @@ final class JoinSearch {
   }
 
   private void consider(int set, int left, int right) {
-    double joined = costs[right] + JoinCosts.hash(rows[left], rows[right]);
+    double joined = costs[right] + JoinCosts.hash(rows[left], rows[right], rows[set]);
     if (paths != null && Integer.bitCount(right) == 1) {
       int relation = Integer.numberOfTrailingZeros(right);
       double lookup = lookupCost(relation, graph.given(relation, left));

@@ -10,6 +10,8 @@ import org.apache.calcite.plan.hep.HepProgramBuilder;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rel.logical.LogicalTableScan;
+import org.apache.calcite.rel.logical.LogicalValues;
 import org.apache.calcite.rel.rules.CoreRules;
 import org.apache.calcite.rel.rules.SubQueryRemoveRule;
 import org.apache.calcite.rex.RexFieldAccess;
@@ -63,9 +65,28 @@ final class LogicalRewrites {
   /// decorrelator meets what it does not expect: a cast to a type of ours, LIMIT by a parameter.
   private static RelNode decorrelated(RelNode node) {
     try {
-      return RelDecorrelator.decorrelateQuery(node, BUILDER.create(node.getCluster(), null));
+      return RelDecorrelator.decorrelateQuery(
+          node.accept(new Unshared()), BUILDER.create(node.getCluster(), null));
     } catch (AssertionError | RuntimeException unexpected) {
       return node;
+    }
+  }
+
+  /// Planners use one node wherever a tree has equal ones, such as two scans of a table. What the
+  /// decorrelator adds to one of them it would take for added to all.
+  private static final class Unshared extends RelHomogeneousShuttle {
+    @Override
+    public RelNode visit(RelNode node) {
+      return switch (node) {
+        case LogicalTableScan scan ->
+            LogicalTableScan.create(scan.getCluster(), scan.getTable(), scan.getHints());
+        case LogicalValues values ->
+            LogicalValues.create(values.getCluster(), values.getRowType(), values.getTuples());
+        default ->
+            node.getInputs().isEmpty()
+                ? node.copy(node.getTraitSet(), List.of())
+                : super.visit(node);
+      };
     }
   }
 

@@ -68,7 +68,7 @@ final class MutationPlanner {
         input,
         table,
         row,
-        checks(statement.table(), table, context),
+        checks(statement.table(), table, statement.viewChecks(), context),
         generated(statement.table(), table, context),
         References.checks(statement.table(), table, queries.catalog(), null),
         updates(statement.onConflict())
@@ -99,7 +99,7 @@ final class MutationPlanner {
         input,
         table,
         row,
-        checks(statement.table(), table, statement.query().context()),
+        checks(statement.table(), table, statement.viewChecks(), statement.query().context()),
         generated(statement.table(), table, statement.query().context()),
         References.checks(
             statement.table(), table, queries.catalog(), statement.assignedColumnIds()),
@@ -255,19 +255,26 @@ final class MutationPlanner {
   }
 
   private List<RowCheck> checks(
-      TableDescriptor descriptor, TableLayout table, ValidationContext context) {
-    if (descriptor.checks().isEmpty()) {
-      return List.of();
-    }
-    RowExpressions bound =
-        Binder.rowExpressions(
-            descriptor,
-            descriptor.checks().stream().map(CheckConstraint::expressionSql).toList(),
-            context);
-    List<Expression> conditions = rowExpressions(bound, publicToLayout(descriptor, table, 0));
+      TableDescriptor descriptor,
+      TableLayout table,
+      List<BoundStatement.ViewCheck> viewChecks,
+      ValidationContext context) {
     List<RowCheck> checks = new ArrayList<>();
-    for (int i = 0; i < conditions.size(); i++) {
-      checks.add(new RowCheck(descriptor.checks().get(i).name(), conditions.get(i)));
+    if (!descriptor.checks().isEmpty()) {
+      RowExpressions bound =
+          Binder.rowExpressions(
+              descriptor,
+              descriptor.checks().stream().map(CheckConstraint::expressionSql).toList(),
+              context);
+      List<Expression> conditions = rowExpressions(bound, publicToLayout(descriptor, table, 0));
+      for (int i = 0; i < conditions.size(); i++) {
+        checks.add(new RowCheck(descriptor.checks().get(i).name(), conditions.get(i), false));
+      }
+    }
+    for (BoundStatement.ViewCheck check : viewChecks) {
+      Expression condition =
+          rowExpressions(check.condition(), publicToLayout(descriptor, table, 0)).getFirst();
+      checks.add(new RowCheck(check.view(), condition, true));
     }
     return checks;
   }

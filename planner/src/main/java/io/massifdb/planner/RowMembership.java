@@ -11,6 +11,7 @@ import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
@@ -24,6 +25,9 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 /// A row with a NULL still differs from one that differs in another column. Calcite's rewrite takes
 /// it for one that may be equal, and delivers a row once for each such match. So the question is
 /// asked as two: whether a row is equal, and whether for some row that is unknown.
+///
+/// Of `(a IN (SELECT x ...)) = b` in a condition Calcite believes that NULL may stand for what
+/// makes the whole false, as below NOT. In a CASE it does not.
 final class RowMembership extends RexShuttle {
   private final RelNode input;
   private final RexBuilder builder;
@@ -64,6 +68,32 @@ final class RowMembership extends RexShuttle {
         ? project
         : LogicalProject.create(
             input, project.getHints(), projects, project.getRowType(), variables);
+  }
+
+  @Override
+  public RexNode visitCall(RexCall call) {
+    RexNode visited = super.visitCall(call);
+    return switch (call.getKind()) {
+      case AND, OR, NOT, IS_TRUE, IS_NOT_TRUE, IS_FALSE, IS_NOT_FALSE, IS_NULL, IS_NOT_NULL, CASE ->
+          visited;
+      default -> {
+        RexCall changed = (RexCall) visited;
+        List<RexNode> operands = changed.getOperands().stream().map(this::value).toList();
+        yield operands.equals(changed.getOperands())
+            ? changed
+            : changed.clone(changed.getType(), operands);
+      }
+    };
+  }
+
+  private RexNode value(RexNode operand) {
+    return operand instanceof RexSubQuery query
+            && (query.getKind() == SqlKind.IN || query.getKind() == SqlKind.SOME)
+        ? builder.makeCall(
+            query.getType(),
+            SqlStdOperatorTable.CASE,
+            List.of(builder.makeLiteral(true), query, builder.makeNullLiteral(query.getType())))
+        : operand;
   }
 
   @Override

@@ -68,9 +68,9 @@ final class SemiJoins extends RelHomogeneousShuttle {
         partners.add(partner);
       } else {
         // What reads a row further out stays on top, where the next level finds it.
-        boolean simple =
-            RexUtil.SubQueryFinder.find(condition) == null && variables(condition).isEmpty();
-        (simple ? below : above).add(condition);
+        RexSubQuery inner = RexUtil.SubQueryFinder.find(condition);
+        boolean cheap = inner == null || inner.getKind() == SqlKind.SCALAR_QUERY;
+        (cheap && variables(condition).isEmpty() ? below : above).add(condition);
       }
     }
     if (partners.isEmpty()) {

@@ -20,6 +20,7 @@ import io.massifdb.rangestore.loop.RangeStateMachine;
 import io.massifdb.rangestore.loop.ReplicaFactory;
 import io.massifdb.rangestore.loop.ReplicaGroup;
 import io.massifdb.rangestore.loop.StoreFailure;
+import io.massifdb.rangestore.mvcc.RowCache;
 import io.massifdb.rangestore.replica.ClosingTarget;
 import io.massifdb.rangestore.replica.DirectoryPublisher;
 import io.massifdb.rangestore.replica.FirstState;
@@ -75,6 +76,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
         new StoreServices(
             configuration.node(),
             seams.engine(),
+            new RowCache(seams.clock(), configuration.rows()),
             seams.clock(),
             seams.scheduler(),
             ports.sender(),

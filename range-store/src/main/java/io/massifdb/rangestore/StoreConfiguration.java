@@ -3,6 +3,7 @@ package io.massifdb.rangestore;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.loop.LoopSettings;
+import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.rangestore.replica.ReplicaSettings;
 import java.time.Duration;
 
@@ -14,6 +15,7 @@ import java.time.Duration;
  * @param mergeBytes neighbours that together take no more are merged; 0: none are
  * @param splitCheckInterval how often sizes are looked at
  * @param mvcc how long old versions are kept and how far behind ranges close
+ * @param rows how much of what scans read stays in memory
  */
 public record StoreConfiguration(
     NodeId node,
@@ -24,7 +26,8 @@ public record StoreConfiguration(
     long ownRangeBytes,
     long mergeBytes,
     Duration splitCheckInterval,
-    MvccSettings mvcc) {
+    MvccSettings mvcc,
+    RowCacheSettings rows) {
   public static StoreConfiguration defaults(NodeId node) {
     return new StoreConfiguration(
         node,
@@ -35,6 +38,7 @@ public record StoreConfiguration(
         1L << 20,
         1L << 18,
         Duration.ofSeconds(10),
-        MvccSettings.DEFAULT);
+        MvccSettings.DEFAULT,
+        RowCacheSettings.DEFAULT);
   }
 }

@@ -91,7 +91,8 @@ class StoreWorld {
               ownRangeBytes,
               mergeBytes,
               Duration.ofSeconds(1),
-              MvccSettings.DEFAULT);
+              MvccSettings.DEFAULT,
+              defaults.rows());
       SeededRandom own = random.split("node " + id + " life " + lives++);
       try {
         Store opened =

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param rangeSplitBytes a range above this size is split
  * @param gcTtl how long versions stay readable that are not the newest any more
  * @param deadAfter a node that is silent for so long is replaced
+ * @param heapSharers how many share the process's heap: nodes, and the application around them
  */
 public record NodeConfiguration(
     Path data,
@@ -31,7 +32,8 @@ public record NodeConfiguration(
     @Nullable Certificates certificates,
     long rangeSplitBytes,
     Duration gcTtl,
-    Duration deadAfter) {
+    Duration deadAfter,
+    int heapSharers) {
   public static final long RANGE_SPLIT_BYTES = 64L << 20;
   public static final Duration GC_TTL = MvccSettings.DEFAULT.gcTtl();
   public static final Duration DEAD_AFTER = AllocatorSettings.DEFAULT.deadAfter();

@@ -6,6 +6,7 @@ import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.engine.RocksEngine;
 import io.massifdb.rangestore.engine.RocksSettings;
 import io.massifdb.rangestore.log.FileDisk;
+import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.server.allocator.AllocatorSettings;
 import io.massifdb.server.cluster.Identity;
 import io.massifdb.server.cluster.IdentityFile;
@@ -42,8 +43,8 @@ import org.slf4j.LoggerFactory;
  * ready when the cluster is initialised and SQL is served. Thread-safe.
  */
 public final class NodeProcess implements AutoCloseable {
-  /** Queries may hold a quarter of the heap. */
-  private static final int HEAP_SHARE_OF_QUERIES = 4;
+  /** Queries may hold a quarter of the heap, and rows that scans have read another. */
+  private static final int HEAP_PARTS = 4;
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
   private static final Duration HAND_OVER = Duration.ofSeconds(1);
@@ -203,9 +204,11 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   private static NodeSettings settings(NodeConfiguration configuration) {
+    long part = Runtime.getRuntime().maxMemory() / configuration.heapSharers() / HEAP_PARTS;
     return NodeSettings.DEFAULT
         .withRangeSplitBytes(configuration.rangeSplitBytes())
-        .withQueryMemoryBytes(Runtime.getRuntime().maxMemory() / HEAP_SHARE_OF_QUERIES)
+        .withQueryMemoryBytes(part)
+        .withRows(RowCacheSettings.DEFAULT.withBytesMax(part))
         .withMvcc(MvccSettings.DEFAULT.withGcTtl(configuration.gcTtl()))
         .withAllocator(AllocatorSettings.DEFAULT.withDeadAfter(configuration.deadAfter()));
   }

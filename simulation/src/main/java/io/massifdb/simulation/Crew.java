@@ -19,6 +19,9 @@ final class Crew implements World {
   private static final Duration RETRY = Duration.ofMillis(300);
   private static final int FIRST_SPLITS_MAX = 3;
 
+  /** A slow client thinks for at most 16 milliseconds, or 32, and so on up to a second. */
+  private static final int THINK_STEPS = 7;
+
   private final SimulatedCluster cluster;
   private final Timeline timeline;
   private final SimulatedScheduler scheduler;
@@ -38,7 +41,8 @@ final class Crew implements World {
       SimulatedScheduler scheduler,
       VirtualClock clock,
       SeededRandom random,
-      Workload workload) {
+      Workload workload,
+      Focus focus) {
     this.cluster = cluster;
     this.timeline = timeline;
     this.scheduler = scheduler;
@@ -46,13 +50,19 @@ final class Crew implements World {
     this.random = random;
     this.workload = workload;
     int count = 2 + random.nextInt(5);
+    double slow = focus.slowClients() ? 0.5 : random.chance(0.4) ? random.nextDouble() : 0;
     for (int i = 1; i <= count; i++) {
-      clients.add(actor(i));
+      clients.add(actor(i, random.chance(slow) ? 16 << random.nextInt(THINK_STEPS) : 0));
     }
   }
 
+  private Actor actor(int number, int thinkMillisMax) {
+    return new Actor(this, number, random.split("client " + number), ticks, thinkMillisMax);
+  }
+
+  /** One who does not think. */
   private Actor actor(int number) {
-    return new Actor(this, number, random.split("client " + number), ticks);
+    return actor(number, 0);
   }
 
   // ---- phases

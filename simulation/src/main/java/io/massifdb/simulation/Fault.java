@@ -1,7 +1,7 @@
 package io.massifdb.simulation;
 
 /** What the nemesis can do. */
-enum Fault {
+public enum Fault {
   /** One machine loses its power. */
   CRASH,
   /** All machines lose their power. */
@@ -22,6 +22,11 @@ enum Fault {
   DEAF,
   /** One node hears everybody, and is not heard. */
   MUTE,
+  /**
+   * The Raft messages of one node that leads are lost, all else goes through: clients and other
+   * nodes still ask a leader that the others have replaced.
+   */
+  OUT_OF_CONSENSUS,
   /** One link is very slow. */
   SLOW_LINK,
   /** One process gets no processor. */
@@ -38,7 +43,8 @@ enum Fault {
   DISCONNECT,
   /**
    * The node that sends the next staged commit loses its power when the request arrives, and
-   * sometimes what else it has sent is lost too: others have to find out whether it committed.
+   * sometimes what else it has sent is lost too or arrives much later: others have to find out
+   * whether it committed.
    */
   COMMIT_CRASH,
   /** The same node gets no processor instead, and comes back to a commit that others decided. */

@@ -5,6 +5,7 @@ import io.massifdb.testkit.SimulatedNetwork.Link;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What may go wrong in a run, and how often. Drawn anew for each seed, zero often: a run in which
@@ -27,17 +28,19 @@ record FaultPlan(
     double stall,
     double clockDrift) {
   /** A world in which nothing but planned faults happens. */
+  private static final int WEIGHT_MAX = 10;
+
   private static final Duration QUICK_SYNC = Duration.ofNanos(200_000);
 
-  static FaultPlan draw(SeededRandom random) {
+  static FaultPlan draw(SeededRandom random, Focus focus) {
     return new FaultPlan(
         new Link(
             Duration.ofNanos(50_000),
             Duration.ofNanos(200_000L << random.nextInt(8)),
             sometimes(random, 0.02),
             sometimes(random, 0.1)),
-        weights(random),
-        Duration.ofMillis(100L + random.nextInt(1_200)),
+        weights(random, focus.faults()),
+        Duration.ofMillis(100L + random.nextInt(focus.faults().isEmpty() ? 1_200 : 400)),
         Duration.ofMillis(200L + random.nextInt(2_200)),
         Duration.ofNanos(100_000L << random.nextInt(7)),
         sometimes(random, 0.01),
@@ -54,13 +57,15 @@ record FaultPlan(
   }
 
   /** Some seeds know all faults, some one, most a few. */
-  private static Map<Fault, Integer> weights(SeededRandom random) {
-    double zero = random.chance(0.2) ? 0 : random.chance(0.2) ? 0.9 : 0.5;
+  private static Map<Fault, Integer> weights(SeededRandom random, Set<Fault> wanted) {
+    double drawn = random.chance(0.2) ? 0 : random.chance(0.2) ? 0.9 : 0.5;
+    double zero = wanted.isEmpty() ? drawn : 0.9;
     Map<Fault, Integer> weights = new EnumMap<>(Fault.class);
     for (Fault fault : Fault.values()) {
-      weights.put(fault, random.chance(zero) ? 0 : 1 + random.nextInt(10));
+      weights.put(fault, random.chance(zero) ? 0 : 1 + random.nextInt(WEIGHT_MAX));
     }
     weights.put(Fault.NOTHING, 1);
+    wanted.forEach(fault -> weights.put(fault, WEIGHT_MAX));
     return weights;
   }
 

@@ -101,9 +101,11 @@ final class Nemesis {
   private void inflict(PlannedFault next) {
     List<SimulatedMachine> machines = cluster.machines();
     SimulatedMachine victim =
-        next.fault() == Fault.ORACLE_CRASH || next.fault() == Fault.ORACLE_PAUSE
-            ? cluster.oracle()
-            : machines.get(next.choice().nextInt(machines.size()));
+        switch (next.fault()) {
+          case ORACLE_CRASH, ORACLE_PAUSE -> cluster.oracle();
+          case OUT_OF_CONSENSUS -> cluster.leader(next.choice());
+          default -> machines.get(next.choice().nextInt(machines.size()));
+        };
     note(next, victim);
     switch (next.fault()) {
       case CRASH, ORACLE_CRASH -> {
@@ -159,6 +161,10 @@ final class Nemesis {
         cluster.setStanding(victim.id(), NodeStanding.DECOMMISSIONING);
         repairLater(next, () -> cluster.setStanding(victim.id(), NodeStanding.ACTIVE));
       }
+      case OUT_OF_CONSENSUS -> {
+        cluster.network().silence(victim.id(), Channel.RAFT);
+        repairLater(next, cluster.network()::heal);
+      }
       case ISOLATION, HALVES, BRIDGE, ONE_WAY_CUT, DEAF, MUTE, SLOW_LINK -> {
         cut(next, victim.id());
         repairLater(next, cluster.network()::heal);
@@ -171,15 +177,17 @@ final class Nemesis {
   private void strike(PlannedFault next, NodeId gateway, Consumer<SimulatedMachine> blow) {
     SimulatedMachine victim =
         cluster.machines().stream().filter(it -> it.id().equals(gateway)).findFirst().orElseThrow();
-    boolean silenced = next.choice().chance(0.5);
-    if (silenced) {
+    double luck = next.choice().nextDouble();
+    if (luck < 0.3) {
       cluster.network().isolate(gateway);
+    } else if (luck < 0.7) {
+      cluster.network().hold(gateway);
     }
     var _ = clock.schedule(Duration.ZERO, () -> blow.accept(victim));
     repairLater(
         next,
         () -> {
-          if (silenced) {
+          if (luck < 0.7) {
             cluster.network().heal();
           }
           victim.resume();
@@ -217,6 +225,7 @@ final class Nemesis {
           POWER_FAILURE,
           ORACLE_CRASH,
           ORACLE_PAUSE,
+          OUT_OF_CONSENSUS,
           PAUSE,
           CLOCK_JUMP,
           SLOW_DISK,

@@ -194,6 +194,7 @@ public final class Simulate implements Callable<Integer> {
         Duration.ofSeconds(seconds),
         bug,
         skipped,
+        Focus.NONE,
         witness);
   }
 }

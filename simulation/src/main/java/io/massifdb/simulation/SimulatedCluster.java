@@ -27,14 +27,15 @@ final class SimulatedCluster {
   private final List<SimulatedMachine> machines = new ArrayList<>();
   private int transfers;
 
-  SimulatedCluster(Timeline timeline, SeededRandom random, FaultPlan plan, InjectedBug bug) {
+  SimulatedCluster(
+      Timeline timeline, SeededRandom random, FaultPlan plan, InjectedBug bug, Focus focus) {
     network = new SimulatedNetwork(timeline, random.split("network"));
     List<NodeDescriptor> founders = new ArrayList<>();
     int count = random.split("size").chance(0.1) ? 5 : 3;
     for (int i = 1; i <= count; i++) {
       founders.add(descriptor(i));
     }
-    NodeSettings limits = TinyLimits.draw(random.split("limits"));
+    NodeSettings limits = TinyLimits.draw(random.split("limits"), focus);
     SeededRandom rates = random.split("clock rates");
     List<NodeDescriptor> nodes = new ArrayList<>(founders);
     nodes.addAll(latecomers(count, random.split("latecomers")));
@@ -99,6 +100,21 @@ final class SimulatedCluster {
     return machines.getFirst();
   }
 
+  /** A machine that holds the lease of some table's range, or else the first one. */
+  SimulatedMachine leader(SeededRandom choice) {
+    List<SimulatedMachine> leaders =
+        machines.stream()
+            .filter(machine ->
+                machine.replicas().stream()
+                    .anyMatch(status -> status.isLeaseholder() && isOfTables(status)))
+            .toList();
+    return leaders.isEmpty() ? machines.getFirst() : leaders.get(choice.nextInt(leaders.size()));
+  }
+
+  private static boolean isOfTables(ReplicaStatus status) {
+    return status.descriptor().span().start().compareTo(Keys.TABLES_START) >= 0;
+  }
+
   /** Half of the ranges get another leader. */
   void transferSome(SeededRandom choice) {
     for (SimulatedMachine machine : machines) {
@@ -117,8 +133,7 @@ final class SimulatedCluster {
   void mergeSome(SeededRandom choice) {
     for (SimulatedMachine machine : machines) {
       for (ReplicaStatus status : machine.replicas()) {
-        boolean ofTables = status.descriptor().span().start().compareTo(Keys.TABLES_START) >= 0;
-        if (status.isLeaseholder() && ofTables && choice.chance(0.5)) {
+        if (status.isLeaseholder() && isOfTables(status) && choice.chance(0.5)) {
           machine.merge(status.descriptor());
         }
       }

@@ -44,12 +44,14 @@ public final class Simulation {
     SeededRandom random = new SeededRandom(settings.seed());
     timeline = new Timeline(random.split("timeline"));
     timeline.setWitness(settings.witness());
-    FaultPlan drawn = FaultPlan.draw(random.split("plan"));
+    FaultPlan drawn = FaultPlan.draw(random.split("plan"), settings.focus());
     FaultPlan plan =
         settings.skipped().contains(SimulationSettings.BACKGROUND)
             ? drawn.withoutBackground()
             : drawn;
-    cluster = new SimulatedCluster(timeline, random.split("cluster"), plan, settings.bug());
+    cluster =
+        new SimulatedCluster(
+            timeline, random.split("cluster"), plan, settings.bug(), settings.focus());
     scheduler = new SimulatedScheduler(timeline, "world");
     VirtualClock clock = new VirtualClock(timeline, scheduler);
     crew =
@@ -59,7 +61,8 @@ public final class Simulation {
             scheduler,
             clock,
             random.split("clients"),
-            settings.workload().draw(random.split("workload")));
+            settings.workload().draw(random.split("workload")),
+            settings.focus());
     nemesis =
         new Nemesis(
             cluster, crew, plan, settings.skipped(), clock, random.split("nemesis"), timeline);

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param faults how long things may break, in virtual time
  * @param skipped numbers of faults that are left out, see {@link Nemesis}
+ * @param focus {@link Focus#NONE} but for the hunt after a bug that needs something rare
  * @param witness is told each event of the trace, to find where two runs part; null for nobody
  */
 public record SimulationSettings(
@@ -21,6 +22,7 @@ public record SimulationSettings(
     Duration faults,
     InjectedBug bug,
     Set<Integer> skipped,
+    Focus focus,
     @Nullable Consumer<String> witness) {
   public static final Duration FAULTS = Duration.ofSeconds(8);
 
@@ -30,11 +32,11 @@ public record SimulationSettings(
   /** A seed as it comes: with the workload that it draws. */
   public static SimulationSettings of(long seed) {
     return new SimulationSettings(
-        seed, WorkloadKind.of(seed), FAULTS, InjectedBug.NONE, Set.of(), null);
+        seed, WorkloadKind.of(seed), FAULTS, InjectedBug.NONE, Set.of(), Focus.NONE, null);
   }
 
   SimulationSettings without(Set<Integer> numbers) {
-    return new SimulationSettings(seed, workload, faults, bug, numbers, null);
+    return new SimulationSettings(seed, workload, faults, bug, numbers, focus, null);
   }
 
   /** The command line that runs this again. */

@@ -3,11 +3,14 @@ package io.massifdb.simulation;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.loop.LoopSettings;
+import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.server.allocator.AllocatorSettings;
 import io.massifdb.server.node.NodeSettings;
+import io.massifdb.simulation.Focus.TinyLimit;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.txnlayer.TransactionLimits;
 import java.time.Duration;
+import java.util.Set;
 
 /**
  * The settings of a run's nodes: the usual ones, with some limits so small that a run of seconds
@@ -17,32 +20,54 @@ import java.time.Duration;
 final class TinyLimits {
   private static final Duration SPLIT_CHECK = Duration.ofSeconds(2);
 
+  /**
+   * Where versions go after seconds, so does what is known of a commit: whoever seeks it for long
+   * holds its locks in vain.
+   */
+  private static final Duration FATE_SOUGHT = Duration.ofSeconds(2);
+
   private TinyLimits() {}
 
-  static NodeSettings draw(SeededRandom random) {
+  static NodeSettings draw(SeededRandom random, Focus focus) {
+    Set<TinyLimit> wanted = focus.limits();
     NodeSettings settings = NodeSettings.DEFAULT;
-    if (random.chance(0.7)) {
+    if (random.chance(0.7) || wanted.contains(TinyLimit.RECORD_TIMEOUT)) {
       settings = settings.withRecordTimeout(Duration.ofMillis(300L + random.nextInt(1_700)));
     }
-    if (random.chance(0.3)) {
+    if (random.chance(0.3) || wanted.contains(TinyLimit.TIMESTAMP_CACHE)) {
       settings = settings.withTimestampCacheEntries(2 + random.nextInt(60));
     }
-    if (random.chance(0.4)) {
+    if (random.chance(0.4) || wanted.contains(TinyLimit.TRANSACTIONS)) {
       settings = settings.withTransactions(transactions(random, settings.transactions()));
     }
-    if (random.chance(0.4)) {
-      settings = settings.withMvcc(mvcc(random));
+    if (random.chance(0.4) || wanted.contains(TinyLimit.VERSIONS)) {
+      settings =
+          settings
+              .withMvcc(mvcc(random))
+              .withSnapshotLease(Duration.ofMillis(200L + random.nextInt(3_000)))
+              .withTransactions(
+                  settings
+                      .transactions()
+                      .withBudgets(settings.transactions().requestBudget(), FATE_SOUGHT));
     }
-    if (random.chance(0.4)) {
+    if (random.chance(0.7)) {
+      settings = settings.withRows(rows(random));
+    }
+    if (random.chance(0.4) || wanted.contains(TinyLimit.LOG_FILES)) {
       settings = settings.withLog(log(random, settings.log()));
     }
-    if (random.chance(0.4)) {
+    if (random.chance(0.4) || wanted.contains(TinyLimit.LOGS)) {
       settings = settings.withLoop(loop(random, settings.loop()));
     }
-    if (random.chance(0.4)) {
+    if (random.chance(0.4) || wanted.contains(TinyLimit.RANGES)) {
       settings = ranges(random, settings);
     }
-    return random.chance(0.5) ? settings.withAllocator(allocator(random)) : settings;
+    if (random.chance(0.5) || wanted.contains(TinyLimit.ALLOCATOR)) {
+      settings = settings.withAllocator(allocator(random));
+    }
+    return random.chance(0.3) || wanted.contains(TinyLimit.CATALOG_LEASE)
+        ? settings.withCatalogLease(Duration.ofMillis(1_000L + random.nextInt(2_500)))
+        : settings;
   }
 
   private static TransactionLimits transactions(SeededRandom random, TransactionLimits limits) {
@@ -52,6 +77,9 @@ final class TinyLimits {
     }
     if (random.chance(0.5)) {
       tiny = tiny.withStagedKeys(1 + random.nextInt(3));
+    }
+    if (random.chance(0.5)) {
+      tiny = tiny.withPages(20L << random.nextInt(5));
     }
     return random.chance(0.5) ? tiny.withReadSpans(1 + random.nextInt(4)) : tiny;
   }
@@ -65,6 +93,12 @@ final class TinyLimits {
         Duration.ofMillis(300L + random.nextInt(2_000)),
         Duration.ofMillis(random.nextInt(3_000)),
         Duration.ofMillis(100L + random.nextInt(900)));
+  }
+
+  /** Blocks of one row to a few, so that tiny tables have many, and sometimes no room for them. */
+  private static RowCacheSettings rows(SeededRandom random) {
+    long bytes = random.chance(0.3) ? 200L << random.nextInt(6) : 1 << 20;
+    return new RowCacheSettings(bytes, 1 + random.nextInt(8), Duration.ofMillis(500));
   }
 
   private static LogSettings log(SeededRandom random, LogSettings usual) {

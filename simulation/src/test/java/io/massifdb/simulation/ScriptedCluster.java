@@ -22,8 +22,9 @@ final class ScriptedCluster {
       new SimulatedCluster(
           timeline,
           random.split("cluster"),
-          FaultPlan.draw(random.split("plan")).withoutBackground(),
-          InjectedBug.NONE);
+          FaultPlan.draw(random.split("plan"), Focus.NONE).withoutBackground(),
+          InjectedBug.NONE,
+          Focus.NONE);
 
   SimulatedCluster cluster() {
     return cluster;

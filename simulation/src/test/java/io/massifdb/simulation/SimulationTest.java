@@ -24,7 +24,13 @@ class SimulationTest {
     Outcome outcome =
         Simulation.run(
             new SimulationSettings(
-                seed, workload, SimulationSettings.FAULTS, InjectedBug.NONE, Set.of(), null));
+                seed,
+                workload,
+                SimulationSettings.FAULTS,
+                InjectedBug.NONE,
+                Set.of(),
+                Focus.NONE,
+                null));
     assertThat(outcome.failure()).as(outcome.report()).isEmpty();
   }
 
@@ -33,7 +39,8 @@ class SimulationTest {
   void aClusterUnderFaultsKeepsItsPromises(WorkloadKind workload) {
     Outcome outcome =
         Simulation.run(
-            new SimulationSettings(8, workload, FAULTS, InjectedBug.NONE, Set.of(), null));
+            new SimulationSettings(
+                8, workload, FAULTS, InjectedBug.NONE, Set.of(), Focus.NONE, null));
     assertThat(outcome.failure()).as(outcome.report()).isEmpty();
     assertThat(outcome.statistics().committed()).isPositive();
     assertThat(outcome.faults()).isNotEmpty();

@@ -1,5 +1,7 @@
 package io.massifdb.sqllogictest;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,26 +17,45 @@ import java.util.Map;
 final class Sample {
   static final int RECORDS_PER_FOLDER = 2_000;
 
+  /** The folder of select1 to select5. */
+  private static final String ROOT = "test";
+
   private Sample() {}
 
   /** A script and how many of its records to run. */
   record Part(ScriptSource source, int records) {}
 
   static List<Part> of(Corpus corpus) throws IOException {
+    Map<String, List<ScriptSource>> folders = folders(corpus);
     List<Part> parts = new ArrayList<>();
-    Map<String, List<ScriptSource>> folders = new LinkedHashMap<>();
-    for (ScriptSource source : corpus.find("**")) {
-      String folder = source.name().substring(0, source.name().lastIndexOf('/'));
-      if (folder.indexOf('/') < 0) {
-        parts.add(new Part(source, Integer.MAX_VALUE));
-      } else {
-        folders.computeIfAbsent(folder, _ -> new ArrayList<>()).add(source);
-      }
+    for (ScriptSource script : requireNonNull(folders.remove(ROOT))) {
+      parts.add(new Part(script, Integer.MAX_VALUE));
     }
     for (List<ScriptSource> scripts : folders.values()) {
       parts.addAll(firstOf(scripts));
     }
     return parts;
+  }
+
+  /** Whole scripts: so many percent of each folder, at least one, from all over it. */
+  static List<Part> share(Corpus corpus, int percent) {
+    List<Part> parts = new ArrayList<>();
+    for (List<ScriptSource> scripts : folders(corpus).values()) {
+      int count = Math.max(1, Math.ceilDiv(scripts.size() * percent, 100));
+      for (int i = 0; i < count; i++) {
+        parts.add(new Part(scripts.get(i * scripts.size() / count), Integer.MAX_VALUE));
+      }
+    }
+    return parts;
+  }
+
+  private static Map<String, List<ScriptSource>> folders(Corpus corpus) {
+    Map<String, List<ScriptSource>> folders = new LinkedHashMap<>();
+    for (ScriptSource source : corpus.find("**")) {
+      String folder = source.name().substring(0, source.name().lastIndexOf('/'));
+      folders.computeIfAbsent(folder, _ -> new ArrayList<>()).add(source);
+    }
+    return folders;
   }
 
   private static List<Part> firstOf(List<ScriptSource> scripts) throws IOException {

@@ -57,6 +57,12 @@ public final class SqlLogicTest implements Callable<Integer> {
   @Option(names = "--sample", description = "Run a sample of the corpus of about 75,000 records.")
   private boolean sample;
 
+  @Option(
+      names = "--share",
+      paramLabel = "PERCENT",
+      description = "Run that share of the scripts of each folder of the corpus.")
+  private int share;
+
   @Option(names = "--no-reset", description = "Leave the tables of schema public alone.")
   private boolean noReset;
 
@@ -109,7 +115,7 @@ public final class SqlLogicTest implements Callable<Integer> {
     try (Corpus corpus = Corpus.load()) {
       List<Sample.Part> parts = parts(corpus);
       if (parts.isEmpty()) {
-        System.err.println("sqllogictest: no script to run; name files or use --sample");
+        System.err.println("sqllogictest: no script to run; name files or use --sample or --share");
         return CommandLine.ExitCode.USAGE;
       }
       return runAll(parts);
@@ -123,6 +129,9 @@ public final class SqlLogicTest implements Callable<Integer> {
     List<Sample.Part> parts = new ArrayList<>();
     if (sample) {
       parts.addAll(Sample.of(corpus));
+    }
+    if (share > 0) {
+      parts.addAll(Sample.share(corpus, Math.min(share, 100)));
     }
     for (String file : files) {
       if (file.startsWith(Corpus.SCHEME)) {

@@ -32,6 +32,17 @@ class CorpusTest {
     }
   }
 
+  @Test
+  void aShareHasSomethingOfEveryFolder() throws IOException {
+    try (Corpus corpus = Corpus.load()) {
+      List<String> names =
+          Sample.share(corpus, 5).stream().map(part -> part.source().name()).toList();
+      assertThat(names).doesNotHaveDuplicates().hasSizeBetween(32, 70);
+      assertThat(folders(names)).containsExactlyInAnyOrderElementsOf(folders(corpus.names()));
+      assertThat(Sample.share(corpus, 100)).hasSize(622);
+    }
+  }
+
   private static List<String> folders(List<String> names) {
     return names.stream().map(n -> n.substring(0, n.lastIndexOf('/'))).distinct().toList();
   }

@@ -4,10 +4,12 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.seam.Transport.Lane;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -38,6 +40,9 @@ public final class SimulatedNetwork {
   private final Map<NodeId, SimulatedTransport> nodes = new TreeMap<>();
   private final Map<Direction, Link> links = new LinkedHashMap<>();
   private final Set<Direction> cut = new HashSet<>();
+  private final Map<NodeId, Channel> silenced = new HashMap<>();
+  private final Set<NodeId> held = new HashSet<>();
+  private final List<Runnable> late = new ArrayList<>();
   private final Map<Order, Long> lastArrival = new HashMap<>();
   private Link usual = Link.LAN;
   private Listener listener = (_, _, _) -> {};
@@ -83,22 +88,38 @@ public final class SimulatedNetwork {
     }
   }
 
-  /** Ends all cuts and all links' own settings. */
+  /** Loses what a node sends and gets on one channel; all else goes through. */
+  public void silence(NodeId node, Channel channel) {
+    silenced.put(node, channel);
+  }
+
+  /** What a node has sent and sends does not arrive before {@link #heal}. */
+  public void hold(NodeId node) {
+    held.add(node);
+  }
+
+  /** Ends all cuts and all links' own settings; what was held arrives now. */
   public void heal() {
     cut.clear();
     links.clear();
+    silenced.clear();
+    held.clear();
+    List<Runnable> arriving = List.copyOf(late);
+    late.clear();
+    arriving.forEach(Runnable::run);
   }
 
   /** Delivers (or loses) a message: {@code arrival} runs at the receiver. */
-  void carry(NodeId from, NodeId to, Lane lane, boolean mayDuplicate, Arrival arrival) {
+  void carry(NodeId from, NodeId to, Channel channel, boolean mayDuplicate, Arrival arrival) {
     Direction direction = new Direction(from, to);
     Link link = links.getOrDefault(direction, usual);
-    if (cut.contains(direction) || random.chance(link.loss)) {
+    boolean silent = silenced.get(from) == channel || silenced.get(to) == channel;
+    if (silent || cut.contains(direction) || random.chance(link.loss)) {
       return;
     }
     int copies = mayDuplicate && random.chance(link.duplication) ? 2 : 1;
     for (int i = 0; i < copies; i++) {
-      deliver(direction, lane, link, arrival);
+      deliver(direction, channel.lane(), link, arrival);
     }
   }
 
@@ -113,11 +134,19 @@ public final class SimulatedNetwork {
             at,
             "network",
             () -> {
-              SimulatedTransport receiver = nodes.get(direction.to);
-              if (receiver != null && !cut.contains(direction)) {
-                arrival.at(receiver);
+              if (held.contains(direction.from)) {
+                late.add(() -> arrive(direction, arrival));
+              } else {
+                arrive(direction, arrival);
               }
             });
+  }
+
+  private void arrive(Direction direction, Arrival arrival) {
+    SimulatedTransport receiver = nodes.get(direction.to);
+    if (receiver != null && !cut.contains(direction)) {
+      arrival.at(receiver);
+    }
   }
 
   /** A message is being received. */

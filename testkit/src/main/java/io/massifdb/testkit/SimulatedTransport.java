@@ -43,7 +43,7 @@ public final class SimulatedTransport implements Transport {
       network.carry(
           self,
           to,
-          channel.lane(),
+          channel,
           true,
           receiver -> receiver.handle(self, channel, payload, NoReply.INSTANCE));
     }
@@ -67,7 +67,7 @@ public final class SimulatedTransport implements Transport {
     network.carry(
         self,
         to,
-        channel.lane(),
+        channel,
         false,
         receiver -> receiver.handle(self, channel, payload, call.reply()));
     return answer;
@@ -132,7 +132,7 @@ public final class SimulatedTransport implements Transport {
           network.carry(
               to,
               self,
-              channel.lane(),
+              channel,
               false,
               _ ->
                   scheduler.run(() -> {

@@ -22,7 +22,9 @@ record KeyStride(Key prefix, long length) {
     return length > 0 ? new KeyStride(prefix, length) : null;
   }
 
-  /** Null when the key has another prefix, or will have after the step. */
+  /**
+   * The end of a span that long; null when the key has another prefix, or will have after the step.
+   */
   @Nullable Key after(Key key) {
     if (!key.startsWith(prefix)) {
       return null;
@@ -35,7 +37,7 @@ record KeyStride(Key prefix, long length) {
     for (int i = 0; i < DIGITS; i++) {
       bytes[prefix.length() + i] = (byte) (reached >>> (8 * (DIGITS - 1 - i)));
     }
-    return new Key(bytes);
+    return Key.guessedEnd(bytes);
   }
 
   KeyStride doubled() {

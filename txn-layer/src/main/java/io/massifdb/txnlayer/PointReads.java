@@ -1,6 +1,7 @@
 package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Answer.Reason;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
@@ -12,7 +13,6 @@ import io.massifdb.txnlayer.routing.RoutedAnswer;
 import io.massifdb.txnlayer.routing.SendOutcome;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +29,6 @@ final class PointReads {
   /** {@code check}: sees the running statement's writes and is guarded. */
   List<byte @Nullable []> get(
       List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean check) {
-    if (keys.size() == 1 && lock == LockStrength.NONE && mayBeginThere()) {
-      Answer.Value first = beginWith(keys.getFirst());
-      if (first != null) {
-        return Collections.singletonList(first.value());
-      }
-    }
     int position = check ? Integer.MAX_VALUE : state.statementStart;
     byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
     List<Integer> open = new ArrayList<>();
@@ -76,34 +70,49 @@ final class PointReads {
     return known;
   }
 
-  /** One that only reads has no writes to merge and validates nothing at its end. */
-  private boolean mayBeginThere() {
-    return state.readOnly && state.idIfBegun() == null && !state.gateway.sender().isOracleHere();
+  /** Who does not want to wait for a lock would hear of one that an answer lost has left behind. */
+  private boolean mayBeginWith(List<Request> requests, Spec spec) {
+    return requests.size() == 1
+        && (spec.lock() == LockStrength.NONE || spec.waitPolicy() == WaitPolicy.WAIT)
+        && state.idIfBegun() == null
+        && !state.gateway.sender().isOracleHere();
   }
 
   /**
    * The transaction's first read takes its begin timestamp with it: the leaseholder draws it. Null
-   * when that did not succeed at once; then the transaction has not begun.
+   * when the read is to be sent in the usual way: another transaction was in the way, and this one
+   * has begun; or no answer came, and it has not.
    */
-  private Answer.@Nullable Value beginWith(Key key) {
-    Request get = new Request.Get(key, LockStrength.NONE, WaitPolicy.WAIT);
-    SendOutcome outcome =
-        state
-            .gateway
-            .sender()
-            .sendToOneRange(
-                TransactionHeader.beginning(state.gateway.self()),
-                List.of(get),
-                state.deadline(),
-                state.cancellation);
-    if (!(outcome instanceof SendOutcome.Answered(List<Answer> answers, boolean _, Timestamp begin))
-        || begin == null
-        || !(answers.getFirst() instanceof Answer.Value value)) {
-      return null;
+  private @Nullable Answer beginWith(Request get, Spec spec) {
+    try (var _ = state.gateway.registry().beginning()) {
+      SendOutcome outcome =
+          state
+              .gateway
+              .sender()
+              .sendToOneRange(
+                  TransactionHeader.beginning(state.gateway.self()),
+                  List.of(get),
+                  state.deadline(),
+                  state.cancellation);
+      if (!(outcome
+              instanceof SendOutcome.Answered(List<Answer> answers, boolean _, Timestamp begin))
+          || begin == null) {
+        return null;
+      }
+      Answer answer = answers.getFirst();
+      boolean isDone = answer instanceof Answer.Value || isRefused(answer, Reason.NEWER_VERSION);
+      if (isDone || isRefused(answer, Reason.LOCK_NOT_AVAILABLE)) {
+        if (spec.lock() != LockStrength.NONE) {
+          state.noteLocked(get.span()); // first: the end of the transaction gives it back
+        }
+        state.begin(begin);
+      }
+      return isDone ? answer : null;
     }
-    state.begin(begin);
-    state.noteRead(KeySpan.of(key), false);
-    return value;
+  }
+
+  private static boolean isRefused(Answer answer, Reason why) {
+    return answer instanceof Answer.Refused(Reason reason, String _) && reason == why;
   }
 
   /** The value in the ranges, whatever the buffer holds, as a guarded read. */
@@ -133,11 +142,14 @@ final class PointReads {
     for (int i : open) {
       requests.add(new Request.Get(keys.get(i), spec.lock(), spec.waitPolicy()));
     }
+    Answer first = mayBeginWith(requests, spec) ? beginWith(requests.getFirst(), spec) : null;
     List<RoutedAnswer> answers =
-        state.sendPatiently(
-            state.header(position < 0 ? Integer.MAX_VALUE : position),
-            requests,
-            state.cancellation);
+        first != null
+            ? List.of(new RoutedAnswer(0, requests.getFirst(), first))
+            : state.sendPatiently(
+                state.header(position < 0 ? Integer.MAX_VALUE : position),
+                requests,
+                state.cancellation);
     state.writeThrough.requireAlive();
     List<Key> absent = new ArrayList<>();
     List<Key> present = new ArrayList<>();
@@ -191,10 +203,10 @@ final class PointReads {
     if (!(answer instanceof Answer.Refused refused)) {
       throw new AssertionError("a get was answered " + answer);
     }
-    if (refused.reason() == Answer.Reason.NEWER_VERSION) {
+    if (refused.reason() == Reason.NEWER_VERSION) {
       return true;
     }
-    if (refused.reason() == Answer.Reason.LOCK_NOT_AVAILABLE
+    if (refused.reason() == Reason.LOCK_NOT_AVAILABLE
         && spec.waitPolicy() == WaitPolicy.SKIP_LOCKED) {
       return false;
     }

@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * as read before the page is handed out.
  */
 final class RangeScanCursor implements ScanCursor {
-  private static final long CHUNK_BYTES = 1L << 20;
-
   /** Own writes sent with one page; the page ends where the next ones begin. */
   private static final int OVERLAY_MAX = 2_000;
 
@@ -98,10 +96,7 @@ final class RangeScanCursor implements ScanCursor {
             .gateway
             .sender()
             .sendToOneRange(
-                header,
-                List.of(request(spec, part, rowsLeft, overlay)),
-                deadline,
-                state.cancellation);
+                header, List.of(request(part, rowsLeft, overlay)), deadline, state.cancellation);
     if (spec.lock() != LockStrength.NONE) {
       part.all().forEach(state::noteLocked);
     }
@@ -127,14 +122,13 @@ final class RangeScanCursor implements ScanCursor {
     return page != null ? page : rangesAhead.take(start, snapshot);
   }
 
-  private static Request request(
-      ScanSpec spec, KeySpans part, long rowLimit, List<KeyValue> overlay) {
+  private Request request(KeySpans part, long rowLimit, List<KeyValue> overlay) {
     return new Request.Scan(
         part,
         spec.reverse(),
         spec.program(),
         rowLimit,
-        spec.chunkBytes() > 0 ? spec.chunkBytes() : CHUNK_BYTES,
+        spec.chunkBytes() > 0 ? spec.chunkBytes() : state.gateway.limits().pageBytesMax(),
         spec.lock(),
         spec.waitPolicy(),
         List.copyOf(overlay));
@@ -160,7 +154,7 @@ final class RangeScanCursor implements ScanCursor {
                 .sender()
                 .sendToOneRange(
                     header,
-                    List.of(request(spec, part, 0, List.of())),
+                    List.of(request(part, 0, List.of())),
                     Deadline.in(gateway.clock(), gateway.limits().requestBudget()),
                     cancellation);
     Key reached = ahead.end();

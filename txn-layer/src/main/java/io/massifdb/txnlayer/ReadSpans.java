@@ -4,9 +4,13 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * What was read and must still be true at the commit timestamp: disjoint spans, each with the
@@ -53,15 +57,39 @@ final class ReadSpans {
     return order > 0 || (order == 0 && other.validAt().equals(validAt));
   }
 
+  /**
+   * Closes half of the gaps, first those whose ends have most in common: rows of one table melt
+   * before a span reaches over to another one, or to the catalog, where any change would end the
+   * transaction.
+   */
   private void coarsen() {
     List<ReadSpan> all = all();
+    BitSet closed = new BitSet();
+    IntStream.range(0, all.size() - 1)
+        .boxed()
+        .sorted(
+            Comparator.comparingInt((Integer gap) -> -common(all.get(gap), all.get(gap + 1)))
+                .thenComparingInt(gap -> gap % 2))
+        .limit(all.size() / 2)
+        .forEach(closed::set);
     byStart.clear();
-    for (int i = 0; i < all.size(); i += 2) {
-      ReadSpan left = all.get(i);
-      ReadSpan right = all.get(Math.min(i + 1, all.size() - 1));
-      KeySpan span = new KeySpan(left.span().start(), right.span().end());
-      byStart.put(span.start(), new ReadSpan(span, Timestamp.min(left.validAt(), right.validAt())));
+    for (int i = 0; i < all.size(); i++) {
+      ReadSpan first = all.get(i);
+      Timestamp oldest = first.validAt();
+      while (closed.get(i)) {
+        i++;
+        oldest = Timestamp.min(oldest, all.get(i).validAt());
+      }
+      KeySpan span = new KeySpan(first.span().start(), all.get(i).span().end());
+      byStart.put(span.start(), new ReadSpan(span, oldest));
     }
+  }
+
+  /** Leading bytes that both sides of a gap share. */
+  private static int common(ReadSpan left, ReadSpan right) {
+    byte[] end = left.span().end().bytes();
+    int mismatch = Arrays.mismatch(end, right.span().start().bytes());
+    return mismatch < 0 ? end.length : mismatch;
   }
 
   boolean isEmpty() {

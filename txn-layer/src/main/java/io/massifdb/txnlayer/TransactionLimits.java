@@ -3,9 +3,10 @@ package io.massifdb.txnlayer;
 import java.time.Duration;
 
 /**
- * Bounds of a transaction at its gateway. {@code requestBudget}: how long ranges or the oracle may
- * stay unreachable before a call fails; {@code recoveryBudget}: how long the fate of a commit with
- * lost replies is sought before it is reported as ambiguous; {@code heartbeatTrust}: how long after
+ * Bounds of a transaction at its gateway. {@code pageBytesMax}: about what one answer of a scan
+ * holds, unless the scan tells; {@code requestBudget}: how long ranges or the oracle may stay
+ * unreachable before a call fails; {@code recoveryBudget}: how long the fate of a commit with lost
+ * replies is sought before it is reported as ambiguous; {@code heartbeatTrust}: how long after
  * sending an acknowledged heartbeat the record counts as alive, the ranges' timeout less a margin.
  */
 public record TransactionLimits(
@@ -14,6 +15,7 @@ public record TransactionLimits(
     int stagedKeysMax,
     long stagedKeyBytesMax,
     long onePhaseBytesMax,
+    long pageBytesMax,
     Duration requestBudget,
     Duration recoveryBudget,
     Duration heartbeatInterval,
@@ -25,6 +27,7 @@ public record TransactionLimits(
           1_000,
           256L << 10,
           3_400_000,
+          1L << 20,
           Duration.ofSeconds(30),
           Duration.ofSeconds(20),
           Duration.ofSeconds(1),
@@ -37,6 +40,7 @@ public record TransactionLimits(
         stagedKeysMax,
         stagedKeyBytesMax,
         onePhaseBytesMax,
+        pageBytesMax,
         request,
         recovery,
         heartbeatInterval,
@@ -50,6 +54,7 @@ public record TransactionLimits(
         stagedKeysMax,
         stagedKeyBytesMax,
         onePhaseBytesMax,
+        pageBytesMax,
         requestBudget,
         recoveryBudget,
         interval,
@@ -64,6 +69,7 @@ public record TransactionLimits(
         max,
         stagedKeyBytesMax,
         onePhaseBytesMax,
+        pageBytesMax,
         requestBudget,
         recoveryBudget,
         heartbeatInterval,
@@ -78,6 +84,7 @@ public record TransactionLimits(
         stagedKeysMax,
         stagedKeyBytesMax,
         onePhaseBytesMax,
+        pageBytesMax,
         requestBudget,
         recoveryBudget,
         heartbeatInterval,
@@ -92,6 +99,22 @@ public record TransactionLimits(
         stagedKeysMax,
         stagedKeyBytesMax,
         onePhaseBytesMax,
+        pageBytesMax,
+        requestBudget,
+        recoveryBudget,
+        heartbeatInterval,
+        heartbeatTrust);
+  }
+
+  /** Long scans are cut into pages of about this size. */
+  public TransactionLimits withPages(long bytesMax) {
+    return new TransactionLimits(
+        bufferBytesMax,
+        readSpansMax,
+        stagedKeysMax,
+        stagedKeyBytesMax,
+        onePhaseBytesMax,
+        bytesMax,
         requestBudget,
         recoveryBudget,
         heartbeatInterval,

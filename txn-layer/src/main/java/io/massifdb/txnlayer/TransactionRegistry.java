@@ -23,16 +23,26 @@ public final class TransactionRegistry {
   private final ConcurrentSkipListMap<TransactionId, Timestamp> live =
       new ConcurrentSkipListMap<>();
 
+  private final Beginnings beginnings = new Beginnings();
+
   void register(TransactionId id, Timestamp oldestSnapshot) {
     live.put(id, oldestSnapshot);
+    beginnings.begun(id);
   }
 
   void deregister(TransactionId id) {
+    beginnings.ended(id);
     live.remove(id);
   }
 
+  /** To be called before a transaction is begun by a range; closed when it is registered. */
+  Beginnings.OnItsWay beginning() {
+    return beginnings.send();
+  }
+
   public boolean isAlive(TransactionId id) {
-    return live.containsKey(id);
+    // In this order: one that is registered in between is found by the second look.
+    return beginnings.mayHold(id) || live.containsKey(id);
   }
 
   public int size() {

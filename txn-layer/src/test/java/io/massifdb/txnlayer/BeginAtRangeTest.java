@@ -1,18 +1,23 @@
 package io.massifdb.txnlayer;
 
+import static io.massifdb.txnlayer.World.bytes;
 import static io.massifdb.txnlayer.World.key;
 import static io.massifdb.txnlayer.World.text;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.routing.RangeCache;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A transaction that only reads lets the range of its first read draw its begin timestamp. */
+/** A transaction lets the range of its first read by key draw its begin timestamp. */
 @ExtendWith(InWorld.class)
 class BeginAtRangeTest implements InWorld.Inhabited {
   private final World world = new World(7);
@@ -104,10 +109,69 @@ class BeginAtRangeTest implements InWorld.Inhabited {
     assertThat(beginnings()).containsExactly(false);
   }
 
+  private void lock(Transaction transaction, WaitPolicy waitPolicy) {
+    assertThat(text(transaction.get(key("a"), LockStrength.EXCLUSIVE, waitPolicy))).isEqualTo("1");
+  }
+
   @Test
-  void whoMayWriteBeginsAtHome() {
+  void whoWritesLaterValidatesWhatItReadThere() {
+    known("a", "b");
+    Transaction transaction = world.begin();
+    transaction.get(key("a"));
+    assertThat(beginnings()).containsExactly(true);
+    world.write("a", "2");
+    world.read("b"); // the write of b is pushed above it: a must be valid there
+    transaction.put(key("b"), bytes("2"), null);
+    assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
+  }
+
+  @Test
+  void itsEndGivesBackTheLockOfTheFirstRead() {
     known("a");
-    world.begin().get(key("a"));
-    assertThat(beginnings()).containsExactly(false);
+    Transaction transaction = world.begin();
+    lock(transaction, WaitPolicy.WAIT);
+    assertThat(beginnings()).containsExactly(true);
+    transaction.rollback();
+    assertThat(world.ranges.sent(Request.ReleaseLocks.class)).hasSize(1);
+  }
+
+  /** Also when it cannot go on, because what it relies on ends before B. */
+  @Test
+  void aBeginThatComesTooLateGivesBackItsLock() {
+    known("a");
+    Transaction transaction = world.begin();
+    transaction.limitTo(() -> Timestamp.ofMillis(1));
+    assertThatThrownBy(() -> lock(transaction, WaitPolicy.WAIT))
+        .isInstanceOf(TransactionRetryException.class);
+    transaction.rollback();
+    assertThat(world.ranges.sent(Request.ReleaseLocks.class)).hasSize(1);
+    assertThat(world.registry.size()).isZero();
+  }
+
+  /** An answer that was lost may have left a lock, which only the wait finds out about. */
+  @Test
+  void whoWantsNoWaitBeginsAtHome() {
+    known("a");
+    lock(world.begin(), WaitPolicy.NO_WAIT);
+    lock(world.begin(), WaitPolicy.SKIP_LOCKED);
+    assertThat(beginnings()).containsExactly(false, false);
+  }
+
+  @Test
+  void withAnotherInTheWayItComesAgainInItsOwnName() {
+    known("a");
+    world.ranges.evaluator().block(key("a"));
+    world.ranges.before =
+        batch -> {
+          boolean again = !Objects.requireNonNull(batch.transaction()).isBeginning();
+          return again ? () -> world.ranges.evaluator().block(null) : null;
+        };
+    world.askedOracle = 0;
+    Transaction transaction = world.begin();
+    lock(transaction, WaitPolicy.WAIT);
+    assertThat(beginnings()).containsExactly(true, false);
+    assertThat(world.askedOracle).isZero();
+    assertThat(Objects.requireNonNull(world.ranges.log.getLast().transaction()).id())
+        .isEqualTo(transaction.id());
   }
 }

@@ -70,6 +70,26 @@ class CostBudgetTest implements InWorld.Inhabited {
             assertThat(Objects.requireNonNull(batch.transaction()).isBeginning()).isTrue());
   }
 
+  /** Two locked reads, two updates, commit: three rounds, and none to the oracle. */
+  @Test
+  void transferOfAGatewayWithoutTheOracle() {
+    Runnable transfer =
+        () -> {
+          world.forgetWhereTheOracleIs();
+          world.askedOracle = 0;
+          Transaction transaction = world.begin();
+          for (String each : List.of("a", "b", "a", "b")) {
+            transaction.beginStatement();
+            transaction.get(key(each), LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
+          }
+          transaction.put(key("a"), bytes("0"), transaction.readTimestamp());
+          transaction.put(key("b"), bytes("2"), transaction.readTimestamp());
+          transaction.commit();
+        };
+    assertThat(cost(transfer)).isEqualTo(new Cost(1, 3, 1));
+    assertThat(world.askedOracle).isZero();
+  }
+
   @Test
   void insert() {
     Runnable insert =

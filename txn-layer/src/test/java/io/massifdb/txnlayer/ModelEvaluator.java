@@ -49,6 +49,13 @@ final class ModelEvaluator {
   /** Attempts whose write program was answered without leaving a version. */
   private final Set<TransactionId> answered = new TreeSet<>();
 
+  private @Nullable Key blocked;
+
+  /** Somebody holds the key's lock from now on; null: nobody any more. */
+  void block(@Nullable Key key) {
+    blocked = key;
+  }
+
   /** A foreign intent is in the way. */
   private static final class Blocked extends RuntimeException {}
 
@@ -170,6 +177,9 @@ final class ModelEvaluator {
   private Answer get(TransactionHeader header, Request.Get get) {
     Timestamp at = header.readTimestamp();
     boolean locks = get.lock() != LockStrength.NONE;
+    if (locks && get.key().equals(blocked)) {
+      throw new Blocked();
+    }
     settle(get.key(), locks ? Timestamp.MAX : at, at, header.id());
     store.read(KeySpan.of(get.key()), at, header.id());
     var newest = store.newest(get.key());

@@ -175,6 +175,10 @@ final class ModelRanges implements RangeClient {
     TransactionHeader header = batch.transaction();
     Timestamp begin = header != null && header.isBeginning() ? oracle.get() : null;
     List<Answer> answers = evaluator.evaluate(begin == null ? batch : begun(batch, begin));
+    if (answers == null && begin != null) {
+      Answer refused = new Answer.Refused(Answer.Reason.LOCK_NOT_AVAILABLE, "in the way");
+      return new BatchResult.Answers(Collections.nCopies(batch.requests().size(), refused), begin);
+    }
     if (answers == null) {
       return blocked(batch.requests().size());
     }

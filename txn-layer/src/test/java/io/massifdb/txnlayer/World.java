@@ -25,6 +25,10 @@ final class World {
   final RangeSender sender;
   final TransactionRegistry registry = new TransactionRegistry();
   final GatewayTransactions transactions;
+
+  /** Requests of the gateway itself to the oracle. */
+  int askedOracle;
+
   private final AtomicLong issued = new AtomicLong(Timestamp.ofMillis(1_000).value());
 
   World(long seed) {
@@ -49,7 +53,10 @@ final class World {
         new GatewayTransactions(
             ModelRanges.NODE,
             sender,
-            _ -> draw(),
+            _ -> {
+              askedOracle++;
+              return draw();
+            },
             clock,
             scheduler,
             registry,

@@ -42,6 +42,17 @@ public interface ScanEvaluator {
      */
     boolean accept(byte[] key, byte[] value);
 
+    /**
+     * Offers the rows {@code from} to {@code to}, exclusively, of a block.
+     *
+     * @throws ProgramFailure when an expression fails on a row
+     */
+    default void accept(RowBlock rows, int from, int to) {
+      for (int row = from; row < to; row++) {
+        accept(rows.keys()[row], rows.values()[row]);
+      }
+    }
+
     /** Rows that passed so far, as far as they are tested; after {@link #finish} all. */
     long rows();
 

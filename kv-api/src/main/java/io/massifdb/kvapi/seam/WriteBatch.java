@@ -1,6 +1,7 @@
 package io.massifdb.kvapi.seam;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An ordered list of puts and deletes over the families. Its encoding is RocksDB's own write batch
@@ -103,6 +104,39 @@ public final class WriteBatch {
     }
   }
 
+  /** Calls the visitor for what each operation on a family touches, without the values. */
+  public void forEachSpan(Family family, SpanVisitor visitor) {
+    int[] position = {HEADER_BYTES};
+    while (position[0] < size) {
+      int tag = buffer[position[0]++] & 0xFF;
+      if (readVarint(position) != family.id()) {
+        skipBytes(position);
+        if (tag != DELETE) {
+          skipBytes(position);
+        }
+        continue;
+      }
+      byte[] key = readBytes(position);
+      switch (tag) {
+        case PUT -> {
+          skipBytes(position);
+          visitor.touched(key, null);
+        }
+        case DELETE -> visitor.touched(key, null);
+        case DELETE_RANGE -> visitor.touched(key, readBytes(position));
+        default -> throw new IllegalArgumentException("write batch tag " + tag);
+      }
+    }
+  }
+
+  /** Receives keys. */
+  public interface SpanVisitor {
+    /**
+     * @param end null: only {@code key}; else all of [key, end)
+     */
+    void touched(byte[] key, byte @Nullable [] end);
+  }
+
   /** Receives operations. */
   public interface Visitor {
     void put(Family family, byte[] key, byte[] value);
@@ -146,6 +180,11 @@ public final class WriteBatch {
         return value;
       }
     }
+  }
+
+  private void skipBytes(int[] position) {
+    int length = readVarint(position);
+    position[0] += length;
   }
 
   private byte[] readBytes(int[] position) {

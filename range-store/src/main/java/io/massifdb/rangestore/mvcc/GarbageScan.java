@@ -30,7 +30,9 @@ public final class GarbageScan implements AutoCloseable {
     this.threshold = threshold;
     iterator =
         reader.iterator(
-            Family.DATA, VersionKey.lowerBound(span.start()), VersionKey.upperBound(span.end()));
+            Family.DATA,
+            VersionKey.lowerBound(span.start()),
+            VersionKey.upperBound(reader, span.end()));
     iterator.seekToFirst();
   }
 

@@ -71,7 +71,9 @@ public final class MvccReader {
       KeySpan span, Timestamp from, Timestamp to, @Nullable TransactionId own) {
     try (EngineIterator iterator =
         engine.iterator(
-            Family.DATA, VersionKey.lowerBound(span.start()), VersionKey.upperBound(span.end()))) {
+            Family.DATA,
+            VersionKey.lowerBound(span.start()),
+            VersionKey.upperBound(engine, span.end()))) {
       iterator.seekToFirst();
       while (iterator.isValid()) {
         byte[] encoded = iterator.key();
@@ -96,10 +98,7 @@ public final class MvccReader {
 
   /** Would a border at {@code bound} separate versions of one row? */
   public boolean isInsideRow(Key bound) {
-    try (EngineIterator iterator = engine.iterator(Family.DATA, bound.bytes(), Key.MAX.bytes())) {
-      iterator.seekToFirst();
-      return iterator.isValid() && VersionKey.keyOf(iterator.key()).compareTo(bound) < 0;
-    }
+    return VersionKey.rowAcross(engine, bound) != null;
   }
 
   /** The intent at a key; without one the engine is not asked. */

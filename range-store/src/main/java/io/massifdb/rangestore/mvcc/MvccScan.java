@@ -105,6 +105,11 @@ public final class MvccScan {
     return conflicts;
   }
 
+  /** Nothing but versions is to be read, from the start of the spans on. */
+  public boolean isPlain() {
+    return layer.isEmpty() && conflicts.isEmpty() && cut == null && !spec.reverse();
+  }
+
   public Outcome run(Rows rows) {
     return run(reader, rows);
   }

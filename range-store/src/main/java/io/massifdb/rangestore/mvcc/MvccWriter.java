@@ -6,6 +6,8 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,12 +17,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MvccWriter {
   private final WriteBatch batch = new WriteBatch();
+  private final List<Key> writtenRows = new ArrayList<>();
   private Timestamp newest = Timestamp.ZERO;
   private boolean touchesIntents;
   private boolean deletesSpans;
 
   public void version(Key key, Timestamp at, TransactionId writer, byte @Nullable [] value) {
     batch.put(Family.DATA, VersionKey.encode(key, at), Version.encode(at, writer, value));
+    writtenRows.add(key);
     note(at);
   }
 
@@ -90,6 +94,11 @@ public final class MvccWriter {
 
   public boolean isEmpty() {
     return batch.isEmpty();
+  }
+
+  /** Where versions are laid. */
+  public List<Key> writtenRows() {
+    return writtenRows;
   }
 
   /** The largest timestamp laid. */

@@ -39,6 +39,10 @@ final class VersionCursor implements AutoCloseable {
   private byte @Nullable [] current;
 
   private Key key = Key.MIN;
+
+  /** Going forward: of the rows looked at. */
+  private Timestamp newest = Timestamp.ZERO;
+
   private byte[] value = {};
 
   VersionCursor(EngineReader reader, KeySpans spans, Timestamp at, boolean reverse) {
@@ -52,7 +56,9 @@ final class VersionCursor implements AutoCloseable {
     KeySpan hull = spans.hull();
     iterator =
         reader.iterator(
-            Family.DATA, VersionKey.lowerBound(hull.start()), VersionKey.upperBound(hull.end()));
+            Family.DATA,
+            VersionKey.lowerBound(hull.start()),
+            VersionKey.upperBound(reader, hull.end()));
     if (reverse) {
       iterator.seekToLast();
     } else {
@@ -88,7 +94,7 @@ final class VersionCursor implements AutoCloseable {
         if (!enterSpan(candidate)) {
           return false;
         }
-      } else if (VersionKey.timestampOf(encoded).isAfter(at)) {
+      } else if (isNewer(encoded)) {
         skipNewer(candidate);
       } else {
         byte[] live = Version.valueOf(iterator.value());
@@ -105,6 +111,22 @@ final class VersionCursor implements AutoCloseable {
       }
     }
     return false;
+  }
+
+  private boolean isNewer(byte[] encoded) {
+    Timestamp written = VersionKey.timestampOf(encoded);
+    newest = Timestamp.max(newest, written);
+    return written.isAfter(at);
+  }
+
+  /**
+   * Going forward: no version of the rows since the last call is newer, nor of deleted ones between
+   * them.
+   */
+  Timestamp takeNewest() {
+    Timestamp taken = newest;
+    newest = Timestamp.ZERO;
+    return taken;
   }
 
   /** The next span that does not end before the candidate; false when there is none. */

@@ -2,7 +2,11 @@ package io.massifdb.rangestore.mvcc;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.seam.EngineIterator;
+import io.massifdb.kvapi.seam.EngineReader;
+import io.massifdb.kvapi.seam.Family;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The engine key of a version: the row's key and 8 bytes, big-endian, of the complement of its
@@ -57,6 +61,13 @@ final class VersionKey {
     return start.bytes();
   }
 
+  /** At or below each row that has versions above a bound; the inverse of {@link #lowerBound}. */
+  static Key firstAbove(byte[] bound) {
+    int length = bound.length;
+    boolean isSuccessor = length > 0 && bound[length - 1] == 0;
+    return new Key(isSuccessor ? Arrays.copyOf(bound, length - 1) : bound);
+  }
+
   /** A bound that ends in 0 may be the successor of a key whose versions sort above the bound. */
   static byte[] upperBound(Key end) {
     int length = end.length();
@@ -64,5 +75,20 @@ final class VersionKey {
       return end.bytes();
     }
     return afterAllVersions(new Key(Arrays.copyOf(end.bytes(), length - 1)));
+  }
+
+  /** Of an end that may have been guessed, and then may extend the key of any row. */
+  static byte[] upperBound(EngineReader engine, Key end) {
+    Key cut = end.isGuessedEnd() ? rowAcross(engine, end) : null;
+    return cut == null ? upperBound(end) : afterAllVersions(cut);
+  }
+
+  /** The row below the bound that has versions above it. */
+  static @Nullable Key rowAcross(EngineReader engine, Key bound) {
+    try (EngineIterator iterator = engine.iterator(Family.DATA, bound.bytes(), Key.MAX.bytes())) {
+      iterator.seekToFirst();
+      Key row = iterator.isValid() ? keyOf(iterator.key()) : null;
+      return row != null && row.compareTo(bound) < 0 ? row : null;
+    }
   }
 }

@@ -1,12 +1,15 @@
 package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.CoordinatorStanding;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.rangestore.concurrency.HeldLock;
 import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.mvcc.MvccReader.FoundRecord;
 import io.massifdb.rangestore.mvcc.TransactionRecord;
@@ -19,12 +22,14 @@ import java.util.Map;
 /**
  * Finishes what coordinators left behind in a range and nobody met since: pushes the transactions
  * of old intents and records, resolves what has ended, and removes records by R10: COMMITTED when
- * all its intents are resolved, ABORTED at or below the record threshold.
+ * all its intents are resolved, ABORTED at or below the record threshold. Drops old locks whose
+ * gateway does not know their holder: the answer that granted them may have been lost.
  */
 final class AbandonedTransactions {
   private static final int INTENTS_MAX = 2_000;
   private static final int RECORDS_MAX = 1_000;
   private static final int RESOLVED_AT_ONCE = 100;
+  private static final int HOLDERS_MAX = 100;
   private static final Duration BUDGET = Duration.ofSeconds(5);
 
   private final Replica replica;
@@ -37,6 +42,7 @@ final class AbandonedTransactions {
 
   /** Looks after everything whose attempt began at or before {@code begun}. */
   void finish(Timestamp begun) {
+    locks(begun);
     intents(begun);
     for (FoundRecord found : replica.reader().records(replica.state().span(), begun, RECORDS_MAX)) {
       if (!replica.isLeaseholder()) {
@@ -44,6 +50,20 @@ final class AbandonedTransactions {
       }
       record(found);
     }
+  }
+
+  private void locks(Timestamp begun) {
+    Map<TransactionId, NodeId> holders = new LinkedHashMap<>();
+    for (HeldLock lock : replica.concurrency().heldLocks(KeySpan.ALL)) {
+      if (!lock.transaction().begin().isAfter(begun) && holders.size() < HOLDERS_MAX) {
+        holders.put(lock.transaction(), lock.gateway());
+      }
+    }
+    holders.forEach((holder, gateway) -> {
+      if (replica.services().statuses().standing(gateway, holder) == CoordinatorStanding.ENDED) {
+        replica.concurrency().release(holder, KeySpan.ALL);
+      }
+    });
   }
 
   private void intents(Timestamp begun) {

@@ -12,6 +12,7 @@ import io.massifdb.rangestore.loop.EngineSpan;
 import io.massifdb.rangestore.loop.RangeStateMachine;
 import io.massifdb.rangestore.mvcc.IntentIndex;
 import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.mvcc.RowCache;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Applier implements RangeStateMachine {
   private final RangeId range;
   private final Engine engine;
+  private final RowCache rows;
   private final Listener listener;
   private final IntentIndex intents = new IntentIndex();
   private volatile @Nullable RangeState state;
@@ -66,9 +68,10 @@ final class Applier implements RangeStateMachine {
     void destroyed();
   }
 
-  Applier(RangeId range, Engine engine, Listener listener) {
+  Applier(RangeId range, Engine engine, RowCache rows, Listener listener) {
     this.range = range;
     this.engine = engine;
+    this.rows = rows;
     this.listener = listener;
     load();
   }
@@ -207,6 +210,7 @@ final class Applier implements RangeStateMachine {
   }
 
   private void applied(Command command, WriteBatch writes) {
+    rows.applied(writes);
     if (command.touchesIntents()) {
       intents.follow(writes, listener::intentGone);
     }
@@ -271,6 +275,7 @@ final class Applier implements RangeStateMachine {
   public void installed(long index, long term) {
     installations.incrementAndGet();
     load();
+    rows.replaced(state().span());
     installations.incrementAndGet();
   }
 

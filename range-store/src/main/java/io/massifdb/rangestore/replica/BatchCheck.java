@@ -6,6 +6,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.WaitPolicy;
 import org.jspecify.annotations.Nullable;
 
 /** Batches that make no sense are refused before they touch anything: a peer may send any bytes. */
@@ -17,8 +18,8 @@ final class BatchCheck {
       return "empty batch";
     }
     TransactionHeader header = batch.transaction();
-    if (header != null && header.isBeginning() && !isPlainRead(batch)) {
-      return "a transaction can begin at a range with a read only";
+    if (header != null && header.isBeginning() && !mayBegin(batch)) {
+      return "a transaction can begin at a range with a read by key only";
     }
     int ends = 0;
     boolean rewrites = false;
@@ -50,9 +51,13 @@ final class BatchCheck {
         : null;
   }
 
-  private static boolean isPlainRead(BatchRequest batch) {
+  /** With plain reads, or one that wants a lock and is ready to wait for it. */
+  private static boolean mayBegin(BatchRequest batch) {
     return batch.requests().stream()
-        .allMatch(it -> it instanceof Request.Get get && get.lock() == LockStrength.NONE);
+        .allMatch(it ->
+            it instanceof Request.Get get
+                && (get.lock() == LockStrength.NONE
+                    || (get.waitPolicy() == WaitPolicy.WAIT && batch.requests().size() == 1)));
   }
 
   private static boolean isWholeTransaction(BatchRequest batch) {

@@ -37,9 +37,23 @@ final class BatchExecution {
   private final Attempt attempt = new Attempt();
   private final List<Key> scopedLocks = new ArrayList<>();
   private final List<Key> writtenKeys;
+  private final boolean begins;
   private boolean inDoubt;
 
   BatchExecution(Replica replica, BatchRequest batch, Deadline deadline) {
+    this(replica, batch, deadline, false);
+  }
+
+  /**
+   * The gateway does not know the transaction's id yet and could answer nobody who asks for it: it
+   * waits for nobody, but is told its id and comes again.
+   */
+  static BatchExecution beginning(Replica replica, BatchRequest batch, Deadline deadline) {
+    return new BatchExecution(replica, batch, deadline, true);
+  }
+
+  private BatchExecution(Replica replica, BatchRequest batch, Deadline deadline, boolean begins) {
+    this.begins = begins;
     this.replica = replica;
     this.batch = batch;
     this.deadline = deadline;
@@ -69,6 +83,11 @@ final class BatchExecution {
             return finished.result();
           }
           case Round.Met met -> {
+            if (begins) {
+              return all(
+                  new Answer.Refused(
+                      Answer.Reason.LOCK_NOT_AVAILABLE, "begun, but another is in the way"));
+            }
             Answer.Refused refused = await(met.obstacle());
             if (refused != null) {
               return all(refused);
@@ -213,12 +232,25 @@ final class BatchExecution {
   }
 
   private @Nullable Obstacle lockedKey() {
-    TransactionHeader header = batch.transaction();
-    if (header == null || writtenKeys.isEmpty()) {
+    if (batch.transaction() == null) {
       return null;
     }
-    Key key = replica.concurrency().firstBlocked(header.id(), writtenKeys, LockStrength.EXCLUSIVE);
+    // Looked at before the row is read: the mark of a read that has to wait would push the holder's
+    // commit above S, and so the version that the waiter finds in the end above its own.
+    for (Request request : batch.requests()) {
+      if (request instanceof Request.Get(Key key, LockStrength lock, WaitPolicy waitPolicy)
+          && lock != LockStrength.NONE
+          && waitPolicy != WaitPolicy.SKIP_LOCKED
+          && firstBlocked(List.of(key), lock) != null) {
+        return Obstacle.lock(key, lock, false, waitPolicy);
+      }
+    }
+    Key key = writtenKeys.isEmpty() ? null : firstBlocked(writtenKeys, LockStrength.EXCLUSIVE);
     return key == null ? null : Obstacle.lock(key, LockStrength.EXCLUSIVE, true, WaitPolicy.WAIT);
+  }
+
+  private @Nullable Key firstBlocked(List<Key> keys, LockStrength strength) {
+    return replica.concurrency().firstBlocked(header().id(), keys, strength);
   }
 
   private Turn turn(Tenure tenure, LatchHold hold, ClosingTracker.@Nullable Hold closing) {

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.mvcc.RowCache;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,8 +27,8 @@ final class Evaluator {
   private final PointWriteEvaluation pointWrites;
   private final RecordEvaluation records = new RecordEvaluation();
 
-  Evaluator(ScanEvaluator programs) {
-    reads = new ReadEvaluation(programs);
+  Evaluator(ScanEvaluator programs, RowCache cache) {
+    reads = new ReadEvaluation(programs, cache);
     pointWrites = new PointWriteEvaluation(programs);
   }
 

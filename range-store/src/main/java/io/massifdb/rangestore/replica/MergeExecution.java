@@ -195,6 +195,7 @@ final class MergeExecution {
    * When its coordinators spoke last is not known: every silence counts anew (R10).
    */
   private void cover(Tenure tenure, KeySpan span, Timestamp mark) {
+    tenure.written().raiseAll(mark);
     tenure.cache().add(span, mark, null);
     tenure.cache().add(LocalKeys.records(span), mark, null);
     tenure.liveness().forgetAll();

@@ -71,6 +71,7 @@ final class Proposer {
 
   private static byte[] encode(
       Tenure tenure, RangeEpoch epoch, MvccWriter writer, Command.Effects effects) {
+    tenure.written().note(writer.writtenRows(), writer.newest());
     return new Command(
             tenure.term(),
             0,

@@ -11,15 +11,18 @@ import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineIterator;
+import io.massifdb.rangestore.mvcc.CachedScan;
 import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.MvccScan;
+import io.massifdb.rangestore.mvcc.RowCache;
 import io.massifdb.rangestore.mvcc.Version;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +31,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadEvaluation {
   private final ScanEvaluator programs;
+  private final RowCache cache;
 
-  ReadEvaluation(ScanEvaluator programs) {
+  ReadEvaluation(ScanEvaluator programs, RowCache cache) {
     this.programs = programs;
+    this.cache = cache;
   }
 
   @Nullable Answer get(Turn turn, Request.Get get, int index) {
@@ -44,18 +49,23 @@ final class ReadEvaluation {
     if (intent != null && blocks(turn, intent, locks)) {
       return turn.conflict(conflict(turn, Map.of(key, intent), get.lock(), get.waitPolicy()));
     }
-    Answer.Value value = valueAt(turn, key, intent, at);
+    Version newest = locks ? turn.reader.newest(key) : null;
+    // Mostly there is nothing newer than S: then one look serves the lock and the value.
+    boolean isSeen = locks && (newest == null || !newest.timestamp().isAfter(at));
+    Answer.Value value =
+        valueAt(turn, intent, () -> isSeen ? newest : turn.reader.newestAtOrBelow(key, at));
     turn.tenure.cache().add(KeySpan.of(key), at, turn.own());
     if (turn.isBelowGcThreshold(at)) {
       return tooOld(turn, at);
     }
     if (locks) {
-      wish(turn, key, get.lock(), get.waitPolicy(), index);
+      turn.wishes.add(wish(turn, key, newest, get.lock(), get.waitPolicy(), index));
     }
     return value;
   }
 
-  private static Answer.Value valueAt(Turn turn, Key key, @Nullable Intent intent, Timestamp at) {
+  private static Answer.Value valueAt(
+      Turn turn, @Nullable Intent intent, Supplier<@Nullable Version> committed) {
     if (intent != null && intent.isOf(turn.own())) {
       Intent.Provisional visible = intent.visible(turn.header().readSequence());
       if (visible != null) {
@@ -63,7 +73,7 @@ final class ReadEvaluation {
         return new Answer.Value(own, own == null ? Timestamp.ZERO : intent.timestamp());
       }
     }
-    Version version = turn.reader.newestAtOrBelow(key, at);
+    Version version = committed.get();
     byte[] value = version == null ? null : version.value();
     return new Answer.Value(
         value, version == null || value == null ? Timestamp.ZERO : version.timestamp());
@@ -107,7 +117,8 @@ final class ReadEvaluation {
     }
     if (locks) {
       for (Key key : output.matchedKeys()) {
-        wish(turn, key, scan.lock(), scan.waitPolicy(), index);
+        Version newest = turn.reader.newest(key);
+        turn.wishes.add(wish(turn, key, newest, scan.lock(), scan.waitPolicy(), index));
       }
     }
     try {
@@ -131,12 +142,16 @@ final class ReadEvaluation {
    * Intents, snapshot and cache are dealt with under the latches; from then on writes in the span
    * go above S, and the versions at or below it stay as they are in the snapshot.
    */
-  private static MvccScan.Outcome scanSnapshot(
+  private MvccScan.Outcome scanSnapshot(
       Turn turn, Request.Scan scan, MvccScan prepared, ScanOutput output) {
-    try (Engine.Snapshot snapshot = turn.longRead().snapshot()) {
+    try (RowCache.Filling filling = cache.begin(scan.span());
+        Engine.Snapshot snapshot = turn.longRead().snapshot()) {
       note(turn, scan, null);
       turn.longRead().releaseLatches();
-      return prepared.run(turn.reader.over(snapshot), output);
+      MvccReader versions = turn.reader.over(snapshot);
+      return output instanceof CachedScan.Rows rows && prepared.isPlain() && !cache.isOff()
+          ? new CachedScan(versions, cache, filling, scan.spans(), turn.readTimestamp()).run(rows)
+          : prepared.run(versions, output);
     }
   }
 
@@ -179,14 +194,18 @@ final class ReadEvaluation {
         || (strength != LockStrength.NONE && turn.lockedByOthers.test(key, strength));
   }
 
-  private static void wish(
-      Turn turn, Key key, LockStrength strength, WaitPolicy waitPolicy, int index) {
-    Version newest = turn.reader.newest(key);
+  private static Turn.LockWish wish(
+      Turn turn,
+      Key key,
+      @Nullable Version newest,
+      LockStrength strength,
+      WaitPolicy waitPolicy,
+      int index) {
     boolean newer =
         newest != null
             && newest.timestamp().isAfter(turn.readTimestamp())
             && !newest.writer().equals(turn.own());
-    turn.wishes.add(new Turn.LockWish(key, strength, waitPolicy, index, newer));
+    return new Turn.LockWish(key, strength, waitPolicy, index, newer);
   }
 
   private static Answer tooOld(Turn turn, Timestamp at) {

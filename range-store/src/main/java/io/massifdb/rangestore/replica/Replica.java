@@ -84,10 +84,10 @@ public final class Replica {
     this.group = group;
     this.host = host;
     concurrency = new ConcurrencyControl(services.clock());
-    applier = new Applier(group.range(), services.engine(), new Events());
+    applier = new Applier(group.range(), services.engine(), services.rows(), new Events());
     tenures = new TenureKeeper(services, settings, group, applier, concurrency);
     proposer = new Proposer(group, services.closing());
-    evaluator = new Evaluator(services.programs());
+    evaluator = new Evaluator(services.programs(), services.rows());
     closing = new CloseExecution(this, applier);
     changedNanos = services.clock().monotonicNanos() - TIDY_AFTER_NANOS;
     garbage = new GarbageCollection(this, applier);
@@ -207,8 +207,8 @@ public final class Replica {
   }
 
   /**
-   * The first read of a transaction that only reads: B is drawn here, for it alone and after its
-   * request arrived (R1, R6), which saves its gateway a round to the oracle.
+   * The first read of a transaction: B is drawn here, for it alone and after its request arrived
+   * (R1, R6), which saves its gateway a round to the oracle.
    */
   private BatchResult begin(BatchRequest batch, TransactionHeader header, Deadline deadline) {
     if (!isLeaseholder()) {
@@ -222,10 +222,12 @@ public final class Replica {
             header.begunAt(begin),
             batch.requests(),
             batch.budgetMillis());
-    BatchResult result = new BatchExecution(this, begun, deadline).run();
-    return result instanceof BatchResult.Answers(List<Answer> answers, var _)
-        ? new BatchResult.Answers(answers, begin)
-        : result;
+    BatchResult result = BatchExecution.beginning(this, begun, deadline).run();
+    if (result instanceof BatchResult.Answers(List<Answer> answers, var _)) {
+      return new BatchResult.Answers(answers, begin);
+    }
+    concurrency.release(new TransactionId(begin), KeySpan.ALL); // nobody will hear of this B
+    return result;
   }
 
   private static boolean isOfOneNode(MergeStep step) {

@@ -5,7 +5,9 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.port.RowBlock;
 import io.massifdb.kvapi.port.ScanEvaluator;
+import io.massifdb.rangestore.mvcc.CachedScan;
 import io.massifdb.rangestore.mvcc.MvccScan;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +74,7 @@ abstract sealed class ScanOutput implements MvccScan.Rows {
     }
   }
 
-  private static final class Programmed extends ScanOutput {
+  private static final class Programmed extends ScanOutput implements CachedScan.Rows {
     private final Request.Scan scan;
     private final ScanEvaluator.Evaluation evaluation;
     private long visited;
@@ -90,9 +92,18 @@ abstract sealed class ScanOutput implements MvccScan.Rows {
         return enough;
       }
       matches(key);
-      return enough
-          || (scan.rowLimit() > 0 && evaluation.rows() >= scan.rowLimit())
-          || (scan.byteLimit() > 0 && evaluation.outputBytes() >= scan.byteLimit());
+      return enough || (scan.rowLimit() > 0 && evaluation.rows() >= scan.rowLimit()) || isTooLong();
+    }
+
+    @Override
+    public boolean accept(RowBlock rows, int from, int to) {
+      evaluation.accept(rows, from, to);
+      visited += to - from;
+      return visited >= VISITED_MAX || isTooLong();
+    }
+
+    private boolean isTooLong() {
+      return scan.byteLimit() > 0 && evaluation.outputBytes() >= scan.byteLimit();
     }
 
     @Override

@@ -10,11 +10,13 @@ import io.massifdb.kvapi.port.WaitsForSink;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.rangestore.mvcc.RowCache;
 
 /** What all replicas of a store share. */
 public record StoreServices(
     NodeId node,
     Engine engine,
+    RowCache rows,
     Clock clock,
     Scheduler scheduler,
     KvSender sender,

@@ -93,6 +93,7 @@ final class TenureKeeper {
           new Tenure(
               term.getAsLong(),
               new TimestampCache(settings.timestampCacheEntries(), mark),
+              new RecentWrites(mark),
               new RecordLiveness(services.clock(), settings.recordTimeout()),
               new ClosingTracker(applier.closed()));
       if (!holds(begun)) {

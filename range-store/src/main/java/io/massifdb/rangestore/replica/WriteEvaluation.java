@@ -75,7 +75,8 @@ final class WriteEvaluation {
     if (intent != null && intent.isPast(sequence)) {
       placement = new Placement.There(intent.timestamp());
     } else {
-      Version newest = turn.reader.newest(key);
+      Version newest =
+          !onlyIfAbsent && isUnwritten(turn, key, readAt) ? null : turn.reader.newest(key);
       Answer refusal = refusal(turn, key, newest, readAt);
       if (refusal == null && onlyIfAbsent) {
         refusal = failedCondition(turn, key, intent, newest);
@@ -83,6 +84,15 @@ final class WriteEvaluation {
       placement = refusal != null ? new Placement.Ended(refusal) : place(turn, key, intent, newest);
     }
     return new PlannedWrite(index, key, sequence, value, placement);
+  }
+
+  /**
+   * No version is at or above the attempt's begin or above what it read: none need be looked for.
+   */
+  private static boolean isUnwritten(Turn turn, Key key, @Nullable Timestamp readAt) {
+    Timestamp begin = turn.own().begin();
+    Timestamp since = readAt == null ? begin : Timestamp.min(begin, readAt);
+    return turn.tenure.written().isUnwrittenSince(key, since);
   }
 
   /** The definite answers that make a write impossible, in the order in which they count. */

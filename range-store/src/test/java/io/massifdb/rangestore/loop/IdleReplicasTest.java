@@ -132,7 +132,8 @@ class IdleReplicasTest {
             defaults.ownRangeBytes(),
             0,
             defaults.splitCheckInterval(),
-            defaults.mvcc());
+            defaults.mvcc(),
+            defaults.rows());
     RealSeams seams = new RealSeams();
     beneath.add(engine);
     beneath.add(seams);

@@ -64,6 +64,29 @@ class TenureTest {
     TestStore candidate = cluster.store(follower.id.value() % 3 + 1);
     cluster.network.isolate(leader.id);
     hearsOfHigherTerm(follower, candidate);
+    neverTwoLeases(leader, follower, candidate);
+  }
+
+  /** A store that starts does not know whom it promised its silence: it keeps it in any case. */
+  @Test
+  void aPromiseOutlivesARestart() {
+    cluster.put(RANGE, "k", "v");
+    cluster.agreed(1, 2, 3);
+    TestStore leader = cluster.leaseholder(RANGE);
+    TestStore follower = cluster.store(leader.id.value() % 3 + 1);
+    TestStore candidate = cluster.store(follower.id.value() % 3 + 1);
+    // The candidate has not heard the leader for long; all that speaks for him is the follower.
+    cluster.network.cut(leader.id, candidate.id);
+    cluster.timeline.runFor(Duration.ofSeconds(1));
+    assertThat(leader.loop().leaseTerm(RANGE)).isPresent();
+    cluster.network.isolate(leader.id);
+    follower.crash();
+    follower.start();
+    neverTwoLeases(leader, follower, candidate);
+  }
+
+  /** One follower asks the other for its vote until the leader, who is cut off, is replaced. */
+  private void neverTwoLeases(TestStore leader, TestStore follower, TestStore candidate) {
     candidate.group(RANGE).campaign();
     boolean changed =
         cluster.timeline.runUntil(

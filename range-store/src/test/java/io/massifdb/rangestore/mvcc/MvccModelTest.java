@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Family;
@@ -39,7 +40,8 @@ class MvccModelTest {
       @ForAll @IntRange(max = 12) int from,
       @ForAll @IntRange(min = 1, max = 12) int length,
       @ForAll @IntRange(max = 3) int limit,
-      @ForAll boolean afterFirst) {
+      @ForAll boolean afterFirst,
+      @ForAll boolean guessed) {
     fill(writes);
     for (int key = 0; key < 8; key++) {
       Version version = reader.newestAtOrBelow(key(key), new Timestamp(readAt));
@@ -47,7 +49,8 @@ class MvccModelTest {
           .isEqualTo(modelValue(key(key), readAt));
     }
     Key start = afterFirst ? key(from).next() : key(from);
-    Key end = afterFirst ? key(from + length).next() : key(from + length);
+    Key last = key(from + length);
+    Key end = guessed ? guessedAbove(last) : afterFirst ? last.next() : last;
     KeySpan span = new KeySpan(start, end);
     for (boolean reverse : new boolean[] {false, true}) {
       assertThat(scanInPages(span, reverse, readAt, limit))
@@ -111,9 +114,11 @@ class MvccModelTest {
       @ForAll @LongRange(max = 90) long low,
       @ForAll @LongRange(max = 90) long high,
       @ForAll @IntRange(max = 7) int from,
-      @ForAll @IntRange(min = 1, max = 8) int length) {
+      @ForAll @IntRange(min = 1, max = 8) int length,
+      @ForAll boolean guessed) {
     fill(writes);
-    KeySpan span = new KeySpan(key(from), key(from + length));
+    Key end = guessed ? guessedAbove(key(from + length - 1)) : key(from + length);
+    KeySpan span = new KeySpan(key(from), end);
     if (low <= high) {
       boolean expected =
           model.subMap(span.start(), span.end()).values().stream()
@@ -214,6 +219,11 @@ class MvccModelTest {
 
   private static String text(byte @Nullable [] value) {
     return value == null ? "" : new String(value, StandardCharsets.UTF_8);
+  }
+
+  /** Between versions of the row, if it has some. */
+  private static Key guessedAbove(Key row) {
+    return Key.guessedEnd(Keys.append(row, new byte[1]).bytes());
   }
 
   private static Key key(int number) {

@@ -12,6 +12,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
 import java.time.Duration;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The first read of a transaction that only reads: the leaseholder draws B for it. */
+/** The first read of a transaction: the leaseholder draws B for it. */
 class BeginningReadTest {
   private final ReplicaHarness h = new ReplicaHarness();
 
@@ -65,11 +66,12 @@ class BeginningReadTest {
   }
 
   @Test
-  void isRefusedForAnythingButReads() {
+  void isRefusedForAnythingButReadsByKeyThatCanWait() {
     KeySpan span = new KeySpan(key("a"), key("c"));
     List<Request> others =
         List.of(
-            new Request.Get(key("a"), LockStrength.SHARED, WaitPolicy.WAIT),
+            new Request.Get(key("a"), LockStrength.SHARED, WaitPolicy.NO_WAIT),
+            new Request.Get(key("a"), LockStrength.SHARED, WaitPolicy.SKIP_LOCKED),
             new Request.Put(key("a"), new byte[0], 1, null),
             new Request.Scan(span));
     for (Request other : others) {
@@ -79,6 +81,77 @@ class BeginningReadTest {
               Answer.Refused.class,
               refused -> assertThat(refused.reason()).isEqualTo(Answer.Reason.INVALID));
     }
+  }
+
+  private static Request.Get locked(String key, WaitPolicy waitPolicy) {
+    return new Request.Get(key(key), LockStrength.EXCLUSIVE, waitPolicy);
+  }
+
+  private BatchResult.Answers lock() {
+    return (BatchResult.Answers) begin(locked("a", WaitPolicy.WAIT));
+  }
+
+  private static Answer.Reason refusal(Answer answer) {
+    return ((Answer.Refused) answer).reason();
+  }
+
+  @Test
+  void holdsTheLockInItsOwnName() {
+    h.write("a", "1");
+    BatchResult.Answers first = lock();
+    assertThat(value(first, 0)).isEqualTo("1");
+    assertThat(refusal(h.begin().send(locked("a", WaitPolicy.NO_WAIT)).getFirst()))
+        .isEqualTo(Answer.Reason.LOCK_NOT_AVAILABLE);
+    Client itself = h.new Client(begin(first));
+    assertThat(itself.onePhase(itself.put("a", "2", itself.s)))
+        .isEqualTo(new Answer.Committed(itself.s));
+  }
+
+  /** Nobody who waits behind it could ask for it. */
+  @Test
+  void standsInNoQueueButIsToldItsName() {
+    h.write("a", "1");
+    Client holder = h.begin();
+    holder.send(locked("a", WaitPolicy.WAIT));
+    BatchResult.Answers refused = lock();
+    assertThat(refusal(refused.answers().getFirst())).isEqualTo(Answer.Reason.LOCK_NOT_AVAILABLE);
+    assertThat(h.at(key("a")).concurrency().waiters()).isZero();
+    holder.onePhase(holder.put("a", "2"));
+    Client itself = h.new Client(begin(refused));
+    assertThat(itself.send(locked("a", WaitPolicy.WAIT)).getFirst())
+        .isInstanceOf(Answer.Value.class);
+  }
+
+  @Test
+  void doesNotWaitForAnIntentEither() {
+    Client writer = h.begin();
+    Request.Put put = writer.put("a", "1");
+    writer.stage(List.of(put), put);
+    assertThat(refusal(read("a").answers().getFirst())).isEqualTo(Answer.Reason.LOCK_NOT_AVAILABLE);
+  }
+
+  /** The gateway does not know the B of an answer that was lost, and says so. */
+  @Test
+  void aLockWhoseAnswerWasLostGoesWhenSomebodyWaitsForIt() {
+    h.write("a", "1");
+    TransactionId lost = new TransactionId(begin(lock()));
+    h.disowned.add(lost);
+    assertThat(h.begin().send(locked("a", WaitPolicy.WAIT)).getFirst())
+        .isInstanceOf(Answer.Value.class);
+  }
+
+  @Test
+  void aLockWhoseAnswerWasLostGoesInTheEndWithoutAWaiterToo() throws InterruptedException {
+    h.write("a", "1");
+    TransactionId lost = new TransactionId(begin(lock()));
+    TransactionId living =
+        new TransactionId(begin((BatchResult.Answers) begin(locked("b", WaitPolicy.WAIT))));
+    h.disowned.add(lost);
+    Timestamp now = h.draw();
+    h.at(key("a")).collectGarbage(new GarbageWishes(Timestamp.ZERO, Timestamp.ZERO, now, 0));
+    assertThat(h.at(key("a")).concurrency().heldLocks(KeySpan.ALL))
+        .singleElement()
+        .satisfies(held -> assertThat(held.transaction()).isEqualTo(living));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.massifdb.rangestore.replica.ReplicaHarness.NEVER;
 import static io.massifdb.rangestore.replica.ReplicaHarness.key;
 import static io.massifdb.rangestore.replica.ReplicaHarness.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Answer;
@@ -18,10 +19,14 @@ import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.rangestore.concurrency.ConcurrencyControl;
+import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
+import io.massifdb.rangestore.concurrency.LatchSpan;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** The rules of the transaction protocol, as far as a leaseholder keeps them alone. */
@@ -212,6 +217,28 @@ class LeaseholderRulesTest {
     Client client = h.begin();
     assertThat(h.execute(client.header(), List.of(new Request.Get(key("a"))), Duration.ZERO))
         .isInstanceOf(BatchResult.NotLeaseholder.class);
+  }
+
+  @Test
+  void r7WhoHasWaitedLooksAtTheLeaseAgain() throws InterruptedException {
+    ConcurrencyControl concurrency = h.at(key("a")).concurrency();
+    Guard writing =
+        requireNonNull(
+            concurrency.acquire(List.of(LatchSpan.write(KeySpan.of(key("a")))), Duration.ZERO));
+    AtomicReference<BatchResult> answer = new AtomicReference<>();
+    Client client = h.begin();
+    List<Request> read = List.of(new Request.Get(key("a")));
+    Thread reader =
+        Thread.ofVirtual()
+            .start(() -> answer.set(h.execute(client.header(), read, Duration.ofMinutes(1))));
+    while (reader.getState() != Thread.State.WAITING
+        && reader.getState() != Thread.State.TIMED_WAITING) {
+      Thread.onSpinWait();
+    }
+    h.group("a").loseLease();
+    writing.release();
+    reader.join();
+    assertThat(answer.get()).isInstanceOf(BatchResult.NotLeaseholder.class);
   }
 
   // ---- R8 below Raft

@@ -359,6 +359,16 @@ class ProtocolScenariosTest {
   }
 
   @Test
+  void aWriteDoesNotTakeAForeignIntentForItsOwn() {
+    Client first = h.begin();
+    Request.Put put = first.put("a", "1");
+    first.stage(List.of(put, first.put("z", "1")), put);
+    Client second = h.begin();
+    second.budget = Duration.ofMillis(60);
+    assertThat(second.send(second.put("a", "2")).getFirst().toString()).contains("DEADLINE");
+  }
+
+  @Test
   void aVictimOfADeadlockIsRefused() {
     Client holder = h.begin();
     lock(holder, "a");

@@ -27,6 +27,8 @@ import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.ThreadTask;
 import io.massifdb.rangestore.mvcc.MvccWriter;
+import io.massifdb.rangestore.mvcc.RowCache;
+import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.testkit.MemoryEngine;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,6 +81,7 @@ final class ReplicaHarness implements ReplicaHost {
         new StoreServices(
             new NodeId(1),
             engine,
+            new RowCache(clock, RowCacheSettings.DEFAULT),
             clock,
             new ThreadScheduler(),
             this::send,

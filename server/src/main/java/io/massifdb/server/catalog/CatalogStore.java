@@ -65,10 +65,6 @@ import org.slf4j.LoggerFactory;
 public final class CatalogStore implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogStore.class);
 
-  /** How long a dead node holds a schema change up, at most. */
-  static final Duration LEASE = Duration.ofSeconds(10);
-
-  private static final Duration RENEWAL = Duration.ofSeconds(3);
   private static final Duration POLL = Duration.ofMillis(20);
 
   /** How long a node that is asked waits for its transactions before it says "not yet". */
@@ -90,6 +86,7 @@ public final class CatalogStore implements AutoCloseable {
   private final MetaEntries entries;
   private final NodeLeases leases;
   private final FenceEntries fences;
+  private final Duration leaseLength;
   private final Clock clock;
   private final Scheduler scheduler;
   private final CatalogPeers peers;
@@ -119,10 +116,15 @@ public final class CatalogStore implements AutoCloseable {
     CompletableFuture<byte[]> ask(NodeId node, byte[] message, Duration timeout);
   }
 
+  /**
+   * @param leaseLength how long a dead node holds a schema change up, at most; the same on all
+   *     nodes
+   */
   public CatalogStore(
       NodeId self,
       TransactionCoordinator transactions,
       KvSender sender,
+      Duration leaseLength,
       Clock clock,
       Scheduler scheduler,
       CatalogPeers peers) {
@@ -131,6 +133,7 @@ public final class CatalogStore implements AutoCloseable {
     this.entries = new MetaEntries(sender);
     this.leases = new NodeLeases(entries);
     this.fences = new FenceEntries(entries);
+    this.leaseLength = leaseLength;
     this.clock = clock;
     this.scheduler = scheduler;
     this.peers = peers;
@@ -229,7 +232,7 @@ public final class CatalogStore implements AutoCloseable {
         fences.all().forEach((table, entry) -> book.fence(table, new Fence(entry.nonce(), null)));
       }
       if (loadNewest()) {
-        book.renewed(until, started + LEASE.toNanos() * 9 / 10, unbroken);
+        book.renewed(until, started + leaseLength.toNanos() * 9 / 10, unbroken);
         lastPresent = written;
         book.forgetEnded(written);
       }
@@ -238,8 +241,8 @@ public final class CatalogStore implements AutoCloseable {
     }
   }
 
-  private static Timestamp later(Timestamp now) {
-    return Timestamp.ofMillis(now.millis() + LEASE.toMillis());
+  private Timestamp later(Timestamp now) {
+    return Timestamp.ofMillis(now.millis() + leaseLength.toMillis());
   }
 
   /** False while there is no catalog. */
@@ -602,7 +605,7 @@ public final class CatalogStore implements AutoCloseable {
       try {
         refresh();
         ownFences.forEach(this::prolong);
-        clock.sleep(RENEWAL);
+        clock.sleep(leaseLength.multipliedBy(3).dividedBy(10));
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         return;

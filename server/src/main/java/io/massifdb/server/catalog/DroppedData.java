@@ -45,6 +45,7 @@ public final class DroppedData implements AutoCloseable {
   private final RangeSender sender;
   private final GarbageHorizon horizon;
   private final Duration ttl;
+  private final Duration catalogLease;
   private final LeaderRounds rounds;
 
   public DroppedData(
@@ -54,11 +55,13 @@ public final class DroppedData implements AutoCloseable {
       LeaseView lease,
       Clock clock,
       Duration ttl,
-      Duration interval) {
+      Duration interval,
+      Duration catalogLease) {
     this.transactions = transactions;
     this.sender = sender;
     this.horizon = horizon;
     this.ttl = ttl;
+    this.catalogLease = catalogLease;
     this.rounds = new LeaderRounds("dropped data", clock, lease, interval, this::round);
   }
 
@@ -95,8 +98,8 @@ public final class DroppedData implements AutoCloseable {
     }
   }
 
-  private static Timestamp afterAllLeases(Timestamp seen) {
-    return new Timestamp(seen.value() + Timestamp.ofMillis(CatalogStore.LEASE.toMillis()).value());
+  private Timestamp afterAllLeases(Timestamp seen) {
+    return new Timestamp(seen.value() + Timestamp.ofMillis(catalogLease.toMillis()).value());
   }
 
   private void clear(Key entry, Timestamp gone) {

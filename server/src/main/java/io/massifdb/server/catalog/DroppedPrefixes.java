@@ -2,6 +2,7 @@ package io.massifdb.server.catalog;
 
 import io.massifdb.expression.KeyCodec;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
+import io.massifdb.sqlfrontend.catalog.DatabaseDescriptor;
 import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
 import io.massifdb.sqlfrontend.catalog.Relation;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
@@ -12,7 +13,10 @@ import java.util.List;
 final class DroppedPrefixes {
   private DroppedPrefixes() {}
 
-  /** Prefixes of the keys of dropped tables, and of dropped indexes of tables that stay. */
+  /**
+   * Prefixes of the keys of dropped tables and databases, and of dropped indexes of tables that
+   * stay.
+   */
   static List<byte[]> between(CatalogSnapshot before, CatalogSnapshot after) {
     List<byte[]> dropped = new ArrayList<>();
     for (Relation relation : before.relations()) {
@@ -28,6 +32,12 @@ final class DroppedPrefixes {
             dropped.add(KeyCodec.indexPrefix(table.id(), index.id()));
           }
         }
+      }
+    }
+    for (DatabaseDescriptor database : before.databases()) {
+      if (after.database(database.id()).isEmpty()) {
+        // Of its large objects.
+        dropped.add(KeyCodec.tablePrefix(database.id()));
       }
     }
     return dropped;

@@ -124,7 +124,8 @@ public final class StartCommand implements Callable<Integer> {
           certificates == null ? null : new Certificates(certificates),
           rangeSplitBytes,
           gcTtl,
-          deadAfter);
+          deadAfter,
+          1);
     } catch (IllegalArgumentException e) {
       throw usage(String.valueOf(e.getMessage()));
     }

@@ -52,7 +52,8 @@ public final class EmbeddedCluster implements AutoCloseable {
                     null,
                     NodeConfiguration.RANGE_SPLIT_BYTES,
                     NodeConfiguration.GC_TTL,
-                    NodeConfiguration.DEAD_AFTER)));
+                    NodeConfiguration.DEAD_AFTER,
+                    count + 1)));
       }
       nodes.getFirst().initialise("");
       nodes.forEach(node -> node.ready().join());

@@ -66,8 +66,16 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     this.protocol = new PgConnection(this, decoder, new MessageWriter(this::send));
   }
 
-  void start() {
-    Thread.ofVirtual().name("session").start(this::run);
+  void start(Runnable whenEnded) {
+    Thread.ofVirtual()
+        .name("session")
+        .start(() -> {
+          try {
+            run();
+          } finally {
+            whenEnded.run();
+          }
+        });
   }
 
   // ---- the event loop's side

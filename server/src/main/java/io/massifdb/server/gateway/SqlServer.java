@@ -69,9 +69,9 @@ public final class SqlServer implements AutoCloseable {
               protected void initChannel(SocketChannel channel) {
                 SqlConnection connection = new SqlConnection(SqlServer.this, channel);
                 connections.add(connection);
-                channel.closeFuture().addListener(_ -> connections.remove(connection));
                 channel.pipeline().addLast(connection);
-                connection.start();
+                // It writes to the channel as long as it runs, whoever has closed that.
+                connection.start(() -> connections.remove(connection));
               }
             })
         .bind(HostAndPort.parse(listen).resolve())

@@ -136,9 +136,16 @@ public final class Node implements ClusterService, AutoCloseable {
         new OracleClient(transport, seams.clock(), seams.scheduler(), ranges, oracleServer);
     DeadlockServer deadlockServer = new DeadlockServer(localRanges, seams.clock());
     TransactionRegistry liveTransactions = new TransactionRegistry();
-    SnapshotServer snapshotServer = new SnapshotServer(localRanges, seams.clock());
+    SnapshotServer snapshotServer =
+        new SnapshotServer(localRanges, seams.clock(), settings.snapshotLease());
     this.snapshots =
-        new SnapshotClient(transport, seams.clock(), ranges, liveTransactions, snapshotServer);
+        new SnapshotClient(
+            transport,
+            seams.clock(),
+            ranges,
+            liveTransactions,
+            snapshotServer,
+            settings.snapshotLease());
     this.transactions =
         new GatewayTransactions(
             self.id(),
@@ -150,7 +157,13 @@ public final class Node implements ClusterService, AutoCloseable {
             settings.transactions());
     this.catalog =
         new CatalogStore(
-            self.id(), transactions, sender, seams.clock(), seams.scheduler(), this::askCatalog);
+            self.id(),
+            transactions,
+            sender,
+            settings.catalogLease(),
+            seams.clock(),
+            seams.scheduler(),
+            this::askCatalog);
     this.registry =
         new NodeRegistry(
             catalog.entries(),
@@ -189,7 +202,8 @@ public final class Node implements ClusterService, AutoCloseable {
             localRanges,
             seams.clock(),
             settings.mvcc().gcTtl(),
-            settings.mvcc().gcInterval());
+            settings.mvcc().gcInterval(),
+            settings.catalogLease());
     this.status =
         new ClusterStatus(
             transport, seams.clock(), addresses, store::replicas, registry::standings);
@@ -248,7 +262,8 @@ public final class Node implements ClusterService, AutoCloseable {
         settings.ownRangeBytes(),
         settings.mergeBytes(),
         settings.splitCheckInterval(),
-        settings.mvcc());
+        settings.mvcc(),
+        settings.rows());
   }
 
   private SqlServices services(Metrics metrics, NodeSettings settings) throws IOException {

@@ -3,6 +3,7 @@ package io.massifdb.server.node;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.loop.LoopSettings;
+import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.server.allocator.AllocatorSettings;
 import io.massifdb.txnlayer.TransactionLimits;
 import java.time.Duration;
@@ -21,7 +22,11 @@ import java.util.function.Consumer;
  * @param log sizes of the Raft log's files
  * @param loop times and limits of its groups
  * @param mvcc how long old versions are kept and how far behind ranges close
+ * @param rows how much of what scans read stays in memory
  * @param allocator when and how replicas and leases move
+ * @param catalogLease how long a dead node holds a schema change up, at most; the same on all nodes
+ * @param snapshotLease how long the snapshots of a gateway that is silent are protected from the
+ *     garbage collection; the same on all nodes
  */
 public record NodeSettings(
     long rangeSplitBytes,
@@ -35,7 +40,10 @@ public record NodeSettings(
     LogSettings log,
     LoopSettings loop,
     MvccSettings mvcc,
-    AllocatorSettings allocator) {
+    RowCacheSettings rows,
+    AllocatorSettings allocator,
+    Duration catalogLease,
+    Duration snapshotLease) {
   private static final int MERGED_PART_OF_OWN = 4;
 
   public static final NodeSettings DEFAULT =
@@ -51,7 +59,10 @@ public record NodeSettings(
           LogSettings.DEFAULT,
           LoopSettings.DEFAULT,
           MvccSettings.DEFAULT,
-          AllocatorSettings.DEFAULT);
+          RowCacheSettings.DEFAULT,
+          AllocatorSettings.DEFAULT,
+          Duration.ofSeconds(10),
+          Duration.ofSeconds(10));
 
   /** Also merges only what is far from being split again. */
   public NodeSettings withRangeSplitBytes(long bytes) {
@@ -103,8 +114,20 @@ public record NodeSettings(
     return with(it -> it.mvcc = settings);
   }
 
+  public NodeSettings withRows(RowCacheSettings settings) {
+    return with(it -> it.rows = settings);
+  }
+
   public NodeSettings withAllocator(AllocatorSettings settings) {
     return with(it -> it.allocator = settings);
+  }
+
+  public NodeSettings withCatalogLease(Duration lease) {
+    return with(it -> it.catalogLease = lease);
+  }
+
+  public NodeSettings withSnapshotLease(Duration lease) {
+    return with(it -> it.snapshotLease = lease);
   }
 
   private NodeSettings with(Consumer<Draft> change) {
@@ -126,7 +149,10 @@ public record NodeSettings(
     LogSettings log;
     LoopSettings loop;
     MvccSettings mvcc;
+    RowCacheSettings rows;
     AllocatorSettings allocator;
+    Duration catalogLease;
+    Duration snapshotLease;
 
     Draft(NodeSettings from) {
       rangeSplitBytes = from.rangeSplitBytes;
@@ -140,7 +166,10 @@ public record NodeSettings(
       log = from.log;
       loop = from.loop;
       mvcc = from.mvcc;
+      rows = from.rows;
       allocator = from.allocator;
+      catalogLease = from.catalogLease;
+      snapshotLease = from.snapshotLease;
     }
 
     NodeSettings settings() {
@@ -156,7 +185,10 @@ public record NodeSettings(
           log,
           loop,
           mvcc,
-          allocator);
+          rows,
+          allocator,
+          catalogLease,
+          snapshotLease);
     }
   }
 }

@@ -4,6 +4,7 @@ import static io.massifdb.server.schema.SchemaContext.last;
 import static io.massifdb.server.schema.TableAlterations.change;
 import static io.massifdb.server.schema.TableAlterations.column;
 import static io.massifdb.server.schema.TableAlterations.store;
+import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.Quoting;
 import io.massifdb.expression.SqlException;
@@ -235,11 +236,6 @@ final class ColumnChanges {
           "column \"%s\" of relation \"%s\" already exists".formatted(newName, table.name()));
     }
     ColumnDescriptor old = column(table, column);
-    if (!table.isView()
-        && !Dependencies.viewsOverColumn(table, old.name(), context.catalog()).isEmpty()) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "a column that a view reads cannot be renamed yet");
-    }
     TableDescriptor changed =
         table
             .withColumn(old.id(), it -> it.withName(newName))
@@ -266,7 +262,21 @@ final class ColumnChanges {
                 other.id(), it -> it.withDefault(renamed(sql, old.name(), newName, table)));
       }
     }
-    return store(changed, context);
+    SchemaChange change = store(changed, context);
+    CatalogSnapshot catalog = change.catalog();
+    for (TableDescriptor view :
+        Dependencies.viewsOverColumn(table, old.name(), context.catalog())) {
+      String query = requireNonNull(view.viewSql());
+      String followed = context.values().renamed(query, table, old.id(), change.catalog());
+      if (followed == null) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "column \"%s\" cannot be renamed because of how view %s reads it"
+                .formatted(old.name(), view.name()));
+      }
+      catalog = catalog.with(view.withViewSql(followed).withVersion(view.version() + 1));
+    }
+    return change.then(SchemaChange.of(catalog));
   }
 
   private static String renamed(

@@ -64,7 +64,8 @@ final class Dependencies {
     catalog = catalog.withoutRelation(relation.id());
     return switch (relation) {
       case TableDescriptor table -> withoutOwnedSequences(table, catalog);
-      case SequenceDescriptor sequence -> withoutDefault(sequence, catalog);
+      case SequenceDescriptor sequence ->
+          SequenceUses.withoutDefaults(sequence, withoutOwned(sequence, catalog));
       case TypeDescriptor _ -> catalog;
     };
   }
@@ -119,16 +120,20 @@ final class Dependencies {
     return result;
   }
 
-  private static CatalogSnapshot withoutDefault(
+  /** The column that owned the sequence owns none. */
+  private static CatalogSnapshot withoutOwned(
       SequenceDescriptor sequence, CatalogSnapshot catalog) {
     return catalog
         .table(sequence.ownerTableId())
+        .filter(owner ->
+            owner
+                .findColumn(sequence.ownerColumnId())
+                .filter(column -> column.ownedSequenceId() == sequence.id())
+                .isPresent())
         .map(owner ->
             catalog.with(
                 owner
-                    .withColumn(
-                        sequence.ownerColumnId(),
-                        column -> column.withDefault(null).withOwnedSequence(0))
+                    .withColumn(sequence.ownerColumnId(), column -> column.withOwnedSequence(0))
                     .withVersion(owner.version() + 1)))
         .orElse(catalog);
   }

@@ -33,7 +33,7 @@ final class Drops {
     for (SqlIdentifier name : statement.names()) {
       change = change.then(drop(statement, name, leaving, context.with(change.catalog())));
     }
-    return change;
+    return statement.cascade() ? Cascades.told(change, leaving, context) : change;
   }
 
   private static SchemaChange drop(
@@ -92,20 +92,8 @@ final class Drops {
           "Use DROP %s to remove a %s."
               .formatted(word(kindOf(relation)).toUpperCase(Locale.ROOT), word(kindOf(relation))));
     }
-    if (relation instanceof SequenceDescriptor sequence && sequence.ownerTableId() != 0) {
-      TableDescriptor owner = context.catalog().table(sequence.ownerTableId()).orElse(null);
-      if (owner != null && !statement.cascade()) {
-        throw new SqlException(
-            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-            "cannot drop sequence " + sequence.name() + " because other objects depend on it",
-            "default value for column "
-                + owner.column(sequence.ownerColumnId()).name()
-                + " of table "
-                + owner.name()
-                + " depends on sequence "
-                + sequence.name(),
-            "Use DROP ... CASCADE to drop the dependent objects too.");
-      }
+    if (relation instanceof SequenceDescriptor sequence) {
+      SequenceUses.requireNone(sequence, statement.cascade(), context.catalog());
     }
     boolean ownsSchema =
         context.catalog().schema(relation.schemaId()).stream()

@@ -55,6 +55,7 @@ final class IndexDefinition {
       keys.add(new IndexColumn(column.id(), element.descending(), element.nullsFirst()));
       parts.add(named == null ? nameOf(element.expression().sql()) : column.name());
     }
+    statement.include().forEach(included -> parts.add(last(included)));
     parts.add("idx");
     SqlIdentifier given = statement.name();
     String name =

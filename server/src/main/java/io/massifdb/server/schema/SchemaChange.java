@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a definition changes.
@@ -138,6 +139,19 @@ public record SchemaChange(
             List.of()));
   }
 
+  SchemaChange with(Notice notice) {
+    return then(
+        new SchemaChange(
+            catalog,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(notice)));
+  }
+
   /**
    * A column that was replaced by one of another type.
    *
@@ -162,7 +176,12 @@ public record SchemaChange(
   /** A sequence that goes on at another value. */
   public record Restart(SequenceDescriptor sequence, long value) {}
 
-  public record Notice(String sqlState, String message) {}
+  /** What the client is told. */
+  public record Notice(String sqlState, String message, @Nullable String detail) {
+    Notice(String sqlState, String message) {
+      this(sqlState, message, null);
+    }
+  }
 
   static SchemaChange of(CatalogSnapshot catalog) {
     return new SchemaChange(
@@ -170,15 +189,7 @@ public record SchemaChange(
   }
 
   static SchemaChange nothing(CatalogSnapshot catalog, String sqlState, String message) {
-    return new SchemaChange(
-        catalog,
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(new Notice(sqlState, message)));
+    return of(catalog).with(new Notice(sqlState, message));
   }
 
   /** This change, then another that was computed upon it. */

@@ -50,6 +50,18 @@ public record SchemaContext(
 
     /** A condition over a value of the type, which it calls VALUE; the value is column 0. */
     Expression condition(String sql, SqlType type);
+
+    /** A query with the columns in place of `*`. */
+    String withoutStars(String query);
+
+    /**
+     * A query that reads the table, after a column was renamed; null when it cannot follow.
+     *
+     * @param table under the old name
+     * @param after the catalog with the new one
+     */
+    @Nullable String renamed(
+        String query, TableDescriptor table, int columnId, CatalogSnapshot after);
   }
 
   SchemaContext with(CatalogSnapshot changed) {
@@ -235,8 +247,13 @@ public record SchemaContext(
     return CatalogNames.relation(parts, catalog, databaseId, searchPath);
   }
 
-  /** The text of a query that means the same relations under every search path. */
-  String withSchemas(String query) {
+  /** The text of a view's query: it means the same whatever comes later. */
+  String settled(String query) {
+    return values.withoutStars(withSchemas(query));
+  }
+
+  /** It means the same relations under every search path. */
+  private String withSchemas(String query) {
     return RelationNames.replace(
         query,
         parts ->

@@ -13,6 +13,7 @@ import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
 import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
 import io.massifdb.sqlfrontend.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.sqlfrontend.catalog.TableProperties;
 import io.massifdb.sqlfrontend.parser.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -192,11 +193,14 @@ public final class SchemaStatements {
                 schema.id(),
                 name,
                 columns,
-                context.withSchemas(statement.querySql()),
+                context.settled(statement.querySql()),
                 context.user())
-            .withVersion(existing.map(Relation::version).orElse(0L) + 1);
+            .withVersion(existing.map(Relation::version).orElse(0L) + 1)
+            .withProperties(TableProperties.NONE.withCheckOption(statement.checkOption()));
     if (existing.orElse(null) instanceof TableDescriptor replaced) {
-      view = view.withProperties(replaced.properties()).withOwner(replaced.owner());
+      view =
+          view.withProperties(replaced.properties().withCheckOption(statement.checkOption()))
+              .withOwner(replaced.owner());
       // Scripts often say again what is there: no new version of the catalogue, no new plans.
       if (view.withVersion(replaced.version()).equals(replaced)) {
         return SchemaChange.of(context.catalog());

@@ -1,6 +1,7 @@
 package io.massifdb.server.schema;
 
 import static io.massifdb.server.schema.SchemaContext.last;
+import static java.util.stream.Collectors.toSet;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -15,6 +16,7 @@ import io.massifdb.sqlfrontend.catalog.TypeDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.parser.Statement.AlterAction;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlIdentifier;
 
@@ -31,7 +33,26 @@ final class TableAlterations {
         name = newName;
       }
     }
-    return change;
+    if (statement.actions().stream().anyMatch(TableAlterations::moves)) {
+      change = MovedRelations.followed(change, context);
+    }
+    Set<Long> asked =
+        context.findRelation(statement.name()).stream().map(Relation::id).collect(toSet());
+    return statement.actions().stream().anyMatch(TableAlterations::cascades)
+        ? Cascades.told(change, asked, context)
+        : change;
+  }
+
+  private static boolean moves(AlterAction action) {
+    return action instanceof AlterAction.RenameTo || action instanceof AlterAction.SetSchema;
+  }
+
+  private static boolean cascades(AlterAction action) {
+    return switch (action) {
+      case AlterAction.DropColumn drop -> drop.cascade();
+      case AlterAction.DropConstraint drop -> drop.cascade();
+      default -> false;
+    };
   }
 
   private static SchemaChange alter(

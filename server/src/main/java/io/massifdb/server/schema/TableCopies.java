@@ -132,8 +132,8 @@ final class TableCopies {
     if (!copy.has(Including.INDEXES)) {
       return;
     }
-    for (IndexDescriptor index : source.publicIndexes()) {
-      if (index.constraint() && !isImplicit(source, index)) {
+    for (IndexDescriptor index : indexes(source)) {
+      if (index.constraint()) {
         List<SqlIdentifier> keys = columnNames(source, index.columnIds());
         List<SqlIdentifier> stored = columnNames(source, index.storedColumnIds());
         constraints.add(
@@ -144,8 +144,11 @@ final class TableCopies {
     }
   }
 
-  private static boolean isImplicit(TableDescriptor source, IndexDescriptor index) {
-    return source.hasImplicitKey() && index.id() == source.primary().id();
+  /** The primary one included, if it was asked for. */
+  private static List<IndexDescriptor> indexes(TableDescriptor source) {
+    return source.hasImplicitKey()
+        ? source.publicIndexes()
+        : source.allIndexes().stream().filter(index -> index.state().isPublic()).toList();
   }
 
   /** What can only be said of a table that is there. */
@@ -153,7 +156,7 @@ final class TableCopies {
     SchemaChange change = created;
     for (Copy copy : copies) {
       if (copy.has(Including.INDEXES)) {
-        for (IndexDescriptor index : copy.source().publicIndexes()) {
+        for (IndexDescriptor index : indexes(copy.source())) {
           if (!index.constraint()) {
             change =
                 change.then(

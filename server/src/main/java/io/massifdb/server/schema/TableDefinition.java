@@ -121,7 +121,7 @@ final class TableDefinition {
               table.withProperties(table.properties().withOnCommit(statement.onCommit()));
           return statement.materializedView()
               ? result
-                  .asMaterializedView(context.withSchemas(statement.querySql()))
+                  .asMaterializedView(context.settled(statement.querySql()))
                   .withProperties(result.properties().withPopulated(statement.withData()))
               : result;
         }));

@@ -1,5 +1,7 @@
 package io.massifdb.server.schema;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
@@ -10,6 +12,7 @@ import io.massifdb.sqlfrontend.parser.Statement.AlterAction;
 import io.massifdb.sqlfrontend.parser.TypeChange;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
@@ -22,7 +25,12 @@ final class TypeDrops {
     for (SqlIdentifier name : drop.names()) {
       change = change.then(drop(drop, name, context.with(change.catalog())));
     }
-    return change;
+    Set<Long> asked =
+        drop.names().stream()
+            .flatMap(name -> context.findType(name).stream())
+            .map(TypeDescriptor::id)
+            .collect(toSet());
+    return drop.cascade() ? Cascades.told(change, asked, context) : change;
   }
 
   private static SchemaChange drop(

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlLiteral;
 import org.jspecify.annotations.Nullable;
 
@@ -71,8 +72,9 @@ final class CommandRunner {
       case Statement.SetTransaction set -> setTransaction(set, parsed.asOf());
       case Statement.SetConstraints(var names, boolean deferred) -> {
         if (transaction.inBlock()) {
-          statements.setConstraints(
-              names.stream().map(it -> it.names.getLast()).toList(), deferred);
+          statements
+              .deferred()
+              .set(names.stream().map(it -> it.names.getLast()).toList(), deferred);
         } else {
           writer.notice(
               "WARNING", "25P01", "SET CONSTRAINTS can only be used in transaction blocks");
@@ -111,13 +113,13 @@ final class CommandRunner {
       case Statement.Fetch fetch -> fetch(fetch);
       case Statement.CloseCursor(String name) -> {
         if (name == null) {
-          session.closeAllPortals();
+          session.portals().closeAll();
           writer.commandComplete("CLOSE CURSOR ALL");
         } else {
-          if (!session.portals().containsKey(name)) {
+          if (session.portals().find(name) == null) {
             throw noCursor(name);
           }
-          session.closePortalNamed(name);
+          session.portals().close(name);
           writer.commandComplete("CLOSE CURSOR");
         }
       }
@@ -127,6 +129,12 @@ final class CommandRunner {
         writer.commandComplete("ANALYZE");
       }
       case Statement.Upkeep(String command) -> writer.commandComplete(command);
+      case Statement.AlterLargeObject(long oid, SqlIdentifier owner) -> {
+        transaction.ensure();
+        transaction.open().beginStatement();
+        session.largeObjects().changeOwner(oid, owner.getSimple(), transaction.catalog());
+        writer.commandComplete("ALTER LARGE OBJECT");
+      }
       case Statement.LockTable _ -> {
         requireBlock("LOCK TABLE");
         writer.commandComplete("LOCK TABLE");
@@ -178,12 +186,12 @@ final class CommandRunner {
     switch (transaction.status()) {
       case BLOCK -> {
         session.holdCursors();
-        session.closePortals();
+        session.portals().closeUnheld();
         statements.commit();
         writer.commandComplete("COMMIT");
       }
       case FAILED -> {
-        session.closePortals();
+        session.portals().closeUnheld();
         transaction.rollback();
         writer.commandComplete("ROLLBACK");
       }
@@ -199,7 +207,7 @@ final class CommandRunner {
 
   private void rollback(boolean chain) {
     if (transaction.inBlock()) {
-      session.closePortals();
+      session.portals().closeUnheld();
       transaction.rollback();
     } else {
       writer.notice("WARNING", "25P01", "there is no transaction in progress");
@@ -366,7 +374,7 @@ final class CommandRunner {
             SqlState.ACTIVE_SQL_TRANSACTION, "DISCARD ALL cannot run inside a transaction block");
       }
       transaction.ensure();
-      session.closeAllPortals();
+      session.portals().closeAll();
       session.statements().clear();
       session.settings().resetAll();
       session.sessionUser().setSession(null, false);
@@ -453,8 +461,11 @@ final class CommandRunner {
       String text = literal.toValue();
       return text == null ? null : TextParser.parse(text, type, statements.evaluation(List.of()));
     }
-    return statements.single(
-        "SELECT CAST((" + argument.sql() + ") AS " + type.sqlName() + ")", transaction.catalog());
+    return statements
+        .own()
+        .value(
+            "SELECT CAST((" + argument.sql() + ") AS " + type.sqlName() + ")",
+            transaction.catalog());
   }
 
   private void declare(Statement.DeclareCursor cursor) {
@@ -463,7 +474,7 @@ final class CommandRunner {
           SqlState.NO_ACTIVE_SQL_TRANSACTION,
           "DECLARE CURSOR can only be used in transaction blocks");
     }
-    if (session.portals().containsKey(cursor.name())) {
+    if (session.portals().find(cursor.name()) != null) {
       throw new SqlException(
           SqlState.DUPLICATE_CURSOR, "cursor \"" + cursor.name() + "\" already exists");
     }
@@ -479,7 +490,7 @@ final class CommandRunner {
   }
 
   private void fetch(Statement.Fetch fetch) {
-    Portal portal = session.portals().get(fetch.cursor());
+    Portal portal = session.portals().find(fetch.cursor());
     if (portal == null) {
       throw noCursor(fetch.cursor());
     }
@@ -509,7 +520,7 @@ final class CommandRunner {
         yield prepared == null ? List.of() : statements.columns(prepared);
       }
       case Statement.Fetch fetch -> {
-        Portal portal = session.portals().get(fetch.cursor());
+        Portal portal = session.portals().find(fetch.cursor());
         yield portal == null || fetch.move()
             ? List.of()
             : portal.heldColumns() == null

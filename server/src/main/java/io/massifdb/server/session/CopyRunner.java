@@ -12,8 +12,6 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.server.schema.Names;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
-import io.massifdb.sqlfrontend.parser.ParsedStatement;
-import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.protocol.MessageWriter;
 import java.util.ArrayList;
@@ -68,11 +66,7 @@ final class CopyRunner {
     }
     sql.append(") OVERRIDING SYSTEM VALUE VALUES (").append(values).append(')');
     String text = sql.toString();
-    PlannedStatement plan =
-        statements.plan(
-            new ParsedStatement(
-                SqlParser.parseOne(text).statement(), text, 0, types.size(), List.of()),
-            types);
+    PlannedStatement plan = statements.plans().of(text, types);
     statements.requireRights(plan);
     if (!(plan.plan() instanceof PhysicalPlan.Insert insert)) {
       throw new AssertionError("an INSERT is planned as " + plan.plan());
@@ -138,10 +132,7 @@ final class CopyRunner {
               + " FROM "
               + Names.qualified(table, transaction.catalog());
     }
-    PlannedStatement plan =
-        statements.plan(
-            new ParsedStatement(SqlParser.parseOne(sql).statement(), sql, 0, 0, List.of()),
-            List.of());
+    PlannedStatement plan = statements.plans().of(sql, List.of());
     if (plan.columns().isEmpty()) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "COPY query must have a RETURNING clause");

@@ -81,7 +81,7 @@ final class Explainer {
   /** The rows of the answer. */
   List<String> explain(ParsedStatement inner) {
     long started = nanos();
-    PlannedStatement plan = statements.plan(inner, List.of());
+    PlannedStatement plan = statements.plans().of(inner, List.of());
     statements.requireRights(plan);
     double planningMillis = (nanos() - started) / 1e6;
     PlanProfile profile = new PlanProfile(this::nanos);

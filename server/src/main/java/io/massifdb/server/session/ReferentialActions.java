@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  * no reference can appear meanwhile.
  */
 final class ReferentialActions {
-  private final StatementRunner statements;
+  private final OwnStatements statements;
   private final SessionTransaction transaction;
   private final List<RemovedKey> unchecked = new ArrayList<>();
 
-  ReferentialActions(StatementRunner statements, SessionTransaction transaction) {
+  ReferentialActions(OwnStatements statements, SessionTransaction transaction) {
     this.statements = statements;
     this.transaction = transaction;
   }
@@ -331,8 +331,7 @@ final class ReferentialActions {
     List<String> texts = new ArrayList<>();
     for (int i = 0; i < values.size(); i++) {
       texts.add(
-          TextFormat.format(
-              values.get(i), parentType(reference, i), statements.evaluation(List.of())));
+          TextFormat.format(values.get(i), parentType(reference, i), statements.evaluation()));
     }
     return String.join(", ", texts);
   }

@@ -17,14 +17,14 @@ import java.util.List;
  * which no catalog ever shows to others.
  */
 final class RowRewrite {
-  private final StatementRunner statements;
+  private final OwnStatements statements;
   private final SchemaChange.Rewrite rewrite;
   private final TableDescriptor copy;
 
   /**
    * @param copyId a new id
    */
-  RowRewrite(StatementRunner statements, SchemaChange.Rewrite rewrite, long copyId) {
+  RowRewrite(OwnStatements statements, SchemaChange.Rewrite rewrite, long copyId) {
     this.statements = statements;
     this.rewrite = rewrite;
     this.copy =
@@ -69,13 +69,10 @@ final class RowRewrite {
     List<String> values = new ArrayList<>();
     for (ColumnDescriptor column : written(table, copy)) {
       String value = rewrite.values().get(column.id());
-      values.add(
-          value == null
-              ? Names.quoted(column.name())
-              : "CAST((" + value + ") AS " + column.type().sqlName() + ")");
+      values.add(value == null ? Names.quoted(column.name()) : "(" + value + ")");
     }
     copy(table, String.join(", ", names(table, copy)), String.join(", ", values), copy, catalog);
-    var _ = statements.runInternally("DELETE FROM " + Names.qualified(copy, catalog), catalog);
+    var _ = statements.define("DELETE FROM " + Names.qualified(copy, catalog), catalog);
   }
 
   private void copy(
@@ -85,7 +82,7 @@ final class RowRewrite {
       TableDescriptor from,
       CatalogSnapshot catalog) {
     var _ =
-        statements.runInternally(
+        statements.define(
             "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s FROM %s AS %s"
                 .formatted(
                     Names.qualified(to, catalog),

@@ -61,6 +61,7 @@ final class SchemaRunner {
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final StatementRunner statements;
+  private final OwnStatements ownStatements;
   private final DatabaseUse databaseUse;
 
   /** Of a CREATE TABLE AS; -1 when it made none. */
@@ -77,6 +78,7 @@ final class SchemaRunner {
     this.writer = writer;
     this.transaction = transaction;
     this.statements = statements;
+    this.ownStatements = statements.own();
     this.databaseUse =
         new DatabaseUse(services.backends(), services.clock(), session::checkCancelled);
   }
@@ -136,7 +138,9 @@ final class SchemaRunner {
         && alter.kind() == Statement.ObjectKind.DATABASE) {
       databaseUse.end(before, change.catalog(), false);
     }
-    change.notices().forEach(it -> writer.notice("NOTICE", it.sqlState(), it.message()));
+    change
+        .notices()
+        .forEach(it -> writer.notice("NOTICE", it.sqlState(), it.message(), it.detail()));
     if (change.catalog() == before) {
       return;
     }
@@ -148,7 +152,7 @@ final class SchemaRunner {
     after = retiring(before, after, work, sql);
     List<RowRewrite> rewrites =
         change.rewrites().stream()
-            .map(it -> new RowRewrite(statements, it, services.catalog().newId()))
+            .map(it -> new RowRewrite(ownStatements, it, services.catalog().newId()))
             .toList();
     rewrites.forEach(rewrite -> rewrite.keep(before));
     transaction.change(before, after, work);
@@ -203,7 +207,7 @@ final class SchemaRunner {
         // The table may be one that this very statement makes.
         CatalogSnapshot catalog = transaction.catalog().with(table);
         String query = "SELECT (" + sql + ") FROM " + Names.qualified(table, catalog);
-        return storable(statements.types(query, catalog)).getFirst().withoutModifiers();
+        return storable(ownStatements.types(query, catalog)).getFirst().withoutModifiers();
       }
 
       @Override
@@ -213,12 +217,28 @@ final class SchemaRunner {
             .condition(
                 sql, type, transaction.catalog(), session.databaseId(), session.searchPath().all());
       }
+
+      @Override
+      public String withoutStars(String query) {
+        return services
+            .planner()
+            .withoutStars(
+                query, transaction.catalog(), session.databaseId(), session.searchPath().all());
+      }
+
+      @Override
+      public @Nullable String renamed(
+          String query, TableDescriptor table, int columnId, CatalogSnapshot after) {
+        return services
+            .planner()
+            .renamed(query, table, columnId, after, session.searchPath().all());
+      }
     };
   }
 
   private @Nullable String constantText(String sql, SqlType type) {
     Object value =
-        statements.single(
+        ownStatements.value(
             "SELECT CAST((" + sql + ") AS " + type.sqlName() + ")", transaction.catalog());
     return value == null ? null : TextFormat.format(value, type, EvaluationContext.NONE);
   }
@@ -274,7 +294,7 @@ final class SchemaRunner {
   }
 
   private PlannedStatement planned(Statement.Query query, String sql) {
-    return statements.plan(new ParsedStatement(query, sql, 0, 0, List.of()), List.of());
+    return statements.plans().of(new ParsedStatement(query, sql, 0, 0, List.of()), List.of());
   }
 
   private static List<String> names(PlannedStatement query) {
@@ -300,7 +320,7 @@ final class SchemaRunner {
             .map(column -> Names.quoted(column.name()))
             .collect(java.util.stream.Collectors.joining(", ", " (", ") "));
     rowsWritten =
-        statements.runUnwatched(
+        ownStatements.runUnwatched(
             "INSERT INTO " + qualified(table.id()) + columns + querySql, asTable(table));
   }
 
@@ -313,7 +333,7 @@ final class SchemaRunner {
   private void refresh(Statement.RefreshMaterializedView statement) {
     TableDescriptor view =
         SchemaStatements.materializedView(statement, context(transaction.catalog()));
-    statements.runUnwatched("DELETE FROM " + qualified(view.id()), asTable(view));
+    ownStatements.runUnwatched("DELETE FROM " + qualified(view.id()), asTable(view));
     String sql = view.viewSql();
     if (statement.withData() && sql != null) {
       insertRows(view, sql);
@@ -456,7 +476,7 @@ final class SchemaRunner {
             new TransactionAccess(transaction.open(), false),
             table,
             table.findIndex(index.indexId()).orElseThrow(),
-            statements.evaluation(List.of()));
+            ownStatements.evaluation());
   }
 
   private void fillDefault(SchemaChange.NewDefault column) {
@@ -470,7 +490,7 @@ final class SchemaRunner {
       String other = touched(table);
       set = other + " = " + other;
     }
-    var _ = statements.runInternally("UPDATE " + qualified(column.tableId()) + " SET " + set);
+    var _ = ownStatements.define("UPDATE " + qualified(column.tableId()) + " SET " + set);
   }
 
   private static String touched(TableDescriptor table) {
@@ -496,7 +516,6 @@ final class SchemaRunner {
     if (table == null || table.findColumn(value.columnId()).isEmpty()) {
       return;
     }
-    SqlType type = table.column(value.columnId()).type();
     TableDescriptor both =
         table
             .withColumn(value.columnId(), column -> column.withName("new_value").withNullable(true))
@@ -510,13 +529,11 @@ final class SchemaRunner {
       }
     }
     var _ =
-        statements.runInternally(
+        ownStatements.define(
             "UPDATE "
                 + qualified(value.tableId())
-                + " SET new_value = CAST(("
+                + " SET new_value = ("
                 + value.value()
-                + ") AS "
-                + type.sqlName()
                 + ") WHERE "
                 + Names.quoted(value.old().name())
                 + " IS NOT NULL",
@@ -525,7 +542,7 @@ final class SchemaRunner {
 
   private boolean isViolated(SchemaChange.NewCheck check) {
     return transaction.catalog().table(check.tableId()).isPresent()
-        && statements.runInternally(
+        && ownStatements.define(
                 "SELECT 1 FROM "
                     + qualified(check.tableId())
                     + " AS "
@@ -625,7 +642,7 @@ final class SchemaRunner {
   }
 
   private IndexSteps steps() {
-    return new IndexSteps(services, statements.evaluation(List.of()), session::checkCancelled);
+    return new IndexSteps(services, ownStatements.evaluation(), session::checkCancelled);
   }
 
   private String tag(Statement statement) {

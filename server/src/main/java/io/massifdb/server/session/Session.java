@@ -7,6 +7,7 @@ import io.massifdb.expression.SequenceAccess;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
+import io.massifdb.expression.TextFormat;
 import io.massifdb.expression.TextParser;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
@@ -20,12 +21,13 @@ import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.protocol.FrontendMessage;
 import io.massifdb.sqlfrontend.protocol.MessageWriter;
 import io.massifdb.sqlfrontend.protocol.SessionPort;
+import io.massifdb.sqlfrontend.system.CalledFunction;
 import io.massifdb.sqlfrontend.system.CatalogFunctionLibrary;
 import io.massifdb.sqlfrontend.system.SystemContext;
 import io.massifdb.sqlfrontend.system.SystemState;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,19 +38,13 @@ import org.slf4j.LoggerFactory;
 /**
  * One client's conversation. The protocol calls it through {@link SessionPort}; it parses, keeps
  * prepared statements and portals, and leaves each statement to {@link StatementRunner} inside the
- * {@link SessionTransaction}.
- *
- * <p><b>Who runs again.</b> As long as nothing of a transaction's results reached the client, a
- * conflict is not its business: {@link #attempt} takes the messages back, begins anew and runs the
- * statement again. That covers every statement outside of a block (its output is held until the
- * commit) and the first one of a block.
+ * {@link SessionTransaction}, again if need be ({@link Attempts}).
  *
  * <p>Confined to its connection's thread, except {@link #cancel}, {@link #terminate} and {@link
  * #activity}.
  */
 public final class Session implements SessionPort {
   private static final Logger LOG = LoggerFactory.getLogger(Session.class);
-  private static final int ATTEMPTS_MAX = 100;
 
   private final SqlServices services;
   private final MessageWriter writer;
@@ -61,6 +57,7 @@ public final class Session implements SessionPort {
   private final StatementRunner runner;
   private final SessionSequences sequences;
   private final SessionLocks locks;
+  private final SessionLargeObjects largeObjects;
   private final SessionNotifications notifications;
   private final SessionSignals signals;
   private final SessionState state;
@@ -72,13 +69,13 @@ public final class Session implements SessionPort {
   private boolean copyOfPortal;
 
   private final Map<String, PreparedStatement> statements = new LinkedHashMap<>();
-  private final Map<String, Portal> portals = new LinkedHashMap<>();
+  private final Portals portals = new Portals();
   private final Timeouts timeouts;
   private final TransactionTokens tokens;
   private final SearchPath searchPath;
   private final Interruption interruption;
+  private final Attempts attempts;
   private long transactionMicros;
-  private boolean aloneInTransaction;
 
   /**
    * @param parameters {@code user}, {@code database} and settings of the start-up message
@@ -107,10 +104,12 @@ public final class Session implements SessionPort {
             .id();
     this.settings = new SessionSettings();
     settings.fix("is_superuser", isSuperuser(login) ? "on" : "off");
-    Map<String, String> defaults =
-        DefaultSettings.of(services.catalog().latest(), databaseId, login);
-    defaults.forEach(this::startWithDefault);
-    startSettings(parameters);
+    SessionStart start =
+        new SessionStart(
+            settings,
+            DefaultSettings.of(services.catalog().latest(), databaseId, login),
+            parameters);
+    start.settings();
     this.activity = new ShownActivity(this::nowMicros, settings.get("application_name"));
     settings.onChange(this::settingChanged);
     this.transaction =
@@ -122,10 +121,11 @@ public final class Session implements SessionPort {
             settings,
             this::catalogOfRights);
     requireConnect(database);
-    defaults.putAll(parameters);
-    startAs(defaults);
+    start.role(user);
     this.searchPath = new SearchPath(transaction, databaseId, settings, user);
     this.interruption = new Interruption(services.clock(), transaction::cancel);
+    this.attempts =
+        new Attempts(services, writer, transaction, portals, interruption, this::finishImplicit);
     this.timeouts = new Timeouts(settings);
     this.tokens = new TransactionTokens(settings, transaction, writer::parameterStatus);
     this.sequences =
@@ -135,9 +135,13 @@ public final class Session implements SessionPort {
             () -> settings.get("transaction_read_only").equals("on"),
             user::rights);
     this.locks = new SessionLocks(transaction, services.transactions(), databaseId);
+    this.largeObjects =
+        new SessionLargeObjects(transaction, user, databaseId, services.catalog()::newId);
     this.signals = new SessionSignals(this, services.backends(), writer);
     this.notifications = new SessionNotifications(services, transaction, databaseId, processId);
-    this.state = new SessionState(services.system(), this::nowMicros, statements, portals);
+    this.state =
+        new SessionState(
+            services.system(), this::nowMicros, statements, portals.all(), largeObjects::all);
     this.runner = new StatementRunner(this, services, writer, transaction);
   }
 
@@ -165,45 +169,8 @@ public final class Session implements SessionPort {
     }
   }
 
-  /** A role that the start-up message asks for. */
-  private void startAs(Map<String, String> parameters) {
-    Map<String, String> given = new LinkedHashMap<>(parameters);
-    given.putAll(StartupOptions.parse(parameters.getOrDefault("options", "")));
-    given.forEach((name, value) -> {
-      if (SessionUser.isSetting(name)) {
-        user.set(name, value, false);
-      }
-    });
-    settings.transactionEnded(true);
-  }
-
   private boolean isSuperuser(String login) {
     return services.catalog().latest().role(login).map(it -> it.superuser()).orElse(true);
-  }
-
-  private void startSettings(Map<String, String> parameters) {
-    parameters.forEach((name, value) -> {
-      switch (name) {
-        case "user", "database", "replication" -> {}
-        case "options" -> StartupOptions.parse(value).forEach(this::startWith);
-        default -> startWith(name, value);
-      }
-    });
-  }
-
-  /** What was a value when it was set may be none any more: nobody is kept out by that. */
-  private void startWithDefault(String name, String value) {
-    try {
-      startWith(name, value);
-    } catch (SqlException e) {
-      LOG.warn("default of {} is passed over: {}", name, e.getMessage());
-    }
-  }
-
-  private void startWith(String name, String value) {
-    if (!SessionUser.isSetting(name)) {
-      settings.startWith(name, value);
-    }
   }
 
   // ---- facts
@@ -257,6 +224,10 @@ public final class Session implements SessionPort {
     return locks;
   }
 
+  SessionLargeObjects largeObjects() {
+    return largeObjects;
+  }
+
   SessionNotifications notifications() {
     return notifications;
   }
@@ -303,7 +274,7 @@ public final class Session implements SessionPort {
     return statements;
   }
 
-  Map<String, Portal> portals() {
+  Portals portals() {
     return portals;
   }
 
@@ -341,7 +312,7 @@ public final class Session implements SessionPort {
   public void simpleQuery(String sql) {
     Fingerprint shape = shape(sql);
     if (shape != null) {
-      closePortalNamed("");
+      portals.close("");
       attempt(sql, true, _ -> runner.runShape(sql, shape));
       return;
     }
@@ -350,7 +321,7 @@ public final class Session implements SessionPort {
       writer.emptyQueryResponse();
       return;
     }
-    closePortalNamed("");
+    portals.close("");
     boolean single = parsed.size() == 1;
     int left = parsed.size();
     for (ParsedStatement statement : parsed) {
@@ -394,38 +365,21 @@ public final class Session implements SessionPort {
     statement.notices().forEach(text -> writer.notice("NOTICE", "42622", text));
   }
 
-  /** What runs inside {@link #attempt}. */
-  private interface Body {
-    /**
-     * @param again it ran before and was undone: trees that it used are used up
-     */
-    void run(boolean again);
-  }
-
   /**
    * Runs a statement, again and again while that can be hidden from the client.
    *
    * @param alone the implicit transaction consists of this statement: it is committed here
    */
-  private void attempt(String sql, boolean alone, Body body) {
+  private void attempt(String sql, boolean alone, Attempts.Body body) {
     begin(sql);
     Clock.Timer timeout =
         interruption.stopAfter(timeouts.statement(services.clock().monotonicNanos()));
     long started = services.clock().monotonicNanos();
     boolean failed = true;
     try {
-      for (int attempt = 1; ; attempt++) {
-        boolean inBlock = transaction.inBlock();
-        boolean first = inBlock && transaction.canRestart();
-        boolean mayRepeat = (alone && !inBlock) || first;
-        if (tryOnce(attempt > 1, alone, mayRepeat && attempt < ATTEMPTS_MAX, body)) {
-          failed = false;
-          tokens.report();
-          return;
-        }
-        services.metrics().restart();
-        pause(attempt);
-      }
+      attempts.run(alone, body);
+      failed = false;
+      tokens.report();
     } finally {
       timeout.cancel();
       services.metrics().statement(failed, services.clock().monotonicNanos() - started);
@@ -445,63 +399,6 @@ public final class Session implements SessionPort {
       transactionMicros = 0;
       timeouts.transactionBegins(services.clock().monotonicNanos());
     }
-  }
-
-  /** False when it met a conflict, was undone and is to be run again. */
-  private boolean tryOnce(boolean again, boolean alone, boolean mayRepeat, Body body) {
-    long mark = writer.mark();
-    boolean implicit = !transaction.inBlock();
-    aloneInTransaction = alone && implicit;
-    if (mayRepeat) {
-      writer.hold();
-    }
-    try {
-      body.run(again);
-      if (alone && implicit && !transaction.inBlock()) {
-        finishImplicit();
-      }
-      return true;
-    } catch (RuntimeException e) {
-      if (mayRepeat
-          && StatementErrors.isRetryable(e)
-          && interruption.reason() == null
-          && writer.rewind(mark)) {
-        portals.values().forEach(Portal::rewind);
-        if (implicit) {
-          transaction.rollback();
-        } else {
-          transaction.restart();
-        }
-        return false;
-      }
-      if (aloneInTransaction) {
-        // A commit that failed takes the statement's success back, if the client has not seen it.
-        var _ = writer.rewind(mark);
-      }
-      throw translated(e);
-    } finally {
-      writer.release();
-    }
-  }
-
-  private RuntimeException translated(RuntimeException failure) {
-    SqlException reason = interruption.reason();
-    if (reason != null) {
-      return reason;
-    }
-    return StatementErrors.sql(failure, services.catalog().latest(), EvaluationContext.NONE);
-  }
-
-  private void pause(int attempt) {
-    long millis = Math.min(1L << Math.min(attempt, 6), 50);
-    try {
-      services.clock().sleep(Duration.ofMillis(services.random().nextInt((int) millis) + 1));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new SqlException(
-          SqlState.ADMIN_SHUTDOWN, "terminating connection due to administrator command");
-    }
-    interruption.check();
   }
 
   @Override
@@ -546,6 +443,54 @@ public final class Session implements SessionPort {
       holdCursors();
       runner.commit();
     }
+  }
+
+  /** A function by its number: as a query, with the value by itself for an answer. */
+  @Override
+  public void functionCall(FrontendMessage.FunctionCall call) {
+    CalledFunction function = CalledFunction.of(call.function());
+    String sql = function.query();
+    ParsedStatement parsed = SqlParser.parseOne(sql);
+    checkAllowed(parsed.statement());
+    List<SqlType> types = function.arguments();
+    if (call.arguments().size() != types.size()) {
+      throw new SqlException(
+          SqlState.PROTOCOL_VIOLATION,
+          "function call message contains %d arguments but function requires %d"
+              .formatted(call.arguments().size(), types.size()));
+    }
+    List<@Nullable Object> values =
+        decoded(call.arguments(), call.argumentFormats(), types, runner.evaluation(List.of()));
+    attempt(
+        sql,
+        true,
+        _ -> {
+          Object value = runner.call(sql, new ArrayList<>(types), values);
+          writer.functionCallResponse(
+              value == null
+                  ? null
+                  : call.resultFormat() == 1
+                      ? BinaryFormat.encode(value, function.result())
+                      : TextFormat.format(value, function.result(), runner.evaluation(List.of()))
+                          .getBytes(StandardCharsets.UTF_8));
+          if (transaction.inBlock()) {
+            transaction.seen();
+          }
+        });
+  }
+
+  private static List<@Nullable Object> decoded(
+      List<byte @Nullable []> given,
+      short[] formats,
+      List<SqlType> types,
+      EvaluationContext evaluation) {
+    List<@Nullable Object> values = new ArrayList<>();
+    for (int i = 0; i < types.size(); i++) {
+      byte[] value = given.get(i);
+      short format = ResultEncoder.format(formats, i, types.size());
+      values.add(value == null ? null : decode(value, types.get(i), format, evaluation));
+    }
+    return values;
   }
 
   // ---- extended queries
@@ -601,18 +546,14 @@ public final class Session implements SessionPort {
           "bind message supplies %d parameters, but prepared statement \"%s\" requires %d"
               .formatted(message.parameters().size(), message.statement(), types.size()));
     }
-    if (!message.portal().isEmpty() && portals.containsKey(message.portal())) {
+    if (!message.portal().isEmpty() && portals.find(message.portal()) != null) {
       throw new SqlException(
           SqlState.DUPLICATE_CURSOR, "cursor \"" + message.portal() + "\" already exists");
     }
-    closePortalNamed(message.portal());
+    portals.close(message.portal());
     EvaluationContext evaluation = runner.evaluation(List.of());
-    List<@Nullable Object> values = new ArrayList<>();
-    for (int i = 0; i < types.size(); i++) {
-      byte[] value = message.parameters().get(i);
-      short format = ResultEncoder.format(message.parameterFormats(), i, types.size());
-      values.add(value == null ? null : decode(value, types.get(i), format, evaluation));
-    }
+    List<@Nullable Object> values =
+        decoded(message.parameters(), message.parameterFormats(), types, evaluation);
     portals.put(
         message.portal(),
         new Portal(statement, values, message.resultFormats()).createdAt(nowMicros()));
@@ -638,7 +579,7 @@ public final class Session implements SessionPort {
   }
 
   private Portal portal(String name) {
-    Portal portal = portals.get(name);
+    Portal portal = portals.find(name);
     if (portal == null) {
       throw new SqlException(
           SqlState.INVALID_CURSOR_NAME, "portal \"" + name + "\" does not exist");
@@ -705,14 +646,7 @@ public final class Session implements SessionPort {
 
   @Override
   public void closePortal(String name) {
-    closePortalNamed(name);
-  }
-
-  void closePortalNamed(String name) {
-    Portal portal = portals.remove(name);
-    if (portal != null) {
-      portal.close();
-    }
+    portals.close(name);
   }
 
   @Override
@@ -720,37 +654,17 @@ public final class Session implements SessionPort {
     try {
       finishImplicit();
     } catch (RuntimeException e) {
-      throw translated(e);
+      throw attempts.translated(e);
     }
     if (!transaction.inBlock()) {
-      closePortals();
+      portals.closeUnheld();
     }
     activity.rests(transaction.protocolStatus());
   }
 
-  /** Portals live as long as their transaction, those WITH HOLD that it committed longer. */
-  void closePortals() {
-    for (Iterator<Portal> all = portals.values().iterator(); all.hasNext(); ) {
-      Portal portal = all.next();
-      if (portal.heldColumns() == null) {
-        all.remove();
-        portal.close();
-      }
-    }
-  }
-
-  void closeAllPortals() {
-    portals.values().forEach(Portal::close);
-    portals.clear();
-  }
-
   /** The transaction commits: cursors WITH HOLD read what is left. */
   void holdCursors() {
-    for (Portal portal : portals.values()) {
-      if (portal.holds() && portal.heldColumns() == null) {
-        runner.hold(portal);
-      }
-    }
+    portals.forEachToHold(runner::hold);
   }
 
   @Override
@@ -759,7 +673,7 @@ public final class Session implements SessionPort {
     boolean block = transaction.inBlock();
     transaction.fail();
     if (!block || !transaction.hasSavepoints()) {
-      closePortals();
+      portals.closeUnheld();
     }
     activity.rests(transaction.protocolStatus());
   }
@@ -777,7 +691,7 @@ public final class Session implements SessionPort {
       checkAllowed(statement.statement());
       copy = runner.copyIn(from);
     } catch (RuntimeException e) {
-      throw translated(e);
+      throw attempts.translated(e);
     }
   }
 
@@ -795,7 +709,7 @@ public final class Session implements SessionPort {
       interruption.check();
       body.accept(open);
     } catch (RuntimeException e) {
-      throw translated(e);
+      throw attempts.translated(e);
     }
   }
 
@@ -833,7 +747,7 @@ public final class Session implements SessionPort {
 
   /** The running statement is the whole of its transaction. */
   boolean isAloneInTransaction() {
-    return aloneInTransaction;
+    return attempts.isAlone();
   }
 
   // ---- cancelling and closing
@@ -856,7 +770,7 @@ public final class Session implements SessionPort {
   public void close() {
     interruption.close();
     copy = null;
-    closeAllPortals();
+    portals.closeAll();
     transaction.rollback();
     locks.unlockAll();
     notifications.unlistenAll();

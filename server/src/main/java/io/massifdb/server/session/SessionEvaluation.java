@@ -66,6 +66,11 @@ final class SessionEvaluation implements EvaluationContext {
   }
 
   @Override
+  public io.massifdb.expression.LargeObjects largeObjects() {
+    return session.largeObjects();
+  }
+
+  @Override
   public io.massifdb.expression.Backends backends() {
     return session.signals();
   }

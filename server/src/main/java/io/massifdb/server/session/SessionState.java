@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ final class SessionState implements SystemState {
   private final LongSupplier nowMicros;
   private final Map<String, PreparedStatement> statements;
   private final Map<String, Portal> portals;
+  private final Supplier<List<LargeObject>> largeObjects;
 
   /** When and how the named statements came. */
   private final Map<String, Origin> origins = new LinkedHashMap<>();
@@ -27,11 +29,13 @@ final class SessionState implements SystemState {
       SystemState node,
       LongSupplier nowMicros,
       Map<String, PreparedStatement> statements,
-      Map<String, Portal> portals) {
+      Map<String, Portal> portals,
+      Supplier<List<LargeObject>> largeObjects) {
     this.node = node;
     this.nowMicros = nowMicros;
     this.statements = statements;
     this.portals = portals;
+    this.largeObjects = largeObjects;
   }
 
   /** A statement was prepared; {@code fromSql}: by PREPARE. */
@@ -75,6 +79,11 @@ final class SessionState implements SystemState {
       }
     });
     return found;
+  }
+
+  @Override
+  public List<LargeObject> largeObjects() {
+    return largeObjects.get();
   }
 
   @Override

@@ -12,20 +12,30 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.catalog.CatalogDependencies;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.DatabaseDescriptor;
+import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.ParsedStatement;
 import io.massifdb.sqlfrontend.protocol.MessageWriter.Column;
 import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.sqlfrontend.validate.Access;
 import io.massifdb.sqlfrontend.validate.Binder;
 import io.massifdb.sqlfrontend.validate.BoundStatement;
+import io.massifdb.sqlfrontend.validate.RenamedColumn;
+import io.massifdb.sqlfrontend.validate.StarColumns;
 import io.massifdb.sqlfrontend.validate.ValidatedQuery;
 import io.massifdb.sqlfrontend.validate.ValidationContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Text to plan: validates and plans queries and changes of rows. Thread-safe. */
 public final class StatementPlanner {
+  /** Functions that write, though the plan of the query that calls them does not. */
+  private static final Pattern LARGE_OBJECTS =
+      Pattern.compile(
+          "\\b(lo_creat|lo_create|lo_from_bytea|lo_put|lo_unlink|lowrite|lo_truncate|lo_truncate64)\\s*\\(",
+          Pattern.CASE_INSENSITIVE);
+
   private static final UserCasts NO_CASTS = new UserCasts(List.of());
 
   private final SystemTables systemTables;
@@ -69,12 +79,12 @@ public final class StatementPlanner {
     BoundStatement bound = Binder.bind(parsed.statement(), context);
     List<Access> accesses = context.accesses();
     PhysicalPlan plan = planner.plan(bound, context.catalog(), statistics);
-    List<Column> columns = columns(bound, plan);
+    List<Column> columns = columns(bound, plan, context.catalog());
     return new PlannedStatement(
         plan,
         columns,
         bound.parameterTypes(),
-        plan.isReadOnly(),
+        plan.isReadOnly() && !LARGE_OBJECTS.matcher(parsed.sql()).find(),
         context.catalog().version(),
         dependencies,
         PointWrite.of(plan),
@@ -94,11 +104,41 @@ public final class StatementPlanner {
                 .condition(Binder.valueCondition(sql, type, context), catalog, statistics));
   }
 
+  /** The text of a view's query with the columns in place of {@code *}. */
+  String withoutStars(
+      String query, CatalogSnapshot catalog, long databaseId, List<String> searchPath) {
+    ValidationContext context =
+        new ValidationContext(catalog, databaseId, searchPath, systemTables, List.of());
+    return casts(catalog, databaseId).during(() -> StarColumns.writtenOut(query, context));
+  }
+
+  /**
+   * The text of a view's query after a column of the table was renamed; null when it cannot follow.
+   */
+  @Nullable String renamed(
+      String query,
+      TableDescriptor table,
+      int columnId,
+      CatalogSnapshot after,
+      List<String> searchPath) {
+    long databaseId = table.databaseId();
+    return casts(after, databaseId)
+        .during(() ->
+            RenamedColumn.in(
+                query,
+                table,
+                columnId,
+                new ValidationContext(
+                    after.with(table), databaseId, searchPath, systemTables, List.of()),
+                new ValidationContext(after, databaseId, searchPath, systemTables, List.of())));
+  }
+
   private static UserCasts casts(CatalogSnapshot catalog, long databaseId) {
     return catalog.database(databaseId).map(DatabaseDescriptor::casts).orElse(NO_CASTS);
   }
 
-  private static List<Column> columns(BoundStatement bound, PhysicalPlan plan) {
+  private static List<Column> columns(
+      BoundStatement bound, PhysicalPlan plan, CatalogSnapshot catalog) {
     if (bound instanceof BoundStatement.Select select) {
       List<Column> columns = new ArrayList<>();
       for (ValidatedQuery.Column column : select.query().columns()) {
@@ -106,7 +146,10 @@ public final class StatementPlanner {
             new Column(
                 column.name(),
                 (int) column.tableId(),
-                column.columnId(),
+                catalog
+                    .table(column.tableId())
+                    .map(table -> table.columnNumber(column.columnId()))
+                    .orElse(column.columnId()),
                 column.type(),
                 (short) 0));
       }

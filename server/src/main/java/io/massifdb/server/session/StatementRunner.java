@@ -15,11 +15,8 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TextParser;
-import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
-import io.massifdb.sqlfrontend.catalog.ForeignKey;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.AsOf;
 import io.massifdb.sqlfrontend.parser.Fingerprint;
 import io.massifdb.sqlfrontend.parser.ParsedStatement;
@@ -49,6 +46,9 @@ final class StatementRunner {
   private final SqlServices services;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
+  private final SessionPlans plans;
+  private final OwnStatements own;
+  private final DeferredChecks deferred;
   private final SchemaRunner schema;
   private final TemporaryTables temporary;
   private final CommandRunner commands;
@@ -59,9 +59,24 @@ final class StatementRunner {
     this.services = services;
     this.writer = writer;
     this.transaction = transaction;
+    this.plans = new SessionPlans(session, services, transaction);
+    this.own = new OwnStatements(this, plans, transaction);
+    this.deferred = new DeferredChecks(own, transaction, session.databaseId());
     this.schema = new SchemaRunner(session, services, writer, transaction, this);
-    this.temporary = new TemporaryTables(session, services, transaction, this);
+    this.temporary = new TemporaryTables(session, services, transaction, own);
     this.commands = new CommandRunner(session, services, writer, transaction, this);
+  }
+
+  SessionPlans plans() {
+    return plans;
+  }
+
+  OwnStatements own() {
+    return own;
+  }
+
+  DeferredChecks deferred() {
+    return deferred;
   }
 
   // ---- preparing
@@ -86,7 +101,7 @@ final class StatementRunner {
     boolean opened = transaction.status() == SessionTransaction.Status.IDLE;
     begin(parsed);
     try {
-      PlannedStatement plan = plan(parsed, given);
+      PlannedStatement plan = plans.of(parsed, given);
       // The tree is used up: each execution that cannot use the cached plan parses the text again.
       return new PreparedStatement(
           parsed.sql(), parsed, given, plan.parameterTypes(), plan.columns());
@@ -94,52 +109,6 @@ final class StatementRunner {
       if (opened && transaction.status() == SessionTransaction.Status.IMPLICIT) {
         transaction.rollback();
       }
-    }
-  }
-
-  /**
-   * The plan of a statement's text under the transaction's catalog, from the cache if it has it.
-   */
-  PlannedStatement plan(ParsedStatement parsed, List<@Nullable SqlType> given) {
-    CatalogSnapshot catalog = transaction.catalog();
-    PlanCache.Key key = key(parsed.sql(), given);
-    if (transaction.hasOwnSchemaChanges()) {
-      return planNow(parsed, catalog, key);
-    }
-    return services.plans().get(key, catalog, () -> planNow(parsed, catalog, key));
-  }
-
-  /** The plan of a prepared statement, whose result must be what it was when it was prepared. */
-  private PlannedStatement plan(PreparedStatement statement, ParsedStatement parsed) {
-    PlannedStatement plan = plan(parsed, statement.given());
-    statement.requireSameResult(plan.columns());
-    return plan;
-  }
-
-  private PlanCache.Key key(String sql, List<@Nullable SqlType> given) {
-    return new PlanCache.Key(
-        sql, session.databaseId(), session.searchPath().all(), given, plannerSettings());
-  }
-
-  private PlannerSettings plannerSettings() {
-    SessionSettings settings = session.settings();
-    return new PlannerSettings(
-        Integer.parseInt(settings.get("join_reorder_limit")),
-        settings.get("enable_indexscan").equals("on"),
-        settings.get("enable_hashjoin").equals("on"),
-        settings.get("enable_mergejoin").equals("on"),
-        settings.get("enable_lookupjoin").equals("on"),
-        settings.get("enable_decorrelation").equals("on"),
-        settings.get("enable_partialaggregate").equals("on"));
-  }
-
-  private PlannedStatement planNow(
-      ParsedStatement parsed, CatalogSnapshot catalog, PlanCache.Key key) {
-    try {
-      return planNow(key, catalog);
-    } catch (SqlException e) {
-      // Positions count from the beginning of the whole text that the client sent.
-      throw e.position() > 0 ? e.withPosition(e.position() + parsed.offset()) : e;
     }
   }
 
@@ -166,18 +135,6 @@ final class StatementRunner {
     return now -> PastTime.millis(asOf, now, context);
   }
 
-  private PlannedStatement planNow(PlanCache.Key key, CatalogSnapshot catalog) {
-    return services
-        .planner()
-        .plan(
-            SqlParser.parseOne(key.sql()),
-            catalog,
-            key.databaseId(),
-            key.searchPath(),
-            key.parameterTypes(),
-            key.settings());
-  }
-
   // ---- describing
 
   /** RowDescription or NoData of a prepared statement. */
@@ -200,7 +157,7 @@ final class StatementRunner {
       return commands.columns(parsed.statement());
     }
     begin(parsed);
-    return plan(statement, parsed).columns();
+    return plans.of(statement, parsed).columns();
   }
 
   private static List<Column> withFormats(List<Column> columns, short[] formats) {
@@ -232,7 +189,7 @@ final class StatementRunner {
       return;
     }
     begin(parsed);
-    runAtOnce(statement, plan(parsed, statement.given()), List.of());
+    runAtOnce(statement, plans.of(parsed, statement.given()), List.of());
   }
 
   /**
@@ -243,12 +200,10 @@ final class StatementRunner {
     transaction.ensure();
     if (transaction.hasOwnSchemaChanges()) {
       ParsedStatement parsed = SqlParser.parseOne(sql);
-      runAtOnce(prepared(parsed), plan(parsed, List.of()), List.of());
+      runAtOnce(prepared(parsed), plans.of(parsed, List.of()), List.of());
       return;
     }
-    CatalogSnapshot catalog = transaction.catalog();
-    PlanCache.Key key = key(shape.text(), shape.types());
-    PlannedStatement known = services.plans().ofShape(key, catalog);
+    PlannedStatement known = plans.ofShape(shape);
     List<Object> values = known == null ? null : values(shape, known.parameterTypes());
     if (known != null && values != null) {
       runAtOnce(
@@ -256,8 +211,8 @@ final class StatementRunner {
       return;
     }
     ParsedStatement parsed = SqlParser.parseOne(sql);
-    PlannedStatement plan = plan(parsed, List.of());
-    services.plans().learnShape(key, plan, () -> planNow(key, catalog));
+    PlannedStatement plan = plans.of(parsed, List.of());
+    plans.learn(shape, plan);
     runAtOnce(prepared(parsed), plan, List.of());
   }
 
@@ -302,7 +257,7 @@ final class StatementRunner {
       return;
     }
     begin(parsed);
-    runPlanned(portal, plan(portal.statement(), parsed), maxRows, false);
+    runPlanned(portal, plans.of(portal.statement(), parsed), maxRows, false);
   }
 
   /** FETCH and MOVE: rows of a cursor, with their description and a tag of its own. */
@@ -321,7 +276,7 @@ final class StatementRunner {
     List<Column> columns = portal.heldColumns();
     if (columns == null) {
       ParsedStatement parsed = java.util.Objects.requireNonNull(portal.statement().parsed());
-      columns = plan(parsed, portal.statement().given()).columns();
+      columns = plans.of(parsed, portal.statement().given()).columns();
     }
     if (describeRows) {
       writer.rowDescription(columns);
@@ -406,7 +361,9 @@ final class StatementRunner {
     if (!plan.readOnly() && transaction.isReadOnly()) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
-          "cannot execute " + tagOf(plan.plan()) + " in a read-only transaction");
+          plan.plan().isReadOnly()
+              ? "cannot write large objects in a read-only transaction"
+              : "cannot execute " + tagOf(plan.plan()) + " in a read-only transaction");
     }
   }
 
@@ -481,9 +438,9 @@ final class StatementRunner {
   }
 
   /** What foreign keys ask for when the rows of a statement are written. */
-  private void consequences(ReferenceEvents events) {
+  void consequences(ReferenceEvents events) {
     if (!events.isEmpty()) {
-      new ReferentialActions(this, transaction).run(events);
+      new ReferentialActions(own, transaction).run(events);
       events.removed().clear();
       events.missing().clear();
     }
@@ -505,7 +462,7 @@ final class StatementRunner {
   /**
    * @param guards what is read is validated at commit at every isolation level
    */
-  private ResultCursor open(PlannedStatement plan, EvaluationContext evaluation, boolean guards) {
+  ResultCursor open(PlannedStatement plan, EvaluationContext evaluation, boolean guards) {
     touch(plan.tables());
     transaction.open().beginStatement();
     transaction.applyLockTimeout();
@@ -551,26 +508,6 @@ final class StatementRunner {
     }
   }
 
-  /**
-   * Runs a statement of our own inside the session's transaction, without output; returns the rows.
-   * As it serves a definition, what it reads must hold at the commit.
-   */
-  long runInternally(String sql) {
-    transaction.ensure();
-    return runInternally(sql, transaction.catalog());
-  }
-
-  /** Under a catalog that is not the transaction's: that of a change which is half done. */
-  long runInternally(String sql, CatalogSnapshot catalog) {
-    transaction.ensure();
-    PlannedStatement plan = planNow(key(sql, List.of()), catalog);
-    try (ResultCursor cursor = open(plan, evaluation(List.of()), true)) {
-      cursor.drain();
-      consequences(cursor.references());
-      return cursor.rowCount();
-    }
-  }
-
   void dropTemporary() {
     temporary.drop();
   }
@@ -605,58 +542,24 @@ final class StatementRunner {
     }
   }
 
-  /** The rows of a cursor that is being declared. */
-  CursorRows cursorRows(Portal portal, boolean keeps) {
-    ParsedStatement parsed = java.util.Objects.requireNonNull(portal.statement().parsed());
-    PlannedStatement plan = plan(parsed, portal.statement().given());
+  /** The one value of a call that a client makes outside of a query. */
+  @Nullable Object call(
+      String sql, List<@Nullable SqlType> types, List<@Nullable Object> parameters) {
+    transaction.ensure();
+    PlannedStatement plan = plans.of(sql, types);
     requireRights(plan);
-    return new CursorRows(open(plan, evaluation(portal.parameters())), plan.types(), keeps);
-  }
-
-  /** A statement of our own whose foreign keys somebody else has thought of. */
-  void runUnwatched(String sql) {
-    var _ = runUnwatched(sql, transaction.catalog());
-  }
-
-  /** Under a catalog that shows more than the transaction's; the rows written. */
-  long runUnwatched(String sql, CatalogSnapshot catalog) {
-    transaction.ensure();
-    PlannedStatement plan = planNow(key(sql, List.of()), catalog);
-    try (ResultCursor cursor = open(plan, evaluation(List.of()))) {
-      cursor.drain();
-      return cursor.rowCount();
-    }
-  }
-
-  /** The types of the columns of a query of our own. */
-  List<SqlType> types(String sql, CatalogSnapshot catalog) {
-    return planNow(key(sql, List.of()), catalog).types();
-  }
-
-  /** The one value of a query of our own. */
-  @Nullable Object single(String sql, CatalogSnapshot catalog) {
-    transaction.ensure();
-    PlannedStatement plan = planNow(key(sql, List.of()), catalog);
-    try (ResultCursor cursor = open(plan, evaluation(List.of()))) {
+    try (ResultCursor cursor = open(plan, evaluation(parameters))) {
       Batch batch = cursor.next();
       return batch == null ? null : batch.get(0, 0);
     }
   }
 
-  /** A statement that keeps a constraint: what it reads is validated at commit in any case. */
-  ReferenceEvents runGuarding(
-      String sql, List<@Nullable SqlType> types, List<@Nullable Object> parameters) {
-    try (ResultCursor cursor = openGuarding(sql, types, parameters)) {
-      cursor.drain();
-      return cursor.references();
-    }
-  }
-
-  long countGuarding(String sql, List<@Nullable SqlType> types, List<@Nullable Object> parameters) {
-    try (ResultCursor cursor = openGuarding(sql, types, parameters)) {
-      cursor.drain();
-      return cursor.rowCount();
-    }
+  /** The rows of a cursor that is being declared. */
+  CursorRows cursorRows(Portal portal, boolean keeps) {
+    ParsedStatement parsed = java.util.Objects.requireNonNull(portal.statement().parsed());
+    PlannedStatement plan = plans.of(parsed, portal.statement().given());
+    requireRights(plan);
+    return new CursorRows(open(plan, evaluation(portal.parameters())), plan.types(), keeps);
   }
 
   /** Runs a plan to its end inside the session's transaction, without output. */
@@ -671,68 +574,13 @@ final class StatementRunner {
     }
   }
 
-  private ResultCursor openGuarding(
-      String sql, List<@Nullable SqlType> types, List<@Nullable Object> parameters) {
-    PlannedStatement plan =
-        plan(
-            new ParsedStatement(
-                SqlParser.parseOne(sql).statement(), sql, 0, parameters.size(), List.of()),
-            types);
-    touch(plan.tables());
-    transaction.open().beginStatement();
-    return Executor.execute(plan.plan(), context(evaluation(parameters), null, true));
-  }
-
-  /** Checks what a transaction has put off. */
-  void checkDeferred() {
-    DeferredReferences deferred = transaction.deferredReferences();
-    for (long keyOid : deferred.keyOids()) {
-      new ReferentialActions(this, transaction).checkDeferred(keyOid, deferred.take(keyOid));
-    }
-  }
-
-  /** SET CONSTRAINTS; no names mean all. */
-  void setConstraints(List<String> names, boolean toDeferred) {
-    DeferredReferences deferred = transaction.deferredReferences();
-    if (names.isEmpty()) {
-      deferred.setAll(toDeferred);
-      if (!toDeferred) {
-        checkDeferred();
-      }
-      return;
-    }
-    for (String name : names) {
-      ForeignKey key = foreignKey(name);
-      deferred.set(key.oid(), toDeferred);
-      if (!toDeferred) {
-        new ReferentialActions(this, transaction)
-            .checkDeferred(key.oid(), deferred.take(key.oid()));
-      }
-    }
-  }
-
-  private ForeignKey foreignKey(String name) {
-    for (TableDescriptor table : transaction.catalog().tables(session.databaseId())) {
-      for (ForeignKey key : table.foreignKeys()) {
-        if (key.name().equals(name)) {
-          if (!key.timing().isDeferrable()) {
-            throw new SqlException(
-                SqlState.WRONG_OBJECT_TYPE, "constraint \"" + name + "\" is not deferrable");
-          }
-          return key;
-        }
-      }
-    }
-    throw new SqlException(SqlState.UNDEFINED_OBJECT, "constraint \"" + name + "\" does not exist");
-  }
-
   /** Commits; what definitions left to do is done before it returns. */
   void commit() {
     List<NotificationRequests.Request> requests;
     boolean readOnly = transaction.isReadOnly();
     try {
       temporary.beforeCommit();
-      checkDeferred();
+      deferred.run();
       schema.fenceChanges();
       requests = transaction.notifications().all();
       session.notifications().beforeCommit(requests);

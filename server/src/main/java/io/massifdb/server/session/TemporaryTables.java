@@ -17,13 +17,13 @@ final class TemporaryTables {
   private final Session session;
   private final SqlServices services;
   private final SessionTransaction transaction;
-  private final StatementRunner statements;
+  private final OwnStatements statements;
 
   TemporaryTables(
       Session session,
       SqlServices services,
       SessionTransaction transaction,
-      StatementRunner statements) {
+      OwnStatements statements) {
     this.session = session;
     this.services = services;
     this.transaction = transaction;
@@ -59,7 +59,7 @@ final class TemporaryTables {
       return;
     }
     IndexSteps.Change change =
-        new IndexSteps(services, statements.evaluation(List.of()), session::checkCancelled)
+        new IndexSteps(services, statements.evaluation(), session::checkCancelled)
             .inOwnTransaction(this::without);
     if (change != null) {
       services.catalog().publish(change.before(), change.after(), Set.of(), List.of(), () -> {});

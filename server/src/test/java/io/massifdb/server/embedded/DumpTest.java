@@ -33,7 +33,12 @@ class DumpTest {
     call(psql.get(), "copy", "-v", "ON_ERROR_STOP=1", "-q", "-f", first.toString());
     Path second = dump(dump.get(), "copy");
     assertThat(statements(second)).isEqualTo(statements(first));
-    assertThat(statements(first)).contains("1\ta@x\tt\t{\"a\": 1}\t{x,y}", "happy\t2026-01-01");
+    assertThat(statements(first))
+        .contains(
+            "1\ta@x\tt\t{\"a\": 1}\t{x,y}",
+            "happy\t2026-01-01",
+            "1\t3\tfour",
+            "SELECT pg_catalog.lo_create('77');");
   }
 
   private static void fill() throws SQLException {
@@ -52,6 +57,11 @@ class DumpTest {
           "CREATE INDEX ON orders (person DESC) WHERE amount > 5",
           "CREATE INDEX ON people (lower(mail))",
           "CREATE TABLE days (m mood DEFAULT 'sad', d date)",
+          "CREATE TABLE changed (a int PRIMARY KEY, gone int, b int, c text)",
+          "INSERT INTO changed VALUES (1, 2, 3, 'four')",
+          "ALTER TABLE changed DROP COLUMN gone",
+          "ALTER TABLE changed ALTER COLUMN b TYPE text USING b::text",
+          "SELECT lo_from_bytea(77, 'a large object')",
           "CREATE SCHEMA other",
           "CREATE VIEW other.actives AS SELECT p.id, o.amount FROM people p, orders AS o WHERE"
               + " active",

@@ -66,5 +66,16 @@ class ReplacedViewTest {
     public Expression condition(String sql, SqlType type) {
       throw new AssertionError(sql);
     }
+
+    @Override
+    public String withoutStars(String query) {
+      return query;
+    }
+
+    @Override
+    public @Nullable String renamed(
+        String query, TableDescriptor table, int columnId, CatalogSnapshot after) {
+      throw new AssertionError(query);
+    }
   }
 }

@@ -4,7 +4,6 @@ import io.massifdb.simulation.InjectedBug;
 import io.massifdb.simulation.Outcome;
 import io.massifdb.simulation.Simulation;
 import io.massifdb.simulation.SimulationSettings;
-import io.massifdb.simulation.workload.WorkloadKind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -16,12 +15,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs seeds until each planted bug was found a few times, and tells how many seeds that took. A
- * bug that is not found within the budget shows what the simulation cannot see.
+ * bug that is not found within the budget shows what the simulation cannot see: it needs a test.
  *
- * <p>The bug that has had the fewest seeds is next: a hunt that is stopped early has seen all.
+ * <p>Bugs that have had few seeds are next: a hunt that is stopped early has seen all.
  */
 public final class BugHunt {
   private static final int FINDS = 3;
+
+  /** Seeds with one bug in a row: whenever a class changes, code has to be compiled anew. */
+  private static final int SEEDS_AT_ONCE = 5;
 
   private final PrintWriter output;
   private final int seedsMax;
@@ -52,27 +54,46 @@ public final class BugHunt {
   }
 
   private Optional<PlantedBug> next(List<PlantedBug> bugs) {
-    return bugs.stream()
-        .filter(bug -> table.detections(bug).size() < FINDS && table.seeds(bug) < seedsMax)
-        .min(Comparator.comparingInt(table::seeds));
+    return bugs.stream().filter(this::isWanted).min(Comparator.comparingInt(table::seeds));
+  }
+
+  private boolean isWanted(PlantedBug bug) {
+    return table.detections(bug).size() < FINDS && table.seeds(bug) < seedsMax;
   }
 
   private void hunt(Planting planting, PlantedBug bug) throws IOException {
-    int seed = table.seeds(bug);
     planting.plant(bug);
-    try (SeedWatch watch = new SeedWatch(() -> planting.remove(bug))) {
-      String failure = failure(seed, bug.workload(seed));
-      table.add(bug, seed, watch.hasStruck() ? "the seed does not come to an end" : failure);
+    try {
+      boolean planted = true;
+      for (int i = 0; i < SEEDS_AT_ONCE && planted && isWanted(bug); i++) {
+        planted = runSeed(planting, bug);
+      }
     } finally {
       planting.remove(bug);
     }
   }
 
+  /** False when the bug had to be taken out. */
+  private boolean runSeed(Planting planting, PlantedBug bug) throws IOException {
+    int seed = table.seeds(bug);
+    try (SeedWatch watch = new SeedWatch(() -> planting.remove(bug))) {
+      String failure = failure(bug, seed);
+      table.add(bug, seed, watch.hasStruck() ? "the seed does not come to an end" : failure);
+      return !watch.hasStruck();
+    }
+  }
+
   /** Why a seed fails, also when the product breaks down altogether; null when it passes. */
-  private static @Nullable String failure(long seed, WorkloadKind workload) {
+  private static @Nullable String failure(PlantedBug bug, int seed) {
     SimulationSettings settings =
         new SimulationSettings(
-            seed, workload, SimulationSettings.FAULTS, InjectedBug.NONE, Set.of(), null);
+            seed,
+            bug.workload(seed),
+            SimulationSettings.FAULTS,
+            InjectedBug.NONE,
+            Set.of(),
+            bug.focus(),
+            null);
     try {
       Outcome outcome = Simulation.run(settings);
       return outcome.failure().orElse(null);

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -72,28 +73,40 @@ final class HuntTable {
     return rows.stream().filter(row -> row.bug == bug).toList();
   }
 
-  /** In Markdown. */
+  /** In Markdown, the bugs that seeds find soonest first. */
   String summary(List<PlantedBug> bugs) {
     StringBuilder text =
         new StringBuilder(
-            "| bug | what is wrong | median seeds to detection | detections | seeds | first seen as"
-                + " |\n"
+            "| bug | what is wrong | found by seeds | median of the seeds until found | first seen"
+                + " as | test that finds it |\n"
                 + "|---|---|---|---|---|---|\n");
-    for (PlantedBug bug : bugs) {
-      List<Integer> detections = detections(bug).stream().sorted().toList();
-      String first =
-          of(bug).stream().map(Row::anomaly).filter(it -> !it.isEmpty()).findFirst().orElse("");
-      text.append(
-          "| %s | %s | %s | %d | %d | %s |\n"
-              .formatted(
-                  bug,
-                  bug.meaning(),
-                  detections.isEmpty() ? "NOT FOUND" : detections.get(detections.size() / 2),
-                  detections.size(),
-                  seeds(bug),
-                  first));
-    }
+    bugs.stream()
+        .sorted(Comparator.comparingInt(this::median))
+        .forEach(bug -> text.append(row(bug)));
     return text.toString();
+  }
+
+  private String row(PlantedBug bug) {
+    int detections = detections(bug).size();
+    String first =
+        of(bug).stream().map(Row::anomaly).filter(it -> !it.isEmpty()).findFirst().orElse("");
+    // Without the values.
+    String kind = first.replaceFirst(",? *[:\\[{].*", "").strip();
+    String test = bug.test();
+    return "| %s | %s | %s | %s | %s | %s |\n"
+        .formatted(
+            bug,
+            bug.meaning(),
+            (detections == 0 ? "not in " : detections + " times in ") + seeds(bug),
+            detections == 0 ? "" : median(bug),
+            kind,
+            test == null ? "" : "`" + test.substring(test.lastIndexOf('.') + 1) + "`");
+  }
+
+  /** Of the seeds that each detection took; a bug that was not found comes last. */
+  private int median(PlantedBug bug) {
+    List<Integer> detections = detections(bug).stream().sorted().toList();
+    return detections.isEmpty() ? Integer.MAX_VALUE : detections.get(detections.size() / 2);
   }
 
   private static String shortened(String failure) {

@@ -15,4 +15,7 @@ sealed interface Mutation {
    * null, or true.
    */
   record LeavesOut(String owner, String method, String called, boolean yes) implements Mutation {}
+
+  /** Calls of a method within the method go to the method of that name in {@link Mistakes}. */
+  record Redirects(String owner, String method, String called) implements Mutation {}
 }

@@ -41,6 +41,8 @@ final class Mutator {
           case Mutation.Answers answers -> classFile.transformClass(model, answering(answers));
           case Mutation.LeavesOut leavesOut ->
               classFile.transformClass(model, leavingOut(leavesOut));
+          case Mutation.Redirects redirects ->
+              classFile.transformClass(model, redirecting(redirects));
         };
     if (changes == 0) {
       throw new IllegalStateException("nothing to change for " + mutation);
@@ -80,6 +82,26 @@ final class Mutator {
             changes++;
             drop(code, call.typeSymbol(), call.opcode() != Opcode.INVOKESTATIC);
             push(code, call.typeSymbol().returnType(), leavesOut.yes());
+          } else {
+            code.with(element);
+          }
+        });
+  }
+
+  private ClassTransform redirecting(Mutation.Redirects redirects) {
+    return ClassTransform.transformingMethodBodies(
+        this::isMeant,
+        (code, element) -> {
+          if (element instanceof InvokeInstruction call
+              && call.name().equalsString(redirects.called())) {
+            changes++;
+            MethodTypeDesc type = call.typeSymbol();
+            code.invokestatic(
+                ClassDesc.of(Mistakes.class.getName()),
+                redirects.called(),
+                call.opcode() == Opcode.INVOKESTATIC
+                    ? type
+                    : type.insertParameterTypes(0, call.owner().asSymbol()));
           } else {
             code.with(element);
           }

@@ -3,6 +3,7 @@ package io.massifdb.simulation.bugs;
 import static io.massifdb.simulation.workload.WorkloadKind.APPEND;
 import static io.massifdb.simulation.workload.WorkloadKind.BANK;
 import static io.massifdb.simulation.workload.WorkloadKind.BANK_INDEX;
+import static io.massifdb.simulation.workload.WorkloadKind.BANK_TABLES;
 import static io.massifdb.simulation.workload.WorkloadKind.DDL;
 import static io.massifdb.simulation.workload.WorkloadKind.DDL_COLUMNS;
 import static io.massifdb.simulation.workload.WorkloadKind.MONOTONIC;
@@ -12,10 +13,15 @@ import static io.massifdb.simulation.workload.WorkloadKind.SEQUENTIAL;
 import static io.massifdb.simulation.workload.WorkloadKind.SETS;
 import static io.massifdb.simulation.workload.WorkloadKind.TRUNCATE;
 
+import io.massifdb.simulation.Fault;
+import io.massifdb.simulation.Focus;
+import io.massifdb.simulation.Focus.TinyLimit;
 import io.massifdb.simulation.bugs.Mutation.Answers;
 import io.massifdb.simulation.bugs.Mutation.LeavesOut;
+import io.massifdb.simulation.bugs.Mutation.Redirects;
 import io.massifdb.simulation.workload.WorkloadKind;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Bugs that a distributed database can have and that others had. */
 public enum PlantedBug {
@@ -60,14 +66,14 @@ public enum PlantedBug {
   LEASE_OF_NEW_VOTERS(
       "while voters change the new ones alone keep the lease",
       without("rangestore.loop.LeaseTracker", "quorumNanos", "isJoint", false)),
-  SPLIT_AMONG_UNSETTLED(
-      "ranges are split and merged while their members change",
-      no("rangestore.replica.Applier", "needsSettledMembers")),
+  MERGE_NOT_CONFIRMED(
+      "ranges are merged before the right one is frozen on every node",
+      no("rangestore.replica.MergeExecution", "onEveryNode")),
 
   // ---- timestamps
   ORACLE_WITHOUT_LEASE_CHECK(
-      "the oracle answers without looking at its lease again",
-      without("txnlayer.oracle.OracleServer", "tryDraw", "equals", true)),
+      "the oracle goes on drawing after it has lost its lease",
+      new Redirects("io.massifdb.txnlayer.oracle.OracleServer", "tryDraw", "leaseTerm")),
   ORACLE_STARTS_AT_CLOCK(
       "a new oracle begins at its clock and not at the durable end",
       without("txnlayer.oracle.TimestampOracle", "grant", "max", false)),
@@ -125,6 +131,19 @@ public enum PlantedBug {
   SNAPSHOT_OVER_OLD_STATE(
       "a snapshot does not take away what the replica had",
       without("rangestore.loop.StagedSnapshot", "delete", "deleteRange", false)),
+
+  // ---- long scans
+  ROWS_LOST_AT_GUESSED_ENDS(
+      "a row whose versions lie on both sides of a page's end is in neither page",
+      no("kvapi.Key", "isGuessedEnd")),
+
+  // ---- rows that scans left in memory
+  CACHED_ROWS_STAY(
+      "a write does not take the cached rows around it away",
+      without("rangestore.mvcc.RowCache", "changed", "remove", false)),
+  CACHED_ROWS_FOR_OLD_READERS(
+      "readers of the past are shown the cached rows of today",
+      without("rangestore.mvcc.RowCache", "find", "isAfter", false)),
 
   // ---- transactions
   NO_REFRESH("reads are not refreshed when a commit moves", yes("txnlayer.Refresher", "refresh")),
@@ -186,13 +205,13 @@ public enum PlantedBug {
 
   private final String meaning;
 
-  /** Records of strings. */
+  /** Records of strings; several where one guard after the other has to go. */
   @SuppressWarnings("ImmutableEnumChecker")
-  private final Mutation mutation;
+  private final List<Mutation> mutations;
 
-  PlantedBug(String meaning, Mutation mutation) {
+  PlantedBug(String meaning, Mutation... mutations) {
     this.meaning = meaning;
-    this.mutation = mutation;
+    this.mutations = List.of(mutations);
   }
 
   private static Mutation yes(String owner, String method) {
@@ -211,10 +230,17 @@ public enum PlantedBug {
   WorkloadKind workload(int n) {
     List<WorkloadKind> able =
         switch (this) {
-          case EXPIRY_NOT_CHECKED, CHANGE_DOES_NOT_WAIT, OLD_DEFINITION_USED, PLAN_OF_OLD_TABLE ->
-              List.of(DDL, DDL_COLUMNS, TRUNCATE);
+          case EXPIRY_NOT_CHECKED, CHANGE_DOES_NOT_WAIT, OLD_DEFINITION_USED -> List.of(DDL);
+          case PLAN_OF_OLD_TABLE -> List.of(DDL, DDL_COLUMNS, TRUNCATE);
           case SCAN_IGNORES_INTENTS -> List.of(RANGES, BANK_INDEX, SETS);
-          case OLD_INDEX_ENTRIES_STAY, UNIQUE_NOT_CHECKED -> List.of(BANK_INDEX, REGISTER, SETS);
+          case OLD_INDEX_ENTRIES_STAY -> List.of(SETS, DDL);
+          case UNIQUE_NOT_CHECKED -> List.of(BANK_INDEX, REGISTER, SETS);
+          case READS_OF_COLLECTED_VERSIONS -> List.of(BANK, BANK_TABLES, BANK_INDEX);
+          case NO_LOW_WATER_MARK, REFRESH_SEES_NO_INTENTS, STAGED_WITHOUT_BARRIER ->
+              List.of(REGISTER, APPEND, RANGES);
+          case FOREIGN_INTENT_TAKEN_OVER -> List.of(BANK_TABLES, REGISTER, APPEND);
+          case LEASE_FOREVER, LEASE_KEPT, ORACLE_WITHOUT_LEASE_CHECK ->
+              List.of(MONOTONIC, SEQUENTIAL, REGISTER, BANK);
           case SAVEPOINT_NOT_TRUNCATED, OWN_WRITES_INVISIBLE, FLUSHED_WRITES_KEPT ->
               List.of(APPEND, RANGES);
           case FINISHED_PORTAL_RUN_AGAIN -> List.of(SEQUENTIAL, DDL, MONOTONIC);
@@ -223,11 +249,96 @@ public enum PlantedBug {
     return able.get(n % able.size());
   }
 
+  /** What its seeds have for certain. */
+  Focus focus() {
+    return switch (this) {
+      case LEASE_FOREVER, ORACLE_WITHOUT_LEASE_CHECK ->
+          Focus.on(Fault.OUT_OF_CONSENSUS, Fault.ORACLE_PAUSE);
+      case LEASE_KEPT, NO_LOW_WATER_MARK, COMMAND_OF_OLD_TERM, LOCKS_NOT_CLEARED ->
+          Focus.on(Fault.TRANSFER, Fault.OUT_OF_CONSENSUS).withSlowClients();
+      case TERM_KEPT -> Focus.on(Fault.TRANSFER, Fault.SLOW_LINK, Fault.BRIDGE);
+      case VOTE_WITHIN_PROMISE -> Focus.on(Fault.CRASH, Fault.OUT_OF_CONSENSUS, Fault.BRIDGE);
+      case NO_CHECK_QUORUM -> Focus.on(Fault.DEAF, Fault.OUT_OF_CONSENSUS);
+      case NO_LEASE_CHECK_AFTER_READ -> Focus.on(Fault.PAUSE, Fault.OUT_OF_CONSENSUS);
+      case NEW_VOTERS_ALONE, LEASE_OF_NEW_VOTERS ->
+          Focus.on(Fault.MOVE, Fault.OUT_OF_CONSENSUS, Fault.BRIDGE);
+      case MERGE_NOT_CONFIRMED -> Focus.on(Fault.SPLIT, Fault.MERGE, Fault.SLOW_DISK);
+      case SNAPSHOT_OVER_OLD_STATE ->
+          Focus.on(Fault.CRASH, Fault.ISOLATION, Fault.MOVE)
+              .with(TinyLimit.LOGS, TinyLimit.VERSIONS);
+      case READS_OF_COLLECTED_VERSIONS -> Focus.NONE.with(TinyLimit.VERSIONS);
+      case EXPIRY_NOT_CHECKED -> Focus.NONE.with(TinyLimit.CATALOG_LEASE).withSlowClients();
+      case CHANGE_DOES_NOT_WAIT, OLD_DEFINITION_USED -> Focus.NONE.withSlowClients();
+      case STAGED_WITHOUT_BARRIER, EVERYBODY_SILENT, NOBODY_SILENT ->
+          Focus.on(Fault.COMMIT_PAUSE, Fault.COMMIT_CRASH, Fault.SPLIT)
+              .with(TinyLimit.RECORD_TIMEOUT);
+      case FOREIGN_INTENT_TAKEN_OVER, REFRESH_SEES_NO_INTENTS ->
+          Focus.on(Fault.SPLIT, Fault.SLOW_LINK).with(TinyLimit.TRANSACTIONS).withSlowClients();
+      default -> Focus.NONE;
+    };
+  }
+
+  /**
+   * A test that plays the one situation and fails with the bug, below {@code io.massifdb}; null for
+   * a bug that seeds find soon.
+   */
+  @Nullable String test() {
+    String rules = "rangestore.replica.LeaseholderRulesTest#";
+    String scenarios = "rangestore.replica.ProtocolScenariosTest#";
+    String tenures = "rangestore.loop.TenureTest#";
+    String loops = "rangestore.loop.RaftLoopTest#";
+    String schemaLeases = "server.catalog.LeaseBookTest#";
+    return switch (this) {
+      case VOTE_FOR_SHORTER_LOG -> "raft.PaperTest#noVoteForAShorterOrOlderLog";
+      case NO_CHECK_QUORUM -> "raft.ChecklistTest#item4ALeaderWithoutQuorumStepsDown";
+      case NEW_VOTERS_ALONE -> "raft.ThesisTest#aJointConfigurationNeedsBothMajorities";
+      case LEASE_FOREVER -> tenures + "aPromiseOutlivesTheTermItWasMadeIn";
+      case VOTE_WITHIN_PROMISE -> tenures + "aPromiseOutlivesARestart";
+      case LEASE_KEPT -> loops + "leadershipIsHandedOver";
+      case TERM_KEPT -> loops + "aFailedHandOverEndsTheTerm";
+      case SNAPSHOT_OVER_OLD_STATE -> loops + "aNewReplicaIsAddedByASnapshotAndOneRemoved";
+      case LEASE_OF_NEW_VOTERS ->
+          "rangestore.loop.LeaseTrackerTest#aJointConfigurationNeedsBothSides";
+      case COMMIT_BENEATH_READERS -> rules + "r3ReaderPushesAPendingTransactionAndReadsBeneath";
+      case NO_LEASE_CHECK_AFTER_READ -> rules + "r7WhoHasWaitedLooksAtTheLeaseAgain";
+      case NO_LOW_WATER_MARK -> rules + "r7ANewLeaseDrawsItsLowWaterMark";
+      case COMMAND_OF_OLD_TERM -> rules + "r8ACommandAppliesOnceAndOnlyInItsTermAndEpoch";
+      case EXPIRY_NOT_CHECKED -> rules + "r5CommitAtOrAboveTheExpiryIsRefused";
+      case EVERYBODY_SILENT -> rules + "r10HeartbeatsKeepARecordAlive";
+      case READS_ELSEWHERE_NOT_REFRESHED ->
+          scenarios + "f7APushedOnePhaseCommitWithReadsElsewhereIsNotCommitted";
+      case ENDED_TRANSACTION_COMMITS ->
+          scenarios + "f8AnAbortedTransactionCannotBeStagedByADelayedMessage";
+      case INTENTS_FORGOTTEN_AT_RESTART -> scenarios + "recordsAndIntentsMoveWithTheirKeysOnASplit";
+      case NOBODY_SILENT ->
+          scenarios + "f10AnAbsentRecordIsAliveUntilTheTimeoutSinceTheFirstInquiry";
+      case STAGED_WITHOUT_BARRIER -> scenarios + "f2AMissingIntentCannotArriveBelowTheBarrier";
+      case READS_OF_COLLECTED_VERSIONS ->
+          scenarios + "f25ReadsRefreshesAndWritesBelowTheThresholdFail";
+      case FOREIGN_INTENT_TAKEN_OVER -> scenarios + "aWriteDoesNotTakeAForeignIntentForItsOwn";
+      case REFRESH_SEES_NO_INTENTS ->
+          scenarios + "f26RefreshFailsOnALiveIntentBelowItsOldTimestampToo";
+      case ROWS_LOST_AT_GUESSED_ENDS ->
+          "rangestore.mvcc.GuessedEndTest#theRowThatItExtendsIsInTheSpanBefore";
+      case CACHED_ROWS_STAY -> "rangestore.mvcc.RowCacheTest#aWriteTakesItsBlockAlone";
+      case CACHED_ROWS_FOR_OLD_READERS ->
+          "rangestore.mvcc.RowCacheTest#scansThroughTheCacheFindWhatTheEngineHas";
+      case LOCKS_NOT_CLEARED ->
+          "rangestore.replica.LockHandOverTest#aLeaseThatIsLostTakesItsLocksAlong";
+      case ORACLE_WITHOUT_LEASE_CHECK ->
+          "txnlayer.oracle.OracleTest#whoHasLostTheLeaseDrawsNothing";
+      case CHANGE_DOES_NOT_WAIT -> schemaLeases + "aChangeWaitsForWhoUsesItsTablesOnly";
+      case OLD_DEFINITION_USED ->
+          schemaLeases + "aTableThatChangedMeanwhileIsRefusedToAnOlderVersion";
+      default -> null;
+    };
+  }
+
   public String meaning() {
     return meaning;
   }
 
-  Mutation mutation() {
-    return mutation;
+  List<Mutation> mutations() {
+    return mutations;
   }
 }

@@ -5,9 +5,13 @@ import java.io.InputStream;
 import java.lang.instrument.ClassDefinition;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * Puts one bug at a time into the running product and takes it out again. Only one class is
+ * Puts one bug at a time into the running product and takes it out again. Hardly a class is
  * changed, so everything else stays compiled and a hunt costs what a campaign costs.
  */
 final class Planting {
@@ -22,30 +26,42 @@ final class Planting {
   }
 
   void remove(PlantedBug bug) {
-    redefine(bug, original(bug));
+    Map<String, byte[]> originals = new TreeMap<>();
+    bug.mutations()
+        .forEach(mutation -> originals.put(mutation.owner(), original(mutation.owner())));
+    redefine(bug, originals);
   }
 
-  private void redefine(PlantedBug bug, byte[] bytes) {
+  private void redefine(PlantedBug bug, Map<String, byte[]> classes) {
     try {
-      Class<?> owner = Class.forName(bug.mutation().owner());
-      instrumentation.redefineClasses(new ClassDefinition(owner, bytes));
+      List<ClassDefinition> definitions = new ArrayList<>();
+      for (Map.Entry<String, byte[]> each : classes.entrySet()) {
+        definitions.add(new ClassDefinition(Class.forName(each.getKey()), each.getValue()));
+      }
+      instrumentation.redefineClasses(definitions.toArray(ClassDefinition[]::new));
     } catch (ClassNotFoundException | UnmodifiableClassException e) {
       throw new IllegalStateException(bug + " cannot be planted", e);
     }
   }
 
   /**
-   * The bytes of the class that the bug changes, changed; throws when there is nothing to change.
+   * The bytes of the classes that the bug changes, changed; throws when there is nothing to change.
    */
-  static byte[] mutated(PlantedBug bug) {
-    return new Mutator(bug.mutation(), Planting.class.getClassLoader()).mutate(original(bug));
+  static Map<String, byte[]> mutated(PlantedBug bug) {
+    Map<String, byte[]> classes = new TreeMap<>();
+    for (Mutation mutation : bug.mutations()) {
+      Mutator mutator = new Mutator(mutation, Planting.class.getClassLoader());
+      byte[] before = classes.getOrDefault(mutation.owner(), original(mutation.owner()));
+      classes.put(mutation.owner(), mutator.mutate(before));
+    }
+    return classes;
   }
 
-  private static byte[] original(PlantedBug bug) {
-    String file = "/" + bug.mutation().owner().replace('.', '/') + ".class";
+  private static byte[] original(String owner) {
+    String file = "/" + owner.replace('.', '/') + ".class";
     try (InputStream stream = Planting.class.getResourceAsStream(file)) {
       if (stream == null) {
-        throw new IllegalStateException("no class " + bug.mutation().owner());
+        throw new IllegalStateException("no class " + owner);
       }
       return stream.readAllBytes();
     } catch (IOException e) {

@@ -28,6 +28,7 @@ public final class Actor {
   private final int number;
   private final SeededRandom random;
   private final Ticks ticks;
+  private final int thinkMillisMax;
   private @Nullable Connection connection;
   private boolean inTransaction;
   private Set<String> tolerated = Set.of();
@@ -46,11 +47,16 @@ public final class Actor {
     }
   }
 
-  public Actor(World world, int number, SeededRandom random, Ticks ticks) {
+  /**
+   * @param thinkMillisMax before each statement within a transaction the client thinks for at most
+   *     so long: what takes time meets more
+   */
+  public Actor(World world, int number, SeededRandom random, Ticks ticks, int thinkMillisMax) {
     this.world = world;
     this.number = number;
     this.random = random;
     this.ticks = ticks;
+    this.thinkMillisMax = thinkMillisMax;
   }
 
   public String name() {
@@ -191,6 +197,9 @@ public final class Actor {
       }
       open = connect();
       connection = open;
+    }
+    if (inTransaction && thinkMillisMax > 0) {
+      sleep(Duration.ofMillis(random.nextInt(thinkMillisMax)));
     }
     return open.query(sql, parameters);
   }

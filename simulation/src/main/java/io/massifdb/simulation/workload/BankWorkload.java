@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Clients move money between accounts and note each transfer as a row, in one transaction; audits
@@ -16,6 +17,7 @@ import java.util.TreeMap;
  */
 final class BankWorkload implements Workload {
   private static final long TRANSFERS_MAX = 1_000_000;
+  private static final int PAST_MILLIS_MAX = 6_000;
 
   private final Banks banks;
   private final Isolation isolation;
@@ -43,7 +45,11 @@ final class BankWorkload implements Workload {
   @Override
   public void act(Actor actor) {
     if (actor.random().chance(0.2)) {
-      audit(actor);
+      if (actor.random().chance(0.2)) {
+        auditThePast(actor);
+      } else {
+        var _ = audit(actor);
+      }
     } else {
       transfer(actor);
     }
@@ -121,12 +127,34 @@ final class BankWorkload implements Workload {
   /** Reads all in one snapshot and judges it; false when it did not work out. */
   private boolean audit(Actor actor) {
     Set<Long> mustSee = history.mustSee();
+    Snapshot seen =
+        read(
+            actor,
+            isolation == Isolation.SERIALIZABLE
+                ? "BEGIN READ ONLY"
+                : "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
+    if (seen != null) {
+      history.check(mustSee, seen);
+    }
+    return seen != null;
+  }
+
+  /** The past adds up as well, or is refused when too old to be known. */
+  private void auditThePast(Actor actor) {
+    // The tables may not have been there.
+    var _ = actor.tolerating("42P01");
+    int age = 1 + actor.random().nextInt(PAST_MILLIS_MAX);
+    Snapshot seen = read(actor, "BEGIN AS OF SYSTEM TIME '-" + age + "ms'");
+    var _ = actor.tolerating();
+    if (seen != null && !seen.transfers().isEmpty()) {
+      history.check(Set.of(), seen);
+    }
+  }
+
+  /** Null when it did not work out. */
+  private @Nullable Snapshot read(Actor actor, String begin) {
     Map<Integer, Long> balances = new TreeMap<>();
     List<Transfer> transfers = new ArrayList<>();
-    String begin =
-        isolation == Isolation.SERIALIZABLE
-            ? "BEGIN READ ONLY"
-            : "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY";
     Fate fate =
         actor.transact(
             begin,
@@ -147,11 +175,7 @@ final class BankWorkload implements Workload {
                               row.get(3))));
               return true;
             });
-    if (fate != Fate.COMMITTED) {
-      return false;
-    }
-    history.check(mustSee, new Snapshot(balances, transfers));
-    return true;
+    return fate == Fate.COMMITTED ? new Snapshot(balances, transfers) : null;
   }
 
   @Override

@@ -21,6 +21,16 @@ import org.jspecify.annotations.Nullable;
 final class SetWorkload implements Workload {
   private static final int NAMES = 12;
   private static final int PAGE = 7;
+
+  /** Each move takes an element so far down; its number stays what is left of it. */
+  private static final int STRIDE = 100_000;
+
+  /** Needs a column that no other index than the primary one has. */
+  private static final String BY_KEY = "SELECT id FROM elements WHERE name IS DISTINCT FROM ''";
+
+  private static final String BY_INDEX =
+      "SELECT -v % " + STRIDE + " FROM elements WHERE v < $1 ORDER BY v";
+
   private static final int JOBS_SECONDS = 120;
 
   private final Changes changes;
@@ -30,6 +40,9 @@ final class SetWorkload implements Workload {
   private final Set<Long> removed = new HashSet<>();
   private long lastElement;
   private int columns;
+
+  /** What the last change of the index wanted; whether it came about, nobody knows. */
+  private boolean indexed = true;
 
   /** What was there when the running TRUNCATE was asked for and is not being removed otherwise. */
   private final Set<Long> truncating = new TreeSet<>();
@@ -60,7 +73,8 @@ final class SetWorkload implements Workload {
     return List.of(
         "CREATE TABLE IF NOT EXISTS elements (id INT PRIMARY KEY, v INT NOT NULL, name TEXT)",
         "CREATE UNIQUE INDEX IF NOT EXISTS elements_name ON elements (name)",
-        "CREATE INDEX IF NOT EXISTS elements_v ON elements (v)");
+        "CREATE INDEX IF NOT EXISTS elements_v ON elements (v)",
+        "CREATE TABLE IF NOT EXISTS others (id INT PRIMARY KEY)");
   }
 
   @Override
@@ -75,10 +89,12 @@ final class SetWorkload implements Workload {
     double choice = random.nextDouble();
     if (changes != Changes.NONE && actor.number() == 1 && choice < 0.3) {
       change(actor);
-    } else if (choice < 0.6) {
+    } else if (choice < 0.55) {
       insert(actor);
-    } else if (choice < 0.7) {
+    } else if (choice < 0.62) {
       removeRange(actor);
+    } else if (choice < 0.7) {
+      move(actor);
     } else {
       var _ = audit(actor);
     }
@@ -91,17 +107,38 @@ final class SetWorkload implements Workload {
       removing.add(id);
     }
     String name = random.chance(0.3) ? "'n" + random.nextInt(NAMES) + "'" : "NULL";
+    String insert = "INSERT INTO elements (id, v, name) VALUES ($1, $2, " + name + ")";
     Fate fate =
-        actor.alone(
-            Actor.expecting("INSERT 0 1"),
-            "INSERT INTO elements (id, v, name) VALUES ($1, $2, " + name + ")",
-            id,
-            -id);
+        random.chance(0.3)
+            ? actor.transact("BEGIN", () -> lookAndInsert(actor, insert, id))
+            : actor.alone(Actor.expecting("INSERT 0 1"), insert, id, -id);
     switch (fate) {
       case COMMITTED -> present.add(id);
       case ABORTED -> refused.add(id);
       case UNKNOWN -> {}
     }
+  }
+
+  /** The transaction has begun under one definition of the table and may go on under another. */
+  private static boolean lookAndInsert(Actor actor, String insert, long id) {
+    var _ =
+        actor.column(
+            actor.random().chance(0.5)
+                ? "SELECT count(*) FROM others"
+                : "SELECT count(*) FROM elements WHERE id = " + id);
+    actor.expectTag("INSERT 0 1", insert, id, -id);
+    return true;
+  }
+
+  /** Changes what an index is made of. */
+  private void move(Actor actor) {
+    long from = 1L + actor.random().nextInt((int) lastElement + 1);
+    var _ =
+        actor.alone(
+            _ -> {},
+            "UPDATE elements SET v = v - " + STRIDE + " WHERE id BETWEEN $1 AND $2",
+            from,
+            from + actor.random().nextInt(3));
   }
 
   /** Takes out a few neighbours; which of them were there is known only to the database. */
@@ -143,9 +180,8 @@ final class SetWorkload implements Workload {
         actor.transact(
             "BEGIN READ ONLY",
             () -> {
-              ways.add(noneTwice(actor.column("SELECT id FROM elements")));
-              ways.add(
-                  noneTwice(actor.column("SELECT -v FROM elements WHERE v < $1 ORDER BY v", 0)));
+              ways.add(noneTwice(actor.column(BY_KEY)));
+              ways.add(noneTwice(actor.column(BY_INDEX, 0)));
               if (actor.random().chance(0.5)) {
                 ways.add(noneTwice(pages(actor)));
               }
@@ -265,10 +301,11 @@ final class SetWorkload implements Workload {
       return;
     }
     if (changes == Changes.INDEXES) {
+      indexed = !indexed;
       actor.attempt(
-          actor.random().chance(0.5)
-              ? "DROP INDEX IF EXISTS elements_v"
-              : "CREATE INDEX IF NOT EXISTS elements_v ON elements (v)");
+          indexed
+              ? "CREATE INDEX IF NOT EXISTS elements_v ON elements (v)"
+              : "DROP INDEX IF EXISTS elements_v");
       return;
     }
     var _ = actor.tolerating("23505", "42701", "42703");

@@ -173,6 +173,9 @@ public final class DescriptorCodec {
         },
         out);
     list(properties.privileges(), DescriptorCodec::writePrivilege, out);
+    if (properties.checkOption() != TableProperties.CheckOption.NONE) {
+      text(properties.checkOption().name(), out);
+    }
   }
 
   private static TableProperties readProperties(DataInputStream in) throws IOException {
@@ -184,7 +187,11 @@ public final class DescriptorCodec {
                 new TableProperties.Comment(
                     requiredText(from), requiredText(from), requiredText(from)),
             in),
-        list(DescriptorCodec::readPrivilege, in));
+        list(DescriptorCodec::readPrivilege, in),
+        // The last thing of a table, so that those from before this option have none.
+        in.available() == 0
+            ? TableProperties.CheckOption.NONE
+            : TableProperties.CheckOption.valueOf(requiredText(in)));
   }
 
   private static void writeSetting(DefaultSetting setting, DataOutputStream out)

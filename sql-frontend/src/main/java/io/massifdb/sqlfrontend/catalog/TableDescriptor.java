@@ -184,6 +184,24 @@ public record TableDescriptor(
             () -> new AssertionError("table " + name + " has no column with id " + columnId));
   }
 
+  /// The number by which clients know a visible column, `attnum`: its id, which grows from column
+  /// to column. One whose type was changed has a new id at its old place; then the places count.
+  public int columnNumber(int columnId) {
+    int place = 0;
+    int highest = 0;
+    boolean growing = true;
+    int found = columnId;
+    for (ColumnDescriptor column : visibleColumns()) {
+      place++;
+      growing &= column.id() > highest;
+      highest = column.id();
+      if (column.id() == columnId) {
+        found = place;
+      }
+    }
+    return growing ? columnId : found;
+  }
+
   /// The position of a column in {@link #columns()}, -1 if there is none with this id.
   public int ordinal(int columnId) {
     for (int i = 0; i < columns.size(); i++) {

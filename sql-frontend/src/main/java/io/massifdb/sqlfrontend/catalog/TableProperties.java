@@ -11,10 +11,15 @@ import org.jspecify.annotations.Nullable;
 /// @param populated false for a materialised view that was never filled
 /// @param comments texts of COMMENT ON
 /// @param privileges what was granted
+/// @param checkOption of a view: what rows may be written through it
 public record TableProperties(
-    OnCommit onCommit, boolean populated, List<Comment> comments, List<Privilege> privileges) {
+    OnCommit onCommit,
+    boolean populated,
+    List<Comment> comments,
+    List<Privilege> privileges,
+    CheckOption checkOption) {
   public static final TableProperties NONE =
-      new TableProperties(OnCommit.KEEP, true, List.of(), List.of());
+      new TableProperties(OnCommit.KEEP, true, List.of(), List.of(), CheckOption.NONE);
 
   public TableProperties {
     comments = List.copyOf(comments);
@@ -26,6 +31,19 @@ public record TableProperties(
     KEEP,
     DELETE_ROWS,
     DROP
+  }
+
+  /// WITH CHECK OPTION of a view.
+  public enum CheckOption {
+    NONE,
+    /// New rows must be rows of this view.
+    LOCAL,
+    /// And of the views below.
+    CASCADED
+  }
+
+  public TableProperties withCheckOption(CheckOption newCheckOption) {
+    return new TableProperties(onCommit, populated, comments, privileges, newCheckOption);
   }
 
   /// @param on `table`, `column`, `index` or `constraint`
@@ -46,18 +64,18 @@ public record TableProperties(
     if (text != null) {
       changed.add(new Comment(on, name, text));
     }
-    return new TableProperties(onCommit, populated, changed, privileges);
+    return new TableProperties(onCommit, populated, changed, privileges, checkOption);
   }
 
   public TableProperties withOnCommit(OnCommit newOnCommit) {
-    return new TableProperties(newOnCommit, populated, comments, privileges);
+    return new TableProperties(newOnCommit, populated, comments, privileges, checkOption);
   }
 
   public TableProperties withPopulated(boolean newPopulated) {
-    return new TableProperties(onCommit, newPopulated, comments, privileges);
+    return new TableProperties(onCommit, newPopulated, comments, privileges, checkOption);
   }
 
   public TableProperties withPrivileges(List<Privilege> newPrivileges) {
-    return new TableProperties(onCommit, populated, comments, newPrivileges);
+    return new TableProperties(onCommit, populated, comments, newPrivileges, checkOption);
   }
 }

@@ -39,6 +39,13 @@ final class AlterParser {
       case "role", "user", "group" -> new RoleParser(statements).alter();
       case "type" -> new TypeParser(statements).alterType();
       case "domain" -> new TypeParser(statements).alterDomain();
+      case "large" -> {
+        in.expect("object");
+        long oid = statements.integer();
+        in.expect("owner");
+        in.expect(TO);
+        yield new Statement.AlterLargeObject(oid, new RoleParser(statements).role());
+      }
       case "default" -> new UtilityParser(statements).grantByDefault();
       case "system",
           "function",

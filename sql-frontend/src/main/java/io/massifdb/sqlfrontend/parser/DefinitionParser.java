@@ -4,6 +4,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.catalog.TableProperties;
 import io.massifdb.sqlfrontend.parser.Statement.IndexElement;
 import io.massifdb.sqlfrontend.parser.Statement.ObjectKind;
 import io.massifdb.sqlfrontend.parser.Statement.Query;
@@ -218,17 +219,31 @@ final class DefinitionParser {
     in.expect("view");
     SqlIdentifier name = statements.name();
     List<SqlIdentifier> columns = statements.optionalColumnList();
-    if (in.accept(WITH)) {
-      options();
-    }
+    Map<String, String> options = in.accept(WITH) ? options() : Map.of();
     in.expect(AS);
     SqlToken first = in.peek(1);
     Query query = statements.query();
     String text = in.textSince(first);
-    if (in.at(WITH)) {
-      throw in.unsupported("WITH CHECK OPTION", in.peek(1));
+    return new Statement.CreateView(
+        name, temporary, orReplace, columns, query, text, checkOption(options));
+  }
+
+  private TableProperties.CheckOption checkOption(Map<String, String> options) {
+    boolean local = "local".equals(options.get("check_option"));
+    boolean given = options.containsKey("check_option");
+    if (in.accept(WITH)) {
+      given = true;
+      local = in.accept("local");
+      if (!local) {
+        in.accept("cascaded");
+      }
+      in.expect("check");
+      in.expect("option");
     }
-    return new Statement.CreateView(name, temporary, orReplace, columns, query, text);
+    if (!given) {
+      return TableProperties.CheckOption.NONE;
+    }
+    return local ? TableProperties.CheckOption.LOCAL : TableProperties.CheckOption.CASCADED;
   }
 
   private Statement createSchema() throws ParseException {

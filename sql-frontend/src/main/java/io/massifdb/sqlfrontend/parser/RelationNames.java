@@ -25,6 +25,9 @@ public final class RelationNames extends SqlBasicVisitor<@Nullable Void> {
   /// By the position of their first character, from 1.
   private final Map<Integer, SqlIdentifier> found = new TreeMap<>();
 
+  /// Those that other parts of the query call by their last part, since they have no alias.
+  private final Set<Integer> bare = new HashSet<>();
+
   /// Names of WITH that are seen at the place being visited; they hide relations.
   private Set<String> queries = new HashSet<>();
 
@@ -43,6 +46,8 @@ public final class RelationNames extends SqlBasicVisitor<@Nullable Void> {
     return names;
   }
 
+  /// The rest of the query goes on to call a relation as it did.
+  ///
   /// @param renamed from the parts of a name to those that it shall have
   public static String replace(String sql, UnaryOperator<List<String>> renamed) {
     if (!(SqlParser.parseOne(sql).statement() instanceof Statement.Query query)) {
@@ -58,6 +63,10 @@ public final class RelationNames extends SqlBasicVisitor<@Nullable Void> {
       if (!parts.equals(name.names)) {
         text.append(sql, copied, sql.offsetByCodePoints(0, entry.getKey() - 1));
         text.append(String.join(".", parts.stream().map(Quoting::identifier).toList()));
+        String called = name.names.getLast();
+        if (names.bare.contains(entry.getKey()) && !parts.getLast().equals(called)) {
+          text.append(" AS ").append(Quoting.identifier(called));
+        }
         copied = sql.offsetByCodePoints(0, name.getParserPosition().getEndColumnNum());
       }
     }
@@ -100,12 +109,18 @@ public final class RelationNames extends SqlBasicVisitor<@Nullable Void> {
   private void from(@Nullable SqlNode node) {
     switch (node) {
       case SqlIdentifier name when name.isSimple() && queries.contains(name.getSimple()) -> {}
-      case SqlIdentifier name -> found.put(name.getParserPosition().getColumnNum(), name);
+      case SqlIdentifier name -> {
+        found.put(name.getParserPosition().getColumnNum(), name);
+        bare.add(name.getParserPosition().getColumnNum());
+      }
       case SqlJoin join -> {
         from(join.getLeft());
         from(join.getRight());
       }
-      case SqlCall call when call.getKind() == SqlKind.AS -> from(call.operand(0));
+      case SqlCall call when call.getKind() == SqlKind.AS -> {
+        from(call.operand(0));
+        bare.remove(call.operand(0).getParserPosition().getColumnNum());
+      }
       case null, default -> {}
     }
   }

@@ -50,6 +50,10 @@ public sealed interface Statement {
     }
   }
 
+  /// What WITH CHECK OPTION of a view demands of new rows, once a change of the view has become one
+  /// of its table.
+  record ViewCheck(String view, SqlNode condition) {}
+
   /// INSERT, UPDATE, DELETE.
   sealed interface Change extends Statement permits Insert, Update, Delete {
     SqlIdentifier table();
@@ -80,11 +84,25 @@ public sealed interface Statement {
       String overriding,
       @Nullable OnConflict onConflict,
       List<SqlNode> returning,
-      @Nullable SqlNodeList with)
+      @Nullable SqlNodeList with,
+      List<ViewCheck> viewChecks)
       implements Change {
+    public Insert(
+        SqlIdentifier table,
+        @Nullable SqlIdentifier alias,
+        List<SqlIdentifier> columns,
+        @Nullable SqlNode source,
+        String overriding,
+        @Nullable OnConflict onConflict,
+        List<SqlNode> returning,
+        @Nullable SqlNodeList with) {
+      this(table, alias, columns, source, overriding, onConflict, returning, with, List.of());
+    }
+
     @Override
     public Insert with(List<SqlNode> items, @Nullable SqlNodeList queries) {
-      return new Insert(table, alias, columns, source, overriding, onConflict, items, queries);
+      return new Insert(
+          table, alias, columns, source, overriding, onConflict, items, queries, viewChecks);
     }
   }
 
@@ -111,11 +129,23 @@ public sealed interface Statement {
       @Nullable SqlNode from,
       @Nullable SqlNode where,
       List<SqlNode> returning,
-      @Nullable SqlNodeList with)
+      @Nullable SqlNodeList with,
+      List<ViewCheck> viewChecks)
       implements Change {
+    public Update(
+        SqlIdentifier table,
+        @Nullable SqlIdentifier alias,
+        List<Assignment> assignments,
+        @Nullable SqlNode from,
+        @Nullable SqlNode where,
+        List<SqlNode> returning,
+        @Nullable SqlNodeList with) {
+      this(table, alias, assignments, from, where, returning, with, List.of());
+    }
+
     @Override
     public Update with(List<SqlNode> items, @Nullable SqlNodeList queries) {
-      return new Update(table, alias, assignments, from, where, items, queries);
+      return new Update(table, alias, assignments, from, where, items, queries, viewChecks);
     }
   }
 
@@ -308,7 +338,8 @@ public sealed interface Statement {
       boolean orReplace,
       List<SqlIdentifier> columns,
       Query query,
-      String querySql)
+      String querySql,
+      TableProperties.CheckOption checkOption)
       implements Statement {}
 
   /// CREATE, ALTER and DROP of types and domains.
@@ -615,6 +646,9 @@ public sealed interface Statement {
   ///
   /// @param command upper case, as in the command tag
   record Upkeep(String command) implements Statement {}
+
+  /// ALTER LARGE OBJECT … OWNER TO, which dumps have.
+  record AlterLargeObject(long oid, SqlIdentifier owner) implements Statement {}
 
   record Listen(String channel) implements Statement {}
 

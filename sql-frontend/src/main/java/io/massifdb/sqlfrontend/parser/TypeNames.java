@@ -31,7 +31,7 @@ final class TypeNames {
     Read read = element(in, first);
     SqlType type = read.type();
     if (in.accept(MassifGrammarConstants.ARRAY)) {
-      type = SqlType.array(type);
+      type = SqlType.declaredArray(type);
       if (in.accept(MassifGrammarConstants.LBRACKET)) {
         in.expect(MassifGrammarConstants.ICONST);
         in.expect(MassifGrammarConstants.RBRACKET);
@@ -48,7 +48,7 @@ final class TypeNames {
       in.expect(MassifGrammarConstants.RBRACKET);
       array = true;
     }
-    return array ? new Read(SqlType.array(type), false) : read;
+    return array ? new Read(SqlType.declaredArray(type), false) : read;
   }
 
   private static Read element(QueryParser in, SqlToken first) {

@@ -158,10 +158,9 @@ public final class FrontendDecoder {
       case 'd' -> new FrontendMessage.CopyData(rest(body));
       case 'c' -> new FrontendMessage.CopyDone();
       case 'f' -> new FrontendMessage.CopyFail(text(body));
-      case 'F' -> {
-        rest(body);
-        yield new FrontendMessage.FunctionCall();
-      }
+      case 'F' ->
+          new FrontendMessage.FunctionCall(
+              body.getInt(), formats(body), values(body), body.getShort());
       case 'X' -> new FrontendMessage.Terminate();
       default -> throw violation("invalid frontend message type " + (type & 0xFF));
     };
@@ -181,20 +180,23 @@ public final class FrontendDecoder {
   private static FrontendMessage bind(ByteBuffer body) {
     String portal = text(body);
     String statement = text(body);
-    short[] parameterFormats = formats(body);
+    return new FrontendMessage.Bind(portal, statement, formats(body), values(body), formats(body));
+  }
+
+  private static List<byte @Nullable []> values(ByteBuffer body) {
     int count = checked(body.getShort() & 0xFFFF, 4, body);
-    List<byte @Nullable []> parameters = new ArrayList<>(count);
+    List<byte @Nullable []> values = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       int length = body.getInt();
       if (length == -1) {
-        parameters.add(null);
+        values.add(null);
       } else {
         byte[] value = new byte[checked(length, 1, body)];
         body.get(value);
-        parameters.add(value);
+        values.add(value);
       }
     }
-    return new FrontendMessage.Bind(portal, statement, parameterFormats, parameters, formats(body));
+    return values;
   }
 
   private static short[] formats(ByteBuffer body) {

@@ -49,7 +49,12 @@ public sealed interface FrontendMessage {
 
   record CopyFail(String message) implements FrontendMessage {}
 
-  record FunctionCall() implements FrontendMessage {}
+  /**
+   * @param function its {@code pg_proc} oid
+   */
+  record FunctionCall(
+      int function, short[] argumentFormats, List<byte @Nullable []> arguments, short resultFormat)
+      implements FrontendMessage {}
 
   record Terminate() implements FrontendMessage {}
 }

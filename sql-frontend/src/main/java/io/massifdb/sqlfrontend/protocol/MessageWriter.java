@@ -227,6 +227,17 @@ public final class MessageWriter {
     end();
   }
 
+  public void functionCallResponse(byte @Nullable [] value) {
+    begin('V');
+    if (value == null) {
+      int32(-1);
+    } else {
+      int32(value.length);
+      bytes(value);
+    }
+    end();
+  }
+
   public void emptyQueryResponse() {
     empty('I');
   }
@@ -301,8 +312,12 @@ public final class MessageWriter {
 
   /** {@code severity}: NOTICE, WARNING, INFO ... */
   public void notice(String severity, String sqlState, String message) {
+    notice(severity, sqlState, message, null);
+  }
+
+  public void notice(String severity, String sqlState, String message, @Nullable String detail) {
     begin('N');
-    fields(severity, sqlState, message, null, null, 0);
+    fields(severity, sqlState, message, detail, null, 0);
     int8(0);
     end();
   }

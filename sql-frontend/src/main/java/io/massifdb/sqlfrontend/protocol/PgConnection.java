@@ -262,7 +262,8 @@ public final class PgConnection {
     if (message instanceof FrontendMessage.Terminate) {
       return Next.CLOSE;
     }
-    boolean simple = message instanceof FrontendMessage.Query;
+    boolean simple =
+        message instanceof FrontendMessage.Query || message instanceof FrontendMessage.FunctionCall;
     if (state == State.SKIPPING && !(message instanceof FrontendMessage.Sync)) {
       return Next.CONTINUE;
     }
@@ -400,9 +401,10 @@ public final class PgConnection {
           ready(open);
         }
       }
-      case FrontendMessage.FunctionCall _ ->
-          throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED, "function call messages are not supported");
+      case FrontendMessage.FunctionCall call -> {
+        open.functionCall(call);
+        ready(open);
+      }
       case FrontendMessage.TlsRequest _,
           FrontendMessage.GssRequest _,
           FrontendMessage.Cancel _,

@@ -73,6 +73,9 @@ public interface SessionPort extends AutoCloseable {
 
   void copyFail(String message);
 
+  /** Calls a function and answers with its value alone. */
+  void functionCall(FrontendMessage.FunctionCall call);
+
   /** True from CopyInResponse to the end of the data. */
   boolean isCopying();
 

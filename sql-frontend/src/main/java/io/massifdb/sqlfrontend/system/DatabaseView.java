@@ -235,7 +235,7 @@ final class DatabaseView {
     for (ColumnDescriptor column : table.visibleColumns()) {
       attributes.add(
           new Attribute(
-              column.id(),
+              table.columnNumber(column.id()),
               column.name(),
               column.type(),
               !column.nullable(),

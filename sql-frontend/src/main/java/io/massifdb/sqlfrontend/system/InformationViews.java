@@ -22,7 +22,7 @@ final class InformationViews extends ListedTable {
           .set("table_schema", relation.schema())
           .set("table_name", relation.name())
           .set("view_definition", view == null ? null : new ObjectDefinitions(database).view(view))
-          .set("check_option", "NONE")
+          .set("check_option", view == null ? "NONE" : view.properties().checkOption().name())
           .set("is_updatable", "NO")
           .set("is_insertable_into", "NO")
           .set("is_trigger_updatable", "NO")

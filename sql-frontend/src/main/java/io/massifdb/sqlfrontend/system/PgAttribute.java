@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.expression.ArrayValue;
+import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.system.RelationView.Attribute;
 import org.jspecify.annotations.Nullable;
@@ -14,10 +15,44 @@ final class PgAttribute extends ListedTable {
   @Override
   void fill(RowSet rows, DatabaseView database) {
     for (RelationView relation : database.relations()) {
+      int next = 1;
       for (Attribute attribute : relation.attributes()) {
+        for (; next < attribute.number(); next++) {
+          addDropped(rows, relation, next);
+        }
         add(rows, relation, attribute, database);
+        next = attribute.number() + 1;
       }
     }
+  }
+
+  /// The highest number of a column, dropped ones included.
+  static int count(RelationView relation) {
+    return relation.attributes().stream().mapToInt(Attribute::number).max().orElse(0);
+  }
+
+  /// The numbers of a table have no gaps, which pg_dump insists on.
+  private static void addDropped(RowSet rows, RelationView relation, int number) {
+    rows.add()
+        .set("attrelid", relation.oid())
+        .set("attname", "........pg.dropped." + number + "........")
+        .set("atttypid", 0)
+        .set("attstattarget", 0)
+        .set("attlen", 0)
+        .set("attnum", number)
+        .set("attndims", 0)
+        .set("attcacheoff", -1)
+        .set("atttypmod", -1)
+        .set("attbyval", false)
+        .set("attalign", "c")
+        .set("attstorage", "p")
+        .set("attnotnull", false)
+        .set("atthasdef", false)
+        .set("attidentity", "")
+        .set("attgenerated", "")
+        .set("attisdropped", true)
+        .set("attislocal", true)
+        .set("attcollation", 0);
   }
 
   private static void add(
@@ -51,7 +86,10 @@ final class PgAttribute extends ListedTable {
     return table == null
         ? null
         : AclItems.ofColumn(
-            table.owner(), table.properties().privileges(), attribute.number(), database);
+            table.owner(),
+            table.properties().privileges(),
+            table.column(attribute.name()).map(ColumnDescriptor::id).orElse(0),
+            database);
   }
 
   /// The catalog's own text columns compare by bytes, and the stored columns of an index do not

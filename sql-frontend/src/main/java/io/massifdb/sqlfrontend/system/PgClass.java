@@ -1,13 +1,16 @@
 package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.expression.ArrayValue;
+import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.catalog.CatalogNames;
 import io.massifdb.sqlfrontend.catalog.ForeignKey;
 import io.massifdb.sqlfrontend.catalog.Privilege;
 import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.sqlfrontend.catalog.TableProperties;
 import io.massifdb.sqlfrontend.system.RelationView.Kind;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_class`: every relation.
@@ -34,7 +37,7 @@ final class PgClass extends ListedTable {
               .set("reltuples", rowCount(relation, database))
               .set("relpersistence", CatalogNames.isTemporary(relation.schema()) ? "t" : "p")
               .set("relkind", relation.kind().letter())
-              .set("relnatts", relation.attributes().size())
+              .set("relnatts", PgAttribute.count(relation))
               .set("relhasrules", relation.kind() == Kind.VIEW)
               .set("relispopulated", isPopulated(relation))
               .set(
@@ -45,6 +48,11 @@ final class PgClass extends ListedTable {
       row.set("relacl", acl(relation, database));
       TableDescriptor table = relation.table();
       if (table != null) {
+        TableProperties.CheckOption option = table.properties().checkOption();
+        if (option != TableProperties.CheckOption.NONE) {
+          String text = "check_option=" + option.name().toLowerCase(Locale.ROOT);
+          row.set("reloptions", ArrayValue.of(SqlType.TEXT, List.of(text)));
+        }
         row.set("relhasindex", !DatabaseView.indexes(table).isEmpty())
             .set("relchecks", table.checks().size())
             .set("relhastriggers", takesPartInForeignKey(table, database));

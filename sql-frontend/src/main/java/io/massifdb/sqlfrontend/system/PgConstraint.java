@@ -58,7 +58,7 @@ final class PgConstraint extends ListedTable {
             .set("confupdtype", " ")
             .set("confdeltype", " ")
             .set("confmatchtype", " ")
-            .set("conkey", numbers(constraint.columnIds()));
+            .set("conkey", numbers(constraint.table(), constraint.columnIds()));
     switch (constraint) {
       case KeyConstraint key ->
           row.set("contype", key.key().isPrimary() ? "p" : "u")
@@ -85,7 +85,12 @@ final class PgConstraint extends ListedTable {
         .set("confmatchtype", key.matchFull() ? "f" : "s")
         .set("condeferrable", key.timing().isDeferrable())
         .set("condeferred", key.timing() == ForeignKey.Timing.INITIALLY_DEFERRED)
-        .set("confkey", numbers(key.referencedColumnIds()));
+        .set(
+            "confkey",
+            database
+                .table(key.referencedTableId())
+                .map(target -> numbers(target, key.referencedColumnIds()))
+                .orElse(null));
   }
 
   /// The unique index that the foreign key refers to, 0 if it is gone.
@@ -115,7 +120,8 @@ final class PgConstraint extends ListedTable {
     };
   }
 
-  private static ArrayValue numbers(List<Integer> columnIds) {
-    return ArrayValue.of(SqlType.INT2, columnIds.stream().map(Integer::longValue).toList());
+  private static ArrayValue numbers(TableDescriptor table, List<Integer> columnIds) {
+    return ArrayValue.of(
+        SqlType.INT2, columnIds.stream().map(id -> (long) table.columnNumber(id)).toList());
   }
 }

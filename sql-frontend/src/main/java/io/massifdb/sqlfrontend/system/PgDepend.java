@@ -1,19 +1,15 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.expression.Quoting;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
 import io.massifdb.sqlfrontend.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.RelationNames;
+import io.massifdb.sqlfrontend.parser.SequenceNames;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// `pg_catalog.pg_depend`: which column owns a sequence, which constraint an index.
 final class PgDepend extends ListedTable {
-  private static final Pattern NEXT_VALUE = Pattern.compile("nextval\\('([^']+)'");
-
   private static final long EXTENSION_CATALOG = 3079;
 
   /// Its row is in `pg_extension.txt`.
@@ -64,16 +60,23 @@ final class PgDepend extends ListedTable {
     if (column.ownedSequenceId() != 0 || sql == null) {
       return column.ownedSequenceId();
     }
-    Matcher call = NEXT_VALUE.matcher(sql);
-    if (!call.find()) {
+    List<String> name = SequenceNames.in(sql);
+    if (name.isEmpty()) {
       return 0;
     }
-    List<String> name = Quoting.parseIdentifier(call.group(1));
     return (name.size() == 1
             ? database.visible(name.getFirst())
             : database.relation(name.get(name.size() - 2), name.getLast()))
         .map(RelationView::oid)
         .orElse(0L);
+  }
+
+  private static int ownerNumber(SequenceDescriptor sequence, DatabaseView database) {
+    return database.tables().stream()
+        .filter(table -> table.id() == sequence.ownerTableId())
+        .findFirst()
+        .map(table -> table.columnNumber(sequence.ownerColumnId()))
+        .orElse(sequence.ownerColumnId());
   }
 
   @Override
@@ -91,7 +94,7 @@ final class PgDepend extends ListedTable {
         if (sequence != 0) {
           rows.add()
               .set("classid", PgAttrdef.OID)
-              .set("objid", SyntheticOids.of(table.id(), column.id()))
+              .set("objid", SyntheticOids.of(table.id(), table.columnNumber(column.id())))
               .set("refclassid", PgClass.OID)
               .set("refobjid", sequence)
               .set("deptype", "n");
@@ -105,7 +108,7 @@ final class PgDepend extends ListedTable {
             .set("objid", sequence.id())
             .set("refclassid", PgClass.OID)
             .set("refobjid", sequence.ownerTableId())
-            .set("refobjsubid", sequence.ownerColumnId())
+            .set("refobjsubid", ownerNumber(sequence, database))
             .set("deptype", database.isIdentity(sequence) ? "i" : "a");
       }
     }

@@ -49,7 +49,8 @@ final class PgDescription extends ListedTable {
           table
               .column(comment.name())
               .map(ColumnDescriptor::id)
-              .map(id -> new Description(table.id(), PgClass.OID, id, comment.text()));
+              .map(table::columnNumber)
+              .map(number -> new Description(table.id(), PgClass.OID, number, comment.text()));
       case "index" ->
           table
               .index(comment.name())

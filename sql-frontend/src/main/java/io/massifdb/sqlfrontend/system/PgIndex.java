@@ -32,7 +32,7 @@ final class PgIndex extends ListedTable {
     for (IndexColumn column : HashSharding.columns(found.table(), found.index())) {
       SqlType type = found.table().column(column.columnId()).type();
       boolean expression = found.table().column(column.columnId()).hidden();
-      numbers.add(expression ? 0L : column.columnId());
+      numbers.add(expression ? 0L : found.table().columnNumber(column.columnId()));
       if (expression) {
         expressions.add(ObjectDefinitions.indexed(found.table(), column.columnId()));
       }
@@ -40,7 +40,9 @@ final class PgIndex extends ListedTable {
       classes.add(TypeCatalog.operatorClass(type));
       options.add((column.descending() ? DESCENDING : 0) + (column.nullsFirst() ? NULLS_FIRST : 0));
     }
-    found.index().storedColumnIds().forEach(id -> numbers.add((long) id));
+    found.index().storedColumnIds().stream()
+        .map(id -> (long) found.table().columnNumber(id))
+        .forEach(numbers::add);
     boolean ready = found.index().state().isPublic();
     rows.add()
         .set("indexrelid", found.index().oid())

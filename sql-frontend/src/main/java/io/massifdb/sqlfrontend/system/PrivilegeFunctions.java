@@ -180,7 +180,9 @@ final class PrivilegeFunctions {
     }
     Optional<ColumnDescriptor> column =
         nameOrNumber instanceof Long number
-            ? table.findColumn(Math.toIntExact(number))
+            ? table.visibleColumns().stream()
+                .filter(it -> table.columnNumber(it.id()) == number)
+                .findFirst()
             : table.column(String.valueOf(nameOrNumber));
     if (column.isEmpty()) {
       if (nameOrNumber instanceof String name) {

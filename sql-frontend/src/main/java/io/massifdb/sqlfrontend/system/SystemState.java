@@ -49,6 +49,14 @@ public interface SystemState {
     return List.of();
   }
 
+  /// The large objects of the asking session's database.
+  default List<LargeObject> largeObjects() {
+    return List.of();
+  }
+
+  /// One row of `pg_largeobject_metadata`.
+  record LargeObject(long oid, String owner) {}
+
   /// One row of `pg_prepared_statements`. The time is microseconds since 2000-01-01 UTC.
   ///
   /// @param fromSql PREPARE, not the protocol

@@ -35,13 +35,17 @@ final class AccessScope {
   /// Schemas of what lies below a changed view.
   private final Set<Long> below;
 
+  private final @Nullable ColumnPlaces places;
+
   private AccessScope(
       Set<Access> log,
       @Nullable String owner,
       Set<Long> changed,
       Map<Long, String> owners,
-      Set<Long> below) {
+      Set<Long> below,
+      @Nullable ColumnPlaces places) {
     this.below = below;
+    this.places = places;
     this.log = log;
     this.owner = owner;
     this.changed = changed;
@@ -49,7 +53,12 @@ final class AccessScope {
   }
 
   static AccessScope ofStatement() {
-    return new AccessScope(new LinkedHashSet<>(), null, Set.of(), Map.of(), Set.of());
+    return lookingFor(null);
+  }
+
+  /// @param places are noted on the way
+  static AccessScope lookingFor(@Nullable ColumnPlaces places) {
+    return new AccessScope(new LinkedHashSet<>(), null, Set.of(), Map.of(), Set.of(), places);
   }
 
   List<Access> accesses() {
@@ -58,14 +67,14 @@ final class AccessScope {
 
   /// The query of a view, which reads in its owner's name.
   AccessScope ofView(TableDescriptor view) {
-    return new AccessScope(log, view.owner(), Set.of(), Map.of(), Set.of());
+    return new AccessScope(log, view.owner(), Set.of(), Map.of(), Set.of(), null);
   }
 
   /// A statement that changes the table.
   AccessScope changing(TableDescriptor table) {
     Set<Long> all = new TreeSet<>(changed);
     all.add(table.id());
-    return new AccessScope(log, owner, all, owners, below);
+    return new AccessScope(log, owner, all, owners, below, places);
   }
 
   /// A change of a view, which happens to the relation below it in the name of the view's owner.
@@ -74,7 +83,7 @@ final class AccessScope {
     all.put(relation.id(), view.owner());
     Set<Long> schemas = new TreeSet<>(below);
     schemas.add(relation.schemaId());
-    return new AccessScope(log, owner, changed, all, schemas);
+    return new AccessScope(log, owner, changed, all, schemas, places);
   }
 
   private void add(Relation relation, String privilege, int columnId) {
@@ -131,7 +140,14 @@ final class AccessScope {
             && name.names.get(name.names.size() - 2).equals("excluded");
     if (!excluded) {
       String column = name.names.getLast();
-      table.column(column).ifPresent(found -> add(table, SELECT, found.id()));
+      table
+          .column(column)
+          .ifPresent(found -> {
+            add(table, SELECT, found.id());
+            if (places != null) {
+              places.note(table.id(), found.id(), name);
+            }
+          });
       if (column.equals(TableOid.NAME) && table.column(column).isEmpty()) {
         // Nobody can be granted a system column alone.
         add(table, SELECT, 0);

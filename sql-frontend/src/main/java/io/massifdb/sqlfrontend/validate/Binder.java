@@ -136,6 +136,20 @@ public final class Binder {
     return new RowExpressions(Validator.validate(select, context, parameters));
   }
 
+  static List<BoundStatement.ViewCheck> viewChecks(
+      TableDescriptor table,
+      @org.jspecify.annotations.Nullable SqlIdentifier alias,
+      List<Statement.ViewCheck> checks,
+      ValidationContext context,
+      Parameters parameters) {
+    return checks.stream()
+        .map(check ->
+            new BoundStatement.ViewCheck(
+                check.view(),
+                rowExpressions(table, alias, List.of(check.condition()), context, parameters)))
+        .toList();
+  }
+
   // ---- row locks
 
   private static List<LockedTable> locks(Statement.Query query, ValidationContext context) {

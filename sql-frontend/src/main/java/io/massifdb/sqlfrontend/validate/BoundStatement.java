@@ -41,8 +41,12 @@ public sealed interface BoundStatement {
       List<Integer> columnIds,
       @Nullable ConflictClause onConflict,
       @Nullable RowExpressions returning,
-      List<SqlType> parameterTypes)
+      List<SqlType> parameterTypes,
+      List<ViewCheck> viewChecks)
       implements BoundStatement {}
+
+  /// What a view with CHECK OPTION demands of a new row.
+  record ViewCheck(String view, RowExpressions condition) {}
 
   /// ON CONFLICT.
   ///
@@ -66,7 +70,8 @@ public sealed interface BoundStatement {
       List<Integer> oldColumnIds,
       List<Integer> assignedColumnIds,
       @Nullable RowExpressions returning,
-      List<SqlType> parameterTypes)
+      List<SqlType> parameterTypes,
+      List<ViewCheck> viewChecks)
       implements BoundStatement {}
 
   /// @param query gives the columns of the old row as `oldColumnIds` says

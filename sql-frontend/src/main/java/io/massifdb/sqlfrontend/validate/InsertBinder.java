@@ -64,7 +64,8 @@ final class InsertBinder {
         written.stream().map(ColumnDescriptor::id).toList(),
         clause,
         returning,
-        parameters.all());
+        parameters.all(),
+        Binder.viewChecks(table, insert.alias(), insert.viewChecks(), context, parameters));
   }
 
   private void noteInsert() {

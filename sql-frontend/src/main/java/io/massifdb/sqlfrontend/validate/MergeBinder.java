@@ -234,7 +234,8 @@ final class MergeBinder {
             oldIds(),
             columns.stream().map(ColumnDescriptor::id).toList(),
             null,
-            parameters.all());
+            parameters.all(),
+            List.of());
       }
       case MergeAction.Insert _ ->
           new BoundStatement.Insert(
@@ -243,7 +244,8 @@ final class MergeBinder {
               InsertBinder.written(table).stream().map(ColumnDescriptor::id).toList(),
               null,
               null,
-              parameters.all());
+              parameters.all(),
+              List.of());
     };
   }
 

@@ -121,6 +121,9 @@ final class QueryRewrites extends SqlShuttle {
     if (call.getKind() == SqlKind.CAST && isEmptyArray(call.operand(0))) {
       call.setOperand(0, SqlLiteral.createCharString("{}", call.operand(0).getParserPosition()));
     }
+    if (call.getKind() == SqlKind.ROLLUP || call.getKind() == SqlKind.CUBE) {
+      present = RepeatedKeys.writtenOut(call);
+    }
     if (call.getKind() == SqlKind.WITHIN_GROUP) {
       present = OrderedSets.withArgument(call);
     }

@@ -9,6 +9,7 @@ import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
 import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import io.massifdb.sqlfrontend.parser.TypeNameSpec;
 import java.util.List;
@@ -31,6 +32,14 @@ import org.jspecify.annotations.Nullable;
 /// Trees that the binders make, and how they look tables up.
 final class QueryTrees {
   private QueryTrees() {}
+
+  /// A fresh tree of a view's text; the validator uses trees up.
+  static SqlNode ofView(String query) {
+    if (SqlParser.parseOne(query).statement() instanceof Statement.Query(SqlNode node, _)) {
+      return node;
+    }
+    throw new AssertionError("a view is a query: " + query);
+  }
 
   static Optional<TableDescriptor> find(SqlIdentifier name, ValidationContext context) {
     return context

@@ -4,8 +4,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.catalog.Relation;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
-import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.parser.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptCluster;
@@ -74,11 +72,11 @@ public final class RelConversion {
   static ValidatedQuery validateView(
       TableDescriptor view, ValidationContext context, List<Relation> read) {
     String sql = view.viewSql();
-    if (sql == null || !(SqlParser.parseOne(sql).statement() instanceof Statement.Query parsed)) {
+    if (sql == null) {
       throw new AssertionError("a view without query: " + view.name());
     }
     ValidatedQuery query =
-        Validator.validate(parsed.node(), context.withScope(context.scope().ofView(view)));
+        Validator.validate(QueryTrees.ofView(sql), context.withScope(context.scope().ofView(view)));
     for (Relation relation : query.relations()) {
       if (!read.contains(relation)) {
         read.add(relation);

@@ -95,7 +95,9 @@ public final class ScalarType extends AbstractSqlType {
 
   @Override
   public int getPrecision() {
-    return sqlType.precision() < 0 ? PRECISION_NOT_SPECIFIED : sqlType.precision();
+    return sqlType.precision() < 0 || sqlType.isArray()
+        ? PRECISION_NOT_SPECIFIED
+        : sqlType.precision();
   }
 
   @Override

@@ -54,7 +54,8 @@ final class UpdateBinder {
         old.stream().map(ColumnDescriptor::id).toList(),
         assigned.stream().map(ColumnDescriptor::id).toList(),
         returning,
-        parameters.all());
+        parameters.all(),
+        Binder.viewChecks(table, update.alias(), update.viewChecks(), context, parameters));
   }
 
   BoundStatement.Delete bind(Statement.Delete delete) {

@@ -245,7 +245,7 @@ final class UsingJoins extends SqlBasicVisitor<@Nullable Void> {
     for (SqlNode item : list) {
       if (item instanceof SqlIdentifier name && name.isStar() && name.names.size() == 1) {
         for (Shown column : all) {
-          SqlNode value = TreeCopy.of(column.value());
+          SqlNode value = TreeCopy.of(column.value()).clone(name.getParserPosition());
           items.add(
               value instanceof SqlIdentifier ? value : QueryTrees.named(value, column.name()));
         }

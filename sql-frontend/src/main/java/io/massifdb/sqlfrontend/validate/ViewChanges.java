@@ -4,7 +4,9 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.sqlfrontend.catalog.TableProperties.CheckOption;
 import io.massifdb.sqlfrontend.parser.Statement;
+import io.massifdb.sqlfrontend.parser.TreeCopy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,20 +37,23 @@ final class ViewChanges {
   /// The statement on tables; itself when it names no view.
   static OnTables onTables(Statement given, ValidationContext context) {
     OnTables result = new OnTables(given, context);
+    boolean cascaded = false;
     while (true) {
       TableDescriptor view = view(result.statement(), context);
       if (view == null) {
         return result;
       }
-      result = onTable(result, view);
+      CheckOption option = view.properties().checkOption();
+      result = onTable(result, view, cascaded || option != CheckOption.NONE);
+      cascaded |= option == CheckOption.CASCADED;
     }
   }
 
-  private static OnTables onTable(OnTables given, TableDescriptor view) {
+  private static OnTables onTable(OnTables given, TableDescriptor view, boolean checked) {
     ValidationContext context = given.context();
     context.catalog().schema(view.schemaId()).ifPresent(context.scope()::searches);
     ViewAccess.note(given.statement(), view, context.scope());
-    Statement statement = onTable(given.statement(), view, context);
+    Statement statement = onTable(given.statement(), view, checked, context);
     SqlIdentifier below = target(statement);
     AccessScope scope =
         QueryTrees.find(java.util.Objects.requireNonNull(below), context)
@@ -76,7 +81,7 @@ final class ViewChanges {
   }
 
   private static Statement onTable(
-      Statement statement, TableDescriptor descriptor, ValidationContext context) {
+      Statement statement, TableDescriptor descriptor, boolean checked, ValidationContext context) {
     String verb =
         switch (statement) {
           case Statement.Insert _ -> "insert into";
@@ -92,8 +97,10 @@ final class ViewChanges {
           null);
     }
     return switch (statement) {
-      case Statement.Insert insert -> new ViewChanges(view, alias(insert.alias(), view)).of(insert);
-      case Statement.Update update -> new ViewChanges(view, alias(update.alias(), view)).of(update);
+      case Statement.Insert insert ->
+          new ViewChanges(view, alias(insert.alias(), view)).of(insert, checked);
+      case Statement.Update update ->
+          new ViewChanges(view, alias(update.alias(), view)).of(update, checked);
       case Statement.Delete delete -> new ViewChanges(view, alias(delete.alias(), view)).of(delete);
       default -> throw new AssertionError("no change: " + statement.getClass());
     };
@@ -103,7 +110,23 @@ final class ViewChanges {
     return given == null ? new SqlIdentifier(view.descriptor().name(), POS) : given;
   }
 
-  private Statement of(Statement.Insert insert) {
+  /// The condition of this view, and those of views above over what is below now.
+  private List<Statement.ViewCheck> checks(List<Statement.ViewCheck> above, boolean checked) {
+    List<Statement.ViewCheck> checks = new ArrayList<>();
+    SqlNode own = checked ? view.condition(alias.getSimple()) : null;
+    if (own != null) {
+      // A row for which the condition is unknown is not in the view.
+      SqlNode holds = SqlStdOperatorTable.IS_TRUE.createCall(POS, TreeCopy.of(own));
+      checks.add(new Statement.ViewCheck(view.descriptor().name(), holds));
+    }
+    for (Statement.ViewCheck check : above) {
+      SqlNode below = view.onBase(check.condition(), alias.getSimple());
+      checks.add(new Statement.ViewCheck(check.view(), below));
+    }
+    return checks;
+  }
+
+  private Statement of(Statement.Insert insert, boolean checked) {
     if (insert.onConflict() != null && view.renames()) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
@@ -129,7 +152,8 @@ final class ViewChanges {
         insert.overriding(),
         insert.onConflict(),
         returning(insert.returning()),
-        insert.with());
+        insert.with(),
+        checks(insert.viewChecks(), checked));
   }
 
   /// How many values a row of VALUES has; of a query that is not known here.
@@ -170,7 +194,7 @@ final class ViewChanges {
     return new SqlIdentifier(base, column.getParserPosition());
   }
 
-  private Statement of(Statement.Update update) {
+  private Statement of(Statement.Update update, boolean checked) {
     List<Statement.Assignment> assignments = new ArrayList<>();
     for (Statement.Assignment assignment : update.assignments()) {
       assignments.add(
@@ -185,7 +209,8 @@ final class ViewChanges {
         update.from(),
         condition(update.where()),
         returning(update.returning()),
-        update.with());
+        update.with(),
+        checks(update.viewChecks(), checked));
   }
 
   private Statement of(Statement.Delete delete) {

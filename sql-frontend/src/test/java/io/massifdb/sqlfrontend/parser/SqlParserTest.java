@@ -132,7 +132,7 @@ final class SqlParserTest {
             SqlType.varchar(5),
             SqlType.FLOAT8,
             new SqlType(SqlType.TIMESTAMPTZ.kind(), 3, -1, null),
-            SqlType.array(SqlType.NUMERIC),
+            SqlType.declaredArray(SqlType.numeric(8, 2)),
             SqlType.TIME,
             SqlType.INT8,
             SqlType.character(1),

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  *       whether it does depends on what is evaluated first, which PostgreSQL leaves open for
  *       conditions, for what is never asked for and for constants: such a case may fail on one side
  *       only, or on both with different states of class 22. Cases without such expressions, nine in
- *       ten, must agree.
+ *       ten, must agree, unless the answer has no rows: then nobody asked for the value.
  * </ul>
  */
 final class Comparison {
@@ -68,7 +68,9 @@ final class Comparison {
 
   private static Verdict failed(Failure expected, Outcome actual, Case tested) {
     if (!(actual instanceof Failure failure)) {
-      return tested.mayFail() && dependsOnValues(expected)
+      // PostgreSQL computes constants ahead, MassifDB with the first row.
+      boolean unread = actual instanceof Rows answer && answer.rows().isEmpty();
+      return (tested.mayFail() || unread) && dependsOnValues(expected)
           ? new Verdict.Allowed("order of evaluation")
           : new Verdict.Different("no failure " + expected.state());
     }
@@ -90,12 +92,13 @@ final class Comparison {
 
   /**
    * Also 54000, with which chr() refuses a number, and 0A000, with which array_remove() refuses
-   * arrays of several dimensions.
+   * arrays of several dimensions, and a cast to an integer what is none.
    */
   private static boolean dependsOnValues(Failure failure) {
     return failure.state().startsWith("22")
         || failure.state().equals("54000")
-        || failure.message().contains("multidimensional arrays");
+        || failure.message().contains("multidimensional arrays")
+        || failure.message().contains("cannot convert");
   }
 
   /** The message without what differs from case to case. */
@@ -126,7 +129,10 @@ final class Comparison {
     wanted.sort(byText);
     given.sort(byText);
     if (!sameInOrder(wanted, given)) {
-      return new Verdict.Different("rows");
+      boolean first = wanted.size() == Server.ROWS_MAX && given.size() == Server.ROWS_MAX;
+      return first && !ordered
+          ? new Verdict.Allowed("other rows among the first " + Server.ROWS_MAX)
+          : new Verdict.Different("rows");
     }
     return ordered && !twins && !sameOrder ? new Verdict.Different("order") : new Verdict.Same();
   }

@@ -43,7 +43,7 @@ final class QueryGenerator implements ExpressionGenerator.Queries {
     List<ValueType> types = types(choices.between(1, 4));
     boolean ordered = choices.percent(70);
     Tree body = body(types, List.of(), 2, 1);
-    Tree tail = ordered ? tail(types.size()) : Tree.word("");
+    Tree tail = ordered ? tail(types) : Tree.word("");
     Tree head =
         with.isEmpty()
             ? Tree.word("")
@@ -145,7 +145,7 @@ final class QueryGenerator implements ExpressionGenerator.Queries {
     budget--;
     depth++;
     Tree body = body(types, outer, levels, types.size());
-    Tree tail = limited && choices.percent(20) ? tail(types.size()) : Tree.word("");
+    Tree tail = limited && choices.percent(20) ? tail(types) : Tree.word("");
     depth--;
     return Tree.node(sort(types), body, tail);
   }
@@ -154,13 +154,15 @@ final class QueryGenerator implements ExpressionGenerator.Queries {
     return "query " + String.join(" ", types.stream().map(ValueType::sql).toList());
   }
 
-  private Tree tail(int width) {
+  private Tree tail(List<ValueType> types) {
     List<String> order = new ArrayList<>();
-    for (int i = 1; i <= width; i++) {
+    for (int i = 1; i <= types.size(); i++) {
       order.add(i + choices.any("", "", " DESC", " ASC NULLS FIRST", " DESC NULLS LAST"));
     }
+    boolean limited = choices.percent(35);
+    twins |= limited && types.stream().anyMatch(ValueType::hasEqualTwins);
     Tree limit =
-        choices.percent(35)
+        limited
             ? Tree.option(
                 choices.any(
                     " LIMIT " + choices.below(6), " OFFSET 1 LIMIT 3", " FETCH FIRST 2 ROWS ONLY"))

@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** A connection to one of the two, opened again when it breaks. Confined to one thread. */
 final class Server implements AutoCloseable {
   private static final String SCHEMA = "fuzz";
-  private static final int ROWS_MAX = 20_000;
+
+  /** Of a result; the rest is not read. */
+  static final int ROWS_MAX = 20_000;
 
   private final String url;
   private final Properties properties;

@@ -14,11 +14,15 @@ import org.jspecify.annotations.Nullable;
  * an error (F25). Sans-IO; not thread-safe.
  */
 public final class ProtectedSnapshots {
-  public static final Duration LEASE = Duration.ofSeconds(10);
-
   private final Map<NodeId, Registration> registrations = new TreeMap<>();
+  private final long leaseNanos;
   private long term = -1;
   private long sinceNanos;
+
+  /** A registration counts for the length of a lease. */
+  public ProtectedSnapshots(Duration lease) {
+    leaseNanos = lease.toNanos();
+  }
 
   private record Registration(@Nullable Timestamp oldest, long atNanos) {}
 
@@ -31,8 +35,8 @@ public final class ProtectedSnapshots {
       registrations.clear();
     }
     registrations.put(gateway, new Registration(oldest, nowNanos));
-    registrations.values().removeIf(each -> nowNanos - each.atNanos() > LEASE.toNanos());
-    if (nowNanos - sinceNanos <= LEASE.toNanos()) {
+    registrations.values().removeIf(each -> nowNanos - each.atNanos() > leaseNanos);
+    if (nowNanos - sinceNanos <= leaseNanos) {
       return null;
     }
     Timestamp needed = Timestamp.MAX;

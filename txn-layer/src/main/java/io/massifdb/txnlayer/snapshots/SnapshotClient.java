@@ -21,23 +21,29 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class SnapshotClient implements GarbageHorizon, AutoCloseable {
-  private static final Duration RENEWAL = ProtectedSnapshots.LEASE.dividedBy(4);
+  private static final int RENEWALS_PER_LEASE = 4;
 
   private final Transport transport;
   private final Clock clock;
   private final TransactionRegistry registry;
   private final LeaderCalls leader;
+  private final Duration renewal;
   private volatile boolean closed;
 
+  /**
+   * @param length how long a registration counts
+   */
   public SnapshotClient(
       Transport transport,
       Clock clock,
       RangeCache cache,
       TransactionRegistry registry,
-      SnapshotServer local) {
+      SnapshotServer local,
+      Duration length) {
     this.transport = transport;
     this.clock = clock;
     this.registry = registry;
+    this.renewal = length.dividedBy(RENEWALS_PER_LEASE);
     leader =
         new LeaderCalls(
             transport,
@@ -60,8 +66,8 @@ public final class SnapshotClient implements GarbageHorizon, AutoCloseable {
   private void renew() {
     try {
       while (!closed) {
-        oldestNeeded(RENEWAL);
-        clock.sleep(RENEWAL);
+        oldestNeeded(renewal);
+        clock.sleep(renewal);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

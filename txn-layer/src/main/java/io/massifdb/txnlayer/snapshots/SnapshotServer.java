@@ -7,6 +7,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.txnlayer.leader.LeaderReply;
 import io.massifdb.txnlayer.leader.MessageCodec;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -20,11 +21,15 @@ public final class SnapshotServer {
   private final LeaseView lease;
   private final Clock clock;
   private final ReentrantLock lock = new ReentrantLock();
-  private final ProtectedSnapshots snapshots = new ProtectedSnapshots();
+  private final ProtectedSnapshots snapshots;
 
-  public SnapshotServer(LeaseView lease, Clock clock) {
+  /**
+   * @param length how long what a gateway registers counts; the same on all nodes
+   */
+  public SnapshotServer(LeaseView lease, Clock clock, Duration length) {
     this.lease = lease;
     this.clock = clock;
+    this.snapshots = new ProtectedSnapshots(length);
   }
 
   /** Serves channel PROTECTED_SNAPSHOTS; {@code leaderHint} guesses where the lease is. */

@@ -95,6 +95,20 @@ class OracleTest {
     });
   }
 
+  /** Its window reaches beyond the end of the lease, and the next oracle issues values above it. */
+  @Test
+  void whoHasLostTheLeaseDrawsNothing() {
+    world.run(() -> {
+      OracleNode before = world.nodes.getFirst();
+      Deadline deadline = Deadline.in(before.clock, Duration.ofSeconds(1));
+      Timestamp last = drawn(before.server.draw(1, deadline));
+      world.leader = 1;
+      world.term++;
+      assertThat(drawn(world.nodes.get(1).server.draw(1, deadline))).isGreaterThan(last);
+      assertThat(before.server.draw(1, deadline)).isInstanceOf(LeaderReply.NotLeader.class);
+    });
+  }
+
   private static Timestamp drawn(LeaderReply reply) {
     if (reply instanceof LeaderReply.Drawn(Timestamp first, int _)) {
       return first;

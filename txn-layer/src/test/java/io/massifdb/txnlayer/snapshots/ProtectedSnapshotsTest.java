@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ProtectedSnapshotsTest {
-  private final ProtectedSnapshots snapshots = new ProtectedSnapshots();
+  private final ProtectedSnapshots snapshots = new ProtectedSnapshots(Duration.ofSeconds(10));
 
   private @Nullable Timestamp register(long term, int node, long oldest, int atSecond) {
     return snapshots.register(

@@ -1,0 +1,249 @@
+package io.massifdb.rangestore.mvcc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.port.RowBlock;
+import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.seam.Family;
+import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.testkit.MemoryEngine;
+import io.massifdb.testkit.SeededRandom;
+import io.massifdb.testkit.SimulatedScheduler;
+import io.massifdb.testkit.Timeline;
+import io.massifdb.testkit.VirtualClock;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Scans through the cache against scans of the engine, with writes before, during and after. */
+class RowCacheTest {
+  private static final int KEYS = 40;
+
+  private final MemoryEngine engine = new MemoryEngine();
+  private final Timeline timeline = new Timeline(new SeededRandom(1));
+  private RowCache cache = cache(4, 1 << 20);
+  private long now = 1;
+
+  /** Below it nobody reads: versions may be gone. */
+  private long threshold = 1;
+
+  /** Rows that did not come from the engine. */
+  private int rowsOfBlocks;
+
+  private RowCache cache(int blockRows, long bytes) {
+    return new RowCache(
+        new VirtualClock(timeline, new SimulatedScheduler(timeline, "test")),
+        new RowCacheSettings(bytes, blockRows, Duration.ofSeconds(1)));
+  }
+
+  @Test
+  void aSecondScanNeedsNoEngine() {
+    for (int number = 0; number < KEYS; number++) {
+      write(number, "v" + number);
+    }
+    List<String> first = scan(KeySpans.of(all()), now, Integer.MAX_VALUE, () -> {});
+    assertThat(rowsOfBlocks).isZero();
+    assertThat(scan(KeySpans.of(all()), now, Integer.MAX_VALUE, () -> {})).isEqualTo(first);
+    assertThat(rowsOfBlocks).isEqualTo(KEYS);
+  }
+
+  @Test
+  void aWriteTakesItsBlockAlone() {
+    for (int number = 0; number < KEYS; number++) {
+      write(number, "v" + number);
+    }
+    scan(KeySpans.of(all()), now, Integer.MAX_VALUE, () -> {});
+    write(10, "new");
+    assertThat(scan(KeySpans.of(all()), now, Integer.MAX_VALUE, () -> {})).contains("10=new");
+    assertThat(rowsOfBlocks).isEqualTo(KEYS - 4);
+  }
+
+  @Test
+  void whatIsWrittenWhileABlockIsReadKeepsItOut() {
+    for (int number = 0; number < KEYS; number++) {
+      write(number, "v" + number);
+    }
+    long before = now;
+    assertThat(scan(KeySpans.of(all()), before, Integer.MAX_VALUE, () -> write(1, "late")))
+        .contains("1=v1");
+    assertThat(scan(KeySpans.of(all()), now, Integer.MAX_VALUE, () -> {})).contains("1=late");
+  }
+
+  @Test
+  void scansThroughTheCacheFindWhatTheEngineHas() {
+    for (int seed = 0; seed < 400; seed++) {
+      SeededRandom random = new SeededRandom(seed);
+      cache = cache(1 + random.nextInt(9), random.chance(0.3) ? 300 : 1 << 20);
+      for (int step = 0; step < 120; step++) {
+        step(random);
+      }
+    }
+    assertThat(rowsOfBlocks).isGreaterThan(10_000);
+  }
+
+  private void step(SeededRandom random) {
+    switch (random.nextInt(12)) {
+      case 0 -> clear(span(random));
+      case 1 -> collectGarbage(random);
+      case 2, 3, 4 -> writeSomething(random);
+      default -> {
+        KeySpans spans = random.chance(0.7) ? KeySpans.of(span(random)) : points(random);
+        long at = threshold + random.nextInt((int) (now - threshold) + 1);
+        int limit = random.chance(0.5) ? Integer.MAX_VALUE : 1 + random.nextInt(10);
+        List<String> expected = engineScan(spans, at);
+        Runnable meanwhile =
+            random.chance(0.5) ? () -> {} : () -> writeSomething(random.split("meanwhile"));
+        assertThat(scan(spans, at, limit, meanwhile)).isEqualTo(expected);
+      }
+    }
+  }
+
+  private void writeSomething(SeededRandom random) {
+    write(random.nextInt(KEYS), random.chance(0.2) ? "" : "v" + now);
+  }
+
+  private void write(int number, String value) {
+    MvccWriter writer = new MvccWriter();
+    now++;
+    writer.version(
+        key(number),
+        new Timestamp(now),
+        new TransactionId(new Timestamp(now)),
+        value.isEmpty() ? null : value.getBytes(StandardCharsets.UTF_8));
+    apply(writer.batch());
+  }
+
+  private void clear(KeySpan span) {
+    MvccWriter writer = new MvccWriter();
+    writer.clear(span);
+    apply(writer.batch());
+    threshold = ++now;
+  }
+
+  private void collectGarbage(SeededRandom random) {
+    threshold += random.nextInt((int) (now - threshold) + 1);
+    try (GarbageScan scan = new GarbageScan(engine, all(), new Timestamp(threshold))) {
+      List<byte[]> some;
+      while ((some = scan.next(5, 100)) != null) {
+        WriteBatch batch = new WriteBatch();
+        some.forEach(version -> batch.delete(Family.DATA, version));
+        apply(batch);
+      }
+    }
+  }
+
+  private void apply(WriteBatch batch) {
+    engine.write(batch);
+    cache.applied(batch);
+  }
+
+  private static KeySpan all() {
+    return new KeySpan(key(0), key(KEYS));
+  }
+
+  private static KeySpan span(SeededRandom random) {
+    int from = random.nextInt(KEYS);
+    Key start = random.chance(0.2) ? key(from).next() : key(from);
+    return new KeySpan(start, key(from + 1 + random.nextInt(KEYS - from)));
+  }
+
+  private static KeySpans points(SeededRandom random) {
+    TreeSet<Integer> numbers = new TreeSet<>();
+    for (int i = 0; i < 6; i++) {
+      numbers.add(random.nextInt(KEYS));
+    }
+    return new KeySpans(numbers.stream().map(number -> KeySpan.of(key(number))).toList());
+  }
+
+  private List<String> engineScan(KeySpans spans, long at) {
+    List<String> rows = new ArrayList<>();
+    MvccScan.Spec spec =
+        new MvccScan.Spec(
+            spans,
+            false,
+            new Timestamp(at),
+            null,
+            Integer.MAX_VALUE,
+            List.of(),
+            _ -> true,
+            _ -> false);
+    new MvccReader(engine, new IntentIndex())
+        .scan(
+            spec,
+            (key, value) -> {
+              rows.add(text(key.bytes(), value));
+              return false;
+            });
+    return rows;
+  }
+
+  /**
+   * In pages of at least {@code limit} rows.
+   *
+   * @param meanwhile after each row or block
+   */
+  private List<String> scan(KeySpans spans, long at, int limit, Runnable meanwhile) {
+    List<String> rows = new ArrayList<>();
+    KeySpans rest = spans;
+    while (rest != null) {
+      Key resume = page(rest, at, new Page(rows, limit, meanwhile)).resume();
+      rest = resume == null ? null : rest.within(new KeySpan(resume, rest.hull().end()));
+    }
+    return rows;
+  }
+
+  private MvccScan.Outcome page(KeySpans spans, long at, CachedScan.Rows page) {
+    try (RowCache.Filling filling = cache.begin(spans.hull());
+        Engine.Snapshot snapshot = engine.snapshot()) {
+      MvccReader reader = new MvccReader(snapshot, new IntentIndex());
+      return new CachedScan(reader, cache, filling, spans, new Timestamp(at)).run(page);
+    }
+  }
+
+  private final class Page implements CachedScan.Rows {
+    private final List<String> rows;
+    private final int limit;
+    private final Runnable meanwhile;
+    private int taken;
+
+    Page(List<String> rows, int limit, Runnable meanwhile) {
+      this.rows = rows;
+      this.limit = limit;
+      this.meanwhile = meanwhile;
+    }
+
+    @Override
+    public boolean accept(Key key, byte[] value) {
+      rows.add(text(key.bytes(), value));
+      meanwhile.run();
+      return ++taken >= limit;
+    }
+
+    @Override
+    public boolean accept(RowBlock block, int from, int to) {
+      for (int row = from; row < to; row++) {
+        rows.add(text(block.keys()[row], block.values()[row]));
+      }
+      rowsOfBlocks += to - from;
+      meanwhile.run();
+      taken += to - from;
+      return taken >= limit;
+    }
+  }
+
+  private static String text(byte[] key, byte[] value) {
+    return key[1] + "=" + new String(value, StandardCharsets.UTF_8);
+  }
+
+  private static Key key(int number) {
+    return Key.of(4, number);
+  }
+}

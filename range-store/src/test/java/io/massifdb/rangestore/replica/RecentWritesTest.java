@@ -1,0 +1,71 @@
+package io.massifdb.rangestore.replica;
+
+import static io.massifdb.rangestore.replica.ReplicaHarness.key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.CommitForm;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.rangestore.replica.ReplicaHarness.Client;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class RecentWritesTest {
+  private static Timestamp at(long value) {
+    return new Timestamp(value);
+  }
+
+  @Test
+  void aBoundIsNeverTooLow() {
+    RecentWrites writes = new RecentWrites(at(10));
+    Map<Key, Long> newest = new HashMap<>();
+    Random random = new Random(3);
+    for (int i = 0; i < 5_000; i++) {
+      Key key = key("k" + random.nextInt(2_000));
+      long present = newest.getOrDefault(key, 10L);
+      assertThat(writes.isUnwrittenSince(key, at(present))).isFalse();
+      long written = 11L + random.nextInt(100_000);
+      writes.note(List.of(key), at(written));
+      newest.merge(key, written, Math::max);
+    }
+  }
+
+  @Test
+  void mostRowsAreKnownToBeOld() {
+    RecentWrites writes = new RecentWrites(at(10));
+    for (int i = 0; i < 20; i++) {
+      writes.note(List.of(key("k" + i)), at(50));
+    }
+    long old = 0;
+    for (int i = 100; i < 1_100; i++) {
+      old += writes.isUnwrittenSince(key("k" + i), at(40)) ? 1 : 0;
+    }
+    assertThat(old).isGreaterThan(900);
+    writes.raiseAll(at(45));
+    assertThat(writes.isUnwrittenSince(key("k500"), at(40))).isFalse();
+  }
+
+  /**
+   * A version that came by the resolution of an intent counts as one that was committed at once.
+   */
+  @Test
+  void aResolvedIntentIsANewerVersion() {
+    ReplicaHarness h = new ReplicaHarness();
+    h.write("a", "1");
+    Client late = h.begin();
+    Client other = h.begin();
+    Request.Put put = other.put("a", "2");
+    other.stage(List.of(put), put);
+    h.at(key("a")).resolveLocally(other.id, List.of(key("a")), other.s);
+    CommitForm commit = new CommitForm.OnePhase(List.of(), false, ReplicaHarness.NEVER);
+    assertThat(late.batch(commit, late.put("a", "3", late.s)).getFirst())
+        .isInstanceOfSatisfying(
+            Answer.Refused.class,
+            refused -> assertThat(refused.reason()).isEqualTo(Answer.Reason.CONFLICT));
+  }
+}

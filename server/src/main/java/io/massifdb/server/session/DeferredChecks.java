@@ -1,0 +1,64 @@
+package io.massifdb.server.session;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.catalog.ForeignKey;
+import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import java.util.List;
+
+/** When a transaction checks its foreign keys: SET CONSTRAINTS, and what is left at COMMIT. */
+final class DeferredChecks {
+  private final OwnStatements statements;
+  private final SessionTransaction transaction;
+  private final long databaseId;
+
+  DeferredChecks(OwnStatements statements, SessionTransaction transaction, long databaseId) {
+    this.statements = statements;
+    this.transaction = transaction;
+    this.databaseId = databaseId;
+  }
+
+  /** Checks all that the transaction has put off. */
+  void run() {
+    transaction.deferredReferences().keyOids().forEach(this::check);
+  }
+
+  private void check(long keyOid) {
+    new ReferentialActions(statements, transaction)
+        .checkDeferred(keyOid, transaction.deferredReferences().take(keyOid));
+  }
+
+  /** SET CONSTRAINTS; no names mean all. */
+  void set(List<String> names, boolean toDeferred) {
+    DeferredReferences deferred = transaction.deferredReferences();
+    if (names.isEmpty()) {
+      deferred.setAll(toDeferred);
+      if (!toDeferred) {
+        run();
+      }
+      return;
+    }
+    for (String name : names) {
+      long keyOid = foreignKey(name).oid();
+      deferred.set(keyOid, toDeferred);
+      if (!toDeferred) {
+        check(keyOid);
+      }
+    }
+  }
+
+  private ForeignKey foreignKey(String name) {
+    for (TableDescriptor table : transaction.catalog().tables(databaseId)) {
+      for (ForeignKey key : table.foreignKeys()) {
+        if (key.name().equals(name)) {
+          if (!key.timing().isDeferrable()) {
+            throw new SqlException(
+                SqlState.WRONG_OBJECT_TYPE, "constraint \"" + name + "\" is not deferrable");
+          }
+          return key;
+        }
+      }
+    }
+    throw new SqlException(SqlState.UNDEFINED_OBJECT, "constraint \"" + name + "\" does not exist");
+  }
+}

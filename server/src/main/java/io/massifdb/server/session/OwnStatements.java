@@ -1,0 +1,100 @@
+package io.massifdb.server.session;
+
+import io.massifdb.execution.ReferenceEvents;
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.expression.Batch;
+import io.massifdb.expression.EvaluationContext;
+import io.massifdb.expression.SqlType;
+import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Statements that the server runs for itself inside the session's transaction: without output, and
+ * without asking what the user may do.
+ */
+final class OwnStatements {
+  private final StatementRunner statements;
+  private final SessionPlans plans;
+  private final SessionTransaction transaction;
+
+  OwnStatements(StatementRunner statements, SessionPlans plans, SessionTransaction transaction) {
+    this.statements = statements;
+    this.plans = plans;
+    this.transaction = transaction;
+  }
+
+  EvaluationContext evaluation() {
+    return statements.evaluation(List.of());
+  }
+
+  /**
+   * Runs a statement that serves a definition: what it reads must hold at the commit. Returns the
+   * rows.
+   */
+  long define(String sql) {
+    transaction.ensure();
+    return define(sql, transaction.catalog());
+  }
+
+  /** Under a catalog that is not the transaction's: that of a change which is half done. */
+  long define(String sql, CatalogSnapshot catalog) {
+    transaction.ensure();
+    try (ResultCursor cursor =
+        statements.open(plans.under(catalog, sql), evaluation(), /* guards= */ true)) {
+      cursor.drain();
+      statements.consequences(cursor.references());
+      return cursor.rowCount();
+    }
+  }
+
+  /**
+   * Runs a statement whose foreign keys somebody else has thought of, under a catalog that shows
+   * more than the transaction's; the rows written.
+   */
+  long runUnwatched(String sql, CatalogSnapshot catalog) {
+    transaction.ensure();
+    try (ResultCursor cursor =
+        statements.open(plans.under(catalog, sql), evaluation(), /* guards= */ false)) {
+      cursor.drain();
+      return cursor.rowCount();
+    }
+  }
+
+  /** The types of a query's columns. */
+  List<SqlType> types(String sql, CatalogSnapshot catalog) {
+    return plans.under(catalog, sql).types();
+  }
+
+  /** The one value of a query. */
+  @Nullable Object value(String sql, CatalogSnapshot catalog) {
+    transaction.ensure();
+    try (ResultCursor cursor =
+        statements.open(plans.under(catalog, sql), evaluation(), /* guards= */ false)) {
+      Batch batch = cursor.next();
+      return batch == null ? null : batch.get(0, 0);
+    }
+  }
+
+  /** A statement that keeps a constraint: what it reads is validated at commit in any case. */
+  ReferenceEvents runGuarding(
+      String sql, List<@Nullable SqlType> types, List<@Nullable Object> parameters) {
+    try (ResultCursor cursor = openGuarding(sql, types, parameters)) {
+      cursor.drain();
+      return cursor.references();
+    }
+  }
+
+  long countGuarding(String sql, List<@Nullable SqlType> types, List<@Nullable Object> parameters) {
+    try (ResultCursor cursor = openGuarding(sql, types, parameters)) {
+      cursor.drain();
+      return cursor.rowCount();
+    }
+  }
+
+  private ResultCursor openGuarding(
+      String sql, List<@Nullable SqlType> types, List<@Nullable Object> parameters) {
+    return statements.open(
+        plans.of(sql, types), statements.evaluation(parameters), /* guards= */ true);
+  }
+}

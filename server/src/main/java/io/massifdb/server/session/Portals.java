@@ -1,0 +1,68 @@
+package io.massifdb.server.session;
+
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The portals of a session by name; cursors are portals too. They live as long as their
+ * transaction, those WITH HOLD that it committed longer. Confined to the session's thread.
+ */
+final class Portals {
+  private final Map<String, Portal> open = new LinkedHashMap<>();
+
+  /** A view for whoever shows them. */
+  Map<String, Portal> all() {
+    return Collections.unmodifiableMap(open);
+  }
+
+  @Nullable Portal find(String name) {
+    return open.get(name);
+  }
+
+  /** In place of one of the same name, if there is one. */
+  void put(String name, Portal portal) {
+    close(name);
+    open.put(name, portal);
+  }
+
+  void close(String name) {
+    Portal portal = open.remove(name);
+    if (portal != null) {
+      portal.close();
+    }
+  }
+
+  /** At the end of the transaction. */
+  void closeUnheld() {
+    for (Iterator<Portal> all = open.values().iterator(); all.hasNext(); ) {
+      Portal portal = all.next();
+      if (portal.heldColumns() == null) {
+        all.remove();
+        portal.close();
+      }
+    }
+  }
+
+  void closeAll() {
+    open.values().forEach(Portal::close);
+    open.clear();
+  }
+
+  /** As if none had run: their statement was undone and is run again. */
+  void rewind() {
+    open.values().forEach(Portal::rewind);
+  }
+
+  /** Those WITH HOLD whose rows were not read yet, before their transaction commits. */
+  void forEachToHold(Consumer<Portal> reader) {
+    for (Portal portal : open.values()) {
+      if (portal.holds() && portal.heldColumns() == null) {
+        reader.accept(portal);
+      }
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package io.massifdb.server.session;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlType;
+import io.massifdb.planner.PlannerSettings;
+import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
+import io.massifdb.sqlfrontend.parser.Fingerprint;
+import io.massifdb.sqlfrontend.parser.ParsedStatement;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a text means in one session: the plan under its transaction's catalog, its search path and
+ * its settings, from the node's {@link PlanCache} if that has it.
+ */
+final class SessionPlans {
+  private final Session session;
+  private final SqlServices services;
+  private final SessionTransaction transaction;
+
+  SessionPlans(Session session, SqlServices services, SessionTransaction transaction) {
+    this.session = session;
+    this.services = services;
+    this.transaction = transaction;
+  }
+
+  /**
+   * @param given types of parameters; null where the statement is to say which it is
+   */
+  PlannedStatement of(ParsedStatement parsed, List<@Nullable SqlType> given) {
+    CatalogSnapshot catalog = transaction.catalog();
+    PlanCache.Key key = key(parsed.sql(), given);
+    if (transaction.hasOwnSchemaChanges()) {
+      return plan(parsed, catalog, key);
+    }
+    return services.plans().get(key, catalog, () -> plan(parsed, catalog, key));
+  }
+
+  /** Of a prepared statement, whose result must be what it was when it was prepared. */
+  PlannedStatement of(PreparedStatement statement, ParsedStatement parsed) {
+    PlannedStatement plan = of(parsed, statement.given());
+    statement.requireSameResult(plan.columns());
+    return plan;
+  }
+
+  /** Of a statement of our own with parameters of these types. */
+  PlannedStatement of(String sql, List<@Nullable SqlType> types) {
+    return of(
+        new ParsedStatement(SqlParser.parseOne(sql).statement(), sql, 0, types.size(), List.of()),
+        types);
+  }
+
+  /** Under a catalog that need not be the transaction's; such plans are not kept. */
+  PlannedStatement under(CatalogSnapshot catalog, String sql) {
+    return plan(key(sql, List.of()), catalog);
+  }
+
+  /** Null when no text of the shape was planned yet. */
+  @Nullable PlannedStatement ofShape(Fingerprint shape) {
+    return services.plans().ofShape(key(shape), transaction.catalog());
+  }
+
+  /**
+   * @param plan of the text from which the shape was taken
+   */
+  void learn(Fingerprint shape, PlannedStatement plan) {
+    CatalogSnapshot catalog = transaction.catalog();
+    PlanCache.Key key = key(shape);
+    services.plans().learnShape(key, plan, () -> plan(key, catalog));
+  }
+
+  private PlanCache.Key key(Fingerprint shape) {
+    return key(shape.text(), shape.types());
+  }
+
+  private PlanCache.Key key(String sql, List<@Nullable SqlType> given) {
+    return new PlanCache.Key(
+        sql, session.databaseId(), session.searchPath().all(), given, limits());
+  }
+
+  private PlannerSettings limits() {
+    SessionSettings settings = session.settings();
+    return new PlannerSettings(
+        Integer.parseInt(settings.get("join_reorder_limit")),
+        settings.get("enable_indexscan").equals("on"),
+        settings.get("enable_hashjoin").equals("on"),
+        settings.get("enable_mergejoin").equals("on"),
+        settings.get("enable_lookupjoin").equals("on"),
+        settings.get("enable_decorrelation").equals("on"),
+        settings.get("enable_partialaggregate").equals("on"));
+  }
+
+  private PlannedStatement plan(
+      ParsedStatement parsed, CatalogSnapshot catalog, PlanCache.Key key) {
+    try {
+      return plan(key, catalog);
+    } catch (SqlException e) {
+      // Positions count from the beginning of the whole text that the client sent.
+      throw e.position() > 0 ? e.withPosition(e.position() + parsed.offset()) : e;
+    }
+  }
+
+  private PlannedStatement plan(PlanCache.Key key, CatalogSnapshot catalog) {
+    return services
+        .planner()
+        .plan(
+            SqlParser.parseOne(key.sql()),
+            catalog,
+            key.databaseId(),
+            key.searchPath(),
+            key.parameterTypes(),
+            key.settings());
+  }
+}

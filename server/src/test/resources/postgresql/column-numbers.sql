@@ -1,0 +1,65 @@
+-- section: sequences and the defaults that read them
+create table a (id serial primary key, g int generated always as identity, x int);
+create sequence s1 owned by a.x;
+create sequence s2;
+alter sequence s2 owned by a.x;
+drop sequence s1;
+drop sequence if exists s2;
+drop sequence a_id_seq;
+drop sequence a_g_seq;
+alter table a alter column id drop default;
+insert into a (x) values (1);
+select pg_get_serial_sequence('a', 'id');
+drop sequence a_id_seq;
+create sequence s3;
+alter table a alter x set default nextval('s3');
+drop sequence s3;
+drop sequence s3 cascade;
+create table b (id serial);
+alter table b alter id set default 5;
+insert into b default values;
+select * from b;
+drop sequence b_id_seq; 
+create table c (id serial);
+drop sequence c_id_seq cascade;
+insert into c default values;
+create table v (a varchar(3)[], b char(2)[], n numeric(4,1)[]);
+insert into v values ('{abc}', '{x}', '{1.25,3}');
+-- differs: the elements of an array have no length
+select * from v;
+-- differs: the elements of an array have no length
+select '{abcd}'::varchar(3)[], array['abcdef']::varchar(2)[], '{1.26}'::numeric(3,1)[];
+SELECT column_name, column_default FROM information_schema.columns WHERE table_name = 'a' ORDER BY ordinal_position;
+DROP TABLE a, b, c;
+-- section: numbers of columns
+create table ht(a int primary key, b int, c text, d int unique, constraint ck check (b > 0));
+comment on column ht.b is 'bee';
+insert into ht values (1,2,'x',4);
+alter table ht drop constraint ck;
+alter table ht alter b type text using b::text || 'z';
+alter table ht alter b type int using 5;
+alter table ht alter d type bigint;
+create index on ht (b, c) include (d);
+grant select (b) on ht to public;
+select attname, attnum, attisdropped, atttypid::regtype, attacl from pg_attribute where attrelid='ht'::regclass and attnum > 0 order by attnum;
+select conname, conkey from pg_constraint where conrelid='ht'::regclass order by 1;
+select indexrelid::regclass, indkey from pg_index where indrelid='ht'::regclass order by 1;
+select col_description('ht'::regclass, 2), has_column_privilege('ht', 2::smallint, 'select');
+select column_name, ordinal_position from information_schema.columns where table_name = 'ht' order by 2;
+create table hd (a int primary key, b int, c text);
+alter table hd drop b;
+alter table hd add e int;
+comment on column hd.c is 'cc';
+select attname, attnum, attisdropped, atttypid from pg_attribute where attrelid='hd'::regclass and attnum > 0 order by attnum;
+select column_name, ordinal_position from information_schema.columns where table_name = 'hd' order by 2;
+select col_description('hd'::regclass, 3);
+insert into hd values (1, 'x', 3);
+select * from hd;
+alter table hd drop column "........pg.dropped.2........";
+select "........pg.dropped.2........" from hd;
+DROP TABLE ht, hd;
+-- section: names of indexes with stored columns
+create table z (a int, b int);
+create index on z (b) include (a);
+select indexname from pg_indexes where tablename = 'z' order by 1;
+DROP TABLE z;

@@ -1,0 +1,23 @@
+-- section: views follow tables that are renamed
+CREATE TABLE ma (id int, a int);
+CREATE TABLE mb (id int, b int);
+INSERT INTO ma VALUES (1, 2);
+INSERT INTO mb VALUES (1, 3);
+CREATE VIEW mv1 AS SELECT ma.a, x.b FROM ma JOIN mb x ON x.id = ma.id WHERE ma.a > 0;
+CREATE VIEW mv2 AS SELECT a FROM mv1;
+CREATE VIEW mv3 AS SELECT (SELECT max(ma.a) FROM ma) AS m, ma.* FROM ma;
+ALTER TABLE ma RENAME TO "m A";
+ALTER TABLE mb RENAME TO mc;
+SELECT * FROM mv1;
+SELECT * FROM mv3;
+ALTER VIEW mv1 RENAME TO mv9;
+SELECT * FROM mv2;
+CREATE SCHEMA mo;
+ALTER TABLE "m A" SET SCHEMA mo;
+SELECT * FROM mv9;
+ALTER SCHEMA mo RENAME TO mp;
+SELECT * FROM mv3;
+CREATE TABLE ma (id int, a int);
+SELECT * FROM mv3;
+DROP SCHEMA mp CASCADE;
+DROP TABLE ma, mc CASCADE;

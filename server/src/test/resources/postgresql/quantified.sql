@@ -1,0 +1,34 @@
+-- section: ALL and ANY beside columns of any name
+create table n (id int primary key, c numeric, d int, m text, dd int, q int);
+insert into n values (1,10,5,'x',1,1),(2,20,6,'y',1,2),(3,null,null,null,3,3);
+select id from n where id = all (select 1);
+select id from n where id <> all (select 1) order by 1;
+select id from n where id <> any (select id from n) order by 1;
+select id from n where id = all (select id from n x where x.id = n.id) order by 1;
+select id from n where id <> any (select dd from n x where x.id = n.id) order by 1;
+select id from n where id <> any (select dd from n x where x.q >= n.q) order by 1;
+select id, d = all (select d from n x where x.id = n.id), d <> any (select d from n x), d > all (select d from n), c >= any (select c from n x where x.id <> n.id), m = all (select 'x') from n order by id;
+select a.id, b.id from n a join n b on a.c = all (select b.c) order by 1, 2;
+select a.id, b.d from n a left join n b on a.id = b.id and a.d = all (select 5) order by 1, 2;
+select id, (select count(*) from n x where x.d = all (select y.d from n y where y.id = n.id)) from n order by 1;
+select id from n where (id, d) <> all (select 1, 5) order by 1;
+select id from n where not (id = all (select 1)) order by 1;
+select id from n where id <= all (select m.id from n m where m.id > 1) order by 1;
+DROP TABLE n;
+-- section: memberships in comparisons
+create table k(a int, b text);
+insert into k values (1,null);
+select 1 from k where ('x' = any (select b from k)) not in (false,false);
+select 1 from k where ('x' = any (select b from k)) <> true;
+select 1 from k where not (('x' in (select b from k)) = true);
+select 1 from k where not (('x' in (select b from k)) = false);
+select 1 from k where not (('x' not in (select b from k)) = false);
+select ('x' in (select b from k)) = false, not ('x' in (select b from k)) , coalesce('x' in (select b from k), true), ('x' in (select b from k)) is distinct from false from k;
+select 1 from k where coalesce('x' in (select b from k), true);
+select 1 from k where not coalesce('x' in (select b from k), false);
+select 1 from k where ('x' in (select b from k)) is distinct from false;
+select 1 from k where not (('x' in (select b from k)) is distinct from null);
+select 1 from k where not (('x' in (select b from k))::int = 0);
+select 1 from k where not (('x' in (select b from k)) in (select a=5 from k));
+select 1 from k where not nullif(('x' in (select b from k)), true);
+drop table k;

@@ -1,0 +1,26 @@
+-- section: views follow renamed columns
+CREATE TABLE renames (id int PRIMARY KEY, a int, "B b" text, d date);
+CREATE TABLE renames_too (id int, a int);
+INSERT INTO renames VALUES (1, 10, 'x', '2024-01-01'), (2, 20, 'y', NULL);
+INSERT INTO renames_too VALUES (1, 5);
+CREATE VIEW rv1 AS SELECT a, r.a + 1 AS more, "B b" FROM renames r WHERE a > 5 ORDER BY a;
+CREATE VIEW rv2 AS SELECT x.a, t.a AS other FROM (SELECT a, id FROM renames WHERE d IS NULL OR a = 10) x JOIN renames_too t ON t.id = x.id;
+CREATE VIEW rv3 AS WITH w AS (SELECT A, count(*) AS n FROM renames GROUP BY a) SELECT w.a, w.n FROM w;
+CREATE VIEW rv4 AS SELECT a::text, max(id) OVER (PARTITION BY a) AS m FROM renames;
+CREATE VIEW rv5 AS SELECT * FROM renames;
+CREATE VIEW rv6 AS SELECT a FROM rv1;
+CREATE VIEW rv7 AS SELECT a FROM renames UNION SELECT a FROM renames_too ORDER BY a;
+ALTER TABLE renames RENAME COLUMN a TO "new A";
+ALTER TABLE renames RENAME "B b" TO b;
+SELECT * FROM rv1;
+SELECT * FROM rv2;
+SELECT * FROM rv3 ORDER BY a;
+SELECT * FROM rv4 ORDER BY 1;
+SELECT * FROM rv6;
+SELECT * FROM rv7;
+ALTER VIEW rv1 RENAME COLUMN a TO z;
+SELECT * FROM rv6;
+SELECT z FROM rv1;
+ALTER TABLE renames RENAME COLUMN d TO id;
+ALTER TABLE renames RENAME COLUMN nothing TO id2;
+DROP TABLE renames, renames_too CASCADE;

@@ -1,0 +1,44 @@
+package io.massifdb.simulation;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * What a run is to have for certain, though a seed by itself draws it only now and then. Nothing
+ * here is beyond what such a seed can be: a focus finds in few seeds what a campaign finds in many.
+ *
+ * @param faults strike often, and hardly any others do
+ * @param limits are small
+ * @param slowClients whether most clients think between the statements of a transaction
+ */
+public record Focus(Set<Fault> faults, Set<TinyLimit> limits, boolean slowClients) {
+  public static final Focus NONE = new Focus(Set.of(), Set.of(), false);
+
+  /** Groups of settings that may be so small that a run of seconds meets them. */
+  public enum TinyLimit {
+    RECORD_TIMEOUT,
+    TIMESTAMP_CACHE,
+    TRANSACTIONS,
+    VERSIONS,
+    LOG_FILES,
+    LOGS,
+    RANGES,
+    ALLOCATOR,
+    CATALOG_LEASE
+  }
+
+  public static Focus on(Fault... faults) {
+    return new Focus(Set.of(faults), Set.of(), false);
+  }
+
+  public Focus with(TinyLimit... small) {
+    Set<TinyLimit> all = EnumSet.noneOf(TinyLimit.class);
+    all.addAll(limits);
+    all.addAll(Set.of(small));
+    return new Focus(faults, all, slowClients);
+  }
+
+  public Focus withSlowClients() {
+    return new Focus(faults, limits, true);
+  }
+}

@@ -1,0 +1,25 @@
+package io.massifdb.simulation.bugs;
+
+import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.port.LeaseView;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.WeakHashMap;
+
+/** Wrong answers that take more than a constant, for {@link Mutation.Redirects}. */
+public final class Mistakes {
+  /** Of each node: the last term in which it held the lease that it asked for. */
+  private static final Map<LeaseView, OptionalLong> SEEN = new WeakHashMap<>();
+
+  private Mistakes() {}
+
+  /** Who had the lease once believes to have it still. */
+  public static OptionalLong leaseTerm(LeaseView lease, RangeId range) {
+    OptionalLong present = lease.leaseTerm(range);
+    if (present.isPresent()) {
+      SEEN.put(lease, present);
+      return present;
+    }
+    return SEEN.getOrDefault(lease, present);
+  }
+}
