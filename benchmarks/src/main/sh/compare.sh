@@ -47,24 +47,10 @@ postgres() {
   postgres_stop "$work/pg"
 }
 
-# A commit waits until one of the two standbys has flushed it too: two of three copies, as a Raft quorum of three.
 postgres_sync() {
-  local port standby
+  local port
   free_port port
-  postgres_primary "$work/pgs" "$port"
-  for i in 1 2; do
-    as_postgres "$postgres_bin/pg_basebackup" -D "$work/pgs$i" -h 127.0.0.1 -p "$port" -U massif -R -c fast \
-      -d "host=127.0.0.1 port=$port user=massif application_name=s$i"
-    free_port standby
-    postgres_start "$work/pgs$i" "$standby"
-  done
-  postgres_query "$port" "ALTER SYSTEM SET synchronous_standby_names = '${SYNCHRONOUS_STANDBYS:-ANY 1 (s1, s2)}'" >/dev/null
-  postgres_query "$port" 'SELECT pg_reload_conf()' >/dev/null
-  local deadline=$((SECONDS + 20))
-  until [ "$(postgres_query "$port" "SELECT count(*) FROM pg_stat_replication WHERE sync_state IN ('quorum', 'sync')")" = 2 ]; do
-    [ "$SECONDS" -lt "$deadline" ] || { echo "the standbys are not synchronous"; exit 1; }
-    sleep 0.2
-  done
+  postgres_replicated "$port"
   echo "synchronous_standby_names = $(postgres_query "$port" 'SHOW synchronous_standby_names')" >"$results/postgres-sync.settings"
   measure postgres-sync "jdbc:postgresql://127.0.0.1:$port/postgres" massif "${loads/bank/bank,bank-serializable}"
   for i in 1 2; do postgres_stop "$work/pgs$i"; done

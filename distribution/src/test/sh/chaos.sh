@@ -7,7 +7,8 @@
 #   CHAOS_SECONDS=3600 distribution/src/test/sh/chaos.sh  faults at random for an hour
 #
 # CHAOS_NODES: processes (3). CHAOS_FAULTS: which ones. Without root everything runs on loopback, and the faults of network
-# and disk are skipped. MASSIF names another massif script.
+# and disk are skipped. Delays take netem, or the packages vde-switch and vde-wirefilter.
+# MASSIF names another massif script.
 set -euo pipefail
 # shellcheck source=distribution/src/test/sh/cluster.sh
 . "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
@@ -21,6 +22,8 @@ disk_node=${nodes[-1]}
 bridge=mbr$((RANDOM % 10000))
 network=
 tmpfs=
+delay_line=
+disk_stops=0
 skipped=
 
 chaos_cleanup() {
@@ -33,6 +36,7 @@ chaos_cleanup() {
     [ -z "${pid[$i]:-}" ] || { kill -9 "${pid[$i]}"; wait "${pid[$i]}"; } 2>/dev/null
     [ -z "$network" ] || ip netns del "$bridge-$i" 2>/dev/null
   done
+  [ -z "$delay_line" ] || remove_delay_line
   [ -z "$network" ] || ip link del "$bridge"
   [ -z "$tmpfs" ] || umount -l "$tmpfs"
   (exit "$status")
@@ -67,11 +71,32 @@ make_network() {
     ip netns exec "$bridge-$i" ip link set lo up
     sql[i]=$subnet.$i:7432 rpc[i]=$subnet.$i:7532 http[i]=$subnet.$i:7480
   done
-  if ! ip netns exec "$bridge-1" tc qdisc add dev eth0 root netem delay 1ms 2>/dev/null; then
-    skip delay "the kernel has no netem"
-  else
+  if ip netns exec "$bridge-1" tc qdisc add dev eth0 root netem delay 1ms 2>/dev/null; then
     ip netns exec "$bridge-1" tc qdisc del dev eth0 root
+  elif command -v wirefilter >/dev/null && command -v vde_switch >/dev/null && [ -c /dev/net/tun ]; then
+    make_delay_line
+  else
+    skip delay "neither netem nor wirefilter is there"
   fi
+}
+
+# For kernels without netem: a second bridge, joined to the first by a process that holds each packet back.
+make_delay_line() {
+  delay_line=$bridge-slow
+  ip link add "$delay_line" up type bridge
+  for end in a b; do ip tuntap add "$bridge-$end" mode tap; done
+  ip link set "$bridge-a" master "$delay_line" up
+  ip link set "$bridge-b" master "$bridge" up
+  vde_switch --daemon --hub --tap "$bridge-a" --sock "$work/hub" --pidfile "$work/hub.pid" </dev/null >"$work/hub.log" 2>&1
+  # It ends with its input, so that is a pipe which never does.
+  mkfifo "$work/wire"
+  wirefilter -v "$work/hub:tap://$bridge-b" -d 100+50 -l 1 <>"$work/wire" >"$work/wire.log" 2>&1 &
+  echo $! >"$work/wire.pid"
+}
+
+remove_delay_line() {
+  for process in wire hub; do kill "$(cat "$work/$process.pid")"; done 2>/dev/null
+  for link in "$bridge-a" "$bridge-b" "$delay_line"; do ip link del "$link"; done
 }
 
 make_disk() {
@@ -136,21 +161,35 @@ fault_link() {
   ip netns exec "$bridge-$peer" ip route del blackhole "$one/32"
 }
 
+# A line that is dead, or as fast as ever, would be another fault or none: so it is tried.
 fault_delay() {
-  ip netns exec "$bridge-$1" tc qdisc add dev eth0 root netem delay 100ms 50ms loss 1%
+  local begun
+  if [ -n "$delay_line" ]; then
+    ip link set "$bridge-$1" master "$delay_line"
+  else
+    ip netns exec "$bridge-$1" tc qdisc add dev eth0 root netem delay 100ms 50ms loss 1%
+  fi
   sleep "$fault_seconds"
-  ip netns exec "$bridge-$1" tc qdisc del dev eth0 root
+  begun=$(now_millis)
+  http_get "${http[$1]}" /health >/dev/null || fail "node $1 is not reached over the slow link"
+  [ $(($(now_millis) - begun)) -ge 100 ] || fail "the link of node $1 is not slow"
+  if [ -n "$delay_line" ]; then
+    ip link set "$bridge-$1" master "$bridge"
+  else
+    ip netns exec "$bridge-$1" tc qdisc del dev eth0 root
+  fi
 }
 
-# The node must stop by itself rather than go on with what it could not write.
+# The log is preallocated and would not notice. So the zeroes ahead of it lose their blocks, as on a file system that
+# copies on write. The node must stop by itself rather than go on with what it could not write.
 fault_disk() {
+  kill -STOP "${pid[$disk_node]}"
+  while grep -qv ') [TZ] ' /proc/"${pid[$disk_node]}"/task/*/stat 2>/dev/null; do sleep 0.01; done
+  find "$tmpfs" -path '*/raft/*.log' -exec fallocate --dig-holes {} \;
   dd if=/dev/zero of="$tmpfs/filler" bs=1M >/dev/null 2>&1 || true
+  kill -CONT "${pid[$disk_node]}"
   sleep "$fault_seconds"
-  if kill -0 "${pid[$disk_node]}" 2>/dev/null; then
-    full_disk="the node went on (nothing had to be written) and was killed"
-  else
-    full_disk="the node stopped by itself"
-  fi
+  kill -0 "${pid[$disk_node]}" 2>/dev/null || disk_stops=$((disk_stops + 1))
   rm -f "$tmpfs/filler"
   restart_node "$disk_node"
 }
@@ -200,7 +239,6 @@ run_faults() { # END
 }
 
 step "chaos"
-full_disk="not tried"
 make_network
 make_disk
 for i in "${nodes[@]}"; do start_node "$i"; done
@@ -211,7 +249,7 @@ until "$massif" init --rpc "${rpc[1]}" >"$work/init.log" 2>&1; do
 done
 for i in "${nodes[@]}"; do wait_ready "$i"; done
 # The driver spreads the clients over the nodes: a node that hangs need not look like a cluster that does.
-url=$(jdbc_url)?socketTimeout=20
+url="$(jdbc_url)?socketTimeout=20&massif.connectionsTogether=1"
 "$massif" workload bank --url "$url" --init --accounts 1000 --ranges 3 --seconds 0 >"$work/bank.log" 2>&1 ||
   fail "bank --init: $(tail -3 "$work/bank.log")"
 # The loads end when a file appears: how long the faults take is not known before.
@@ -235,5 +273,5 @@ for job in append bank; do
 done
 grep -h '^append:\|^bank:' "$work/append.log" "$work/bank.log"
 fault_table | tee "$root/distribution/target/chaos.md" 2>/dev/null
-echo "full disk: $full_disk"
+echo "full disk: the node stopped by itself $disk_stops times of $(grep -c ^disk "$work/faults")"
 passed "$(wc -l <"$work/faults") faults; skipped:${skipped:- none}; history strictly serializable, bank conserved"
