@@ -93,7 +93,6 @@ ROLLBACK;
 SET TRANSACTION ISOLATION LEVEL SERIALIZABLE;
 BEGIN;
 LOCK TABLE t IN ACCESS SHARE MODE;
--- differs: LOCK TABLE is accepted and means nothing
 LOCK TABLE nosuch;
 ROLLBACK;
 -- section: advisory locks

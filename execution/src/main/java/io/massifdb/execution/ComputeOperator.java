@@ -42,7 +42,12 @@ final class ComputeOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
-    for (Batch batch = input.next(); batch != null; batch = input.next()) {
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
+    for (Batch batch = input.next(wanted); batch != null; batch = input.next(wanted)) {
       context.checkCancelled();
       Batch passed = filtered(batch);
       if (passed.size() > 0) {

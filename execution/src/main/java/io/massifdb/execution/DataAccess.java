@@ -19,6 +19,9 @@ public interface DataAccess {
   /// As [#getAll], but shows the running statement's writes too: for constraints.
   List<byte @Nullable []> check(List<Key> keys, Locking locking);
 
+  /// As [#check], for a foreign key, which relies on nothing but the rows being there.
+  List<Boolean> arePresent(List<Key> keys);
+
   /// Reads spans in key order, or one backwards.
   ///
   /// @param program encoded scan program to run beside the data; null = raw keys and values
@@ -42,7 +45,12 @@ public interface DataAccess {
   /// The pieces of a scan's result, fetched on demand.
   interface Chunks extends AutoCloseable {
     /// The next piece, perhaps without rows; null at the end.
-    @Nullable Chunk next();
+    default @Nullable Chunk next() {
+      return next(0);
+    }
+
+    /// @param rowsMax of this piece, 0 = no limit
+    @Nullable Chunk next(long rowsMax);
 
     @Override
     void close();

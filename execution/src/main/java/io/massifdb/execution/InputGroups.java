@@ -25,13 +25,15 @@ final class InputGroups {
   }
 
   /// At least so many rows, unless the input ends or a batch is full; null at the end.
-  @Nullable Batch next(int rowsMin) {
-    Batch first = pending == null ? input.next() : pending;
+  ///
+  /// @param wanted as for [Operator#next(int)]
+  @Nullable Batch next(int rowsMin, int wanted) {
+    Batch first = pending == null ? input.next(wanted) : pending;
     pending = null;
     if (first == null || first.size() >= rowsMin) {
       return first;
     }
-    for (Batch batch = first; batch != null; batch = input.next()) {
+    for (Batch batch = first; batch != null; batch = input.next(wanted)) {
       if (builder.size() + batch.size() > Batch.CAPACITY) {
         pending = batch;
         break;

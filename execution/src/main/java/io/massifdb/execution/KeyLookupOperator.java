@@ -4,14 +4,13 @@ import io.massifdb.expression.Batch;
 import io.massifdb.expression.CompiledExpression;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlType;
-import io.massifdb.expression.Vector;
 import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.PhysicalPlan.KeyLookup;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// For each batch of input rows fetches and locks the rows of a unique index that their keys name,
@@ -19,19 +18,22 @@ import org.jspecify.annotations.Nullable;
 final class KeyLookupOperator implements Operator {
   private final KeyLookup plan;
   private final Operator input;
-  private final DataAccess data;
   private final EvaluationContext context;
-  private final Expressions keys;
+  private final RowLocker locker;
   private final EntryDecoder decoder;
   private final @Nullable CompiledExpression condition;
   private final List<SqlType> pairTypes;
 
+  /// Under SKIP LOCKED the input goes on at a later snapshot, where a row may have moved ahead of
+  /// it.
+  private final Set<Key> delivered = new HashSet<>();
+
   KeyLookupOperator(KeyLookup plan, Operator input, DataAccess data, EvaluationContext context) {
     this.plan = plan;
-    this.input = input;
-    this.data = data;
+    this.input = new Portions(input);
     this.context = context;
-    this.keys = new Expressions(plan.keys());
+    this.locker =
+        new RowLocker(plan.index(), new Expressions(plan.keys()), plan.locking(), data, context);
     this.decoder = new EntryDecoder(plan.index(), plan.sources());
     this.condition = Expressions.compile(plan.condition());
     this.pairTypes = new ArrayList<>(plan.input().types());
@@ -40,12 +42,18 @@ final class KeyLookupOperator implements Operator {
 
   @Override
   public void open() {
+    delivered.clear();
     input.open();
   }
 
   @Override
   public @Nullable Batch next() {
-    for (Batch batch = input.next(); batch != null; batch = input.next()) {
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
+    for (Batch batch = input.next(wanted); batch != null; batch = input.next(wanted)) {
       context.checkCancelled();
       Batch joined = join(batch);
       if (joined.size() > 0) {
@@ -56,14 +64,14 @@ final class KeyLookupOperator implements Operator {
   }
 
   private Batch join(Batch batch) {
-    @Nullable Key[] wanted = keys(batch);
-    Map<Key, byte[]> found = fetch(wanted);
+    @Nullable Key[] wanted = locker.keys(batch);
+    Map<Key, byte[]> found = locker.fetch(wanted);
     BatchBuilder builder = new BatchBuilder(pairTypes);
     int inputWidth = batch.columnCount();
     for (int i = 0; i < wanted.length; i++) {
       Key key = wanted[i];
       byte[] value = key == null ? null : found.get(key);
-      if (key != null && value != null) {
+      if (key != null && value != null && (!plan.locking().skips() || delivered.add(key))) {
         @Nullable Object[] pair = new @Nullable Object[pairTypes.size()];
         for (int c = 0; c < inputWidth; c++) {
           pair[c] = batch.get(i, c);
@@ -79,45 +87,6 @@ final class KeyLookupOperator implements Operator {
       pairs = pairs.select(selection, condition.filter(pairs, selection, context));
     }
     return pairs;
-  }
-
-  private @Nullable Key[] keys(Batch batch) {
-    Vector[] values = keys.evaluate(batch, context);
-    @Nullable Key[] wanted = new @Nullable Key[batch.size()];
-    @Nullable Object[] parts = new @Nullable Object[values.length];
-    for (int i = 0; i < wanted.length; i++) {
-      boolean hasNull = false;
-      for (int k = 0; k < parts.length; k++) {
-        parts[k] = values[k].get(batch.row(i));
-        hasNull |= parts[k] == null;
-      }
-      // NULL is equal to nothing, and a primary key has none.
-      wanted[i] = hasNull ? null : plan.index().keyOf(Arrays.asList(parts));
-    }
-    return wanted;
-  }
-
-  private Map<Key, byte[]> fetch(@Nullable Key[] wanted) {
-    TreeMap<Key, byte[]> found = new TreeMap<>();
-    for (Key key : wanted) {
-      if (key != null) {
-        found.put(key, new byte[0]);
-      }
-    }
-    if (found.isEmpty()) {
-      return found;
-    }
-    List<Key> sorted = List.copyOf(found.keySet());
-    List<byte @Nullable []> values = data.getAll(sorted, plan.locking());
-    for (int i = 0; i < sorted.size(); i++) {
-      byte[] value = values.get(i);
-      if (value == null) {
-        found.remove(sorted.get(i));
-      } else {
-        found.put(sorted.get(i), value);
-      }
-    }
-    return found;
   }
 
   @Override

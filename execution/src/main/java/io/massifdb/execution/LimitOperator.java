@@ -37,7 +37,8 @@ final class LimitOperator implements Operator {
   @Override
   public @Nullable Batch next() {
     while (toDeliver > 0) {
-      Batch batch = input.next();
+      Batch batch =
+          input.next((int) Math.min(ALL, Math.min(toSkip, ALL) + Math.min(toDeliver, ALL)));
       if (batch == null) {
         return null;
       }
@@ -46,18 +47,10 @@ final class LimitOperator implements Operator {
       int count = (int) Math.min(batch.size() - skipped, toDeliver);
       if (count > 0) {
         toDeliver -= count;
-        return count == batch.size() ? batch : part(batch, skipped, count);
+        return batch.part(skipped, skipped + count);
       }
     }
     return null;
-  }
-
-  private static Batch part(Batch batch, int from, int count) {
-    int[] selection = new int[count];
-    for (int i = 0; i < count; i++) {
-      selection[i] = batch.row(from + i);
-    }
-    return batch.select(selection, count);
   }
 
   @Override

@@ -12,7 +12,6 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.planner.layout.IndexLayout;
-import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
 import io.massifdb.planner.plan.PhysicalPlan.LookupJoin;
@@ -104,21 +103,29 @@ final class LookupJoinOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
     while (true) {
       Batch joined = joining ? join.next() : null;
       if (joined != null) {
         return joined;
       }
       endGroup();
-      Batch rows = halves.isEmpty() ? groups.next(groupRows) : halves.removeFirst();
+      Batch rows =
+          halves.isEmpty()
+              ? groups.next(Math.min(groupRows, wanted), wanted)
+              : halves.removeFirst();
       if (rows == null) {
         return null;
       }
       context.evaluation().checkCancelled();
       RowStore found = find(rows);
       if (found == null) {
-        halves.addFirst(part(rows, rows.size() / 2, rows.size()));
-        halves.addFirst(part(rows, 0, rows.size() / 2));
+        halves.addFirst(rows.part(rows.size() / 2, rows.size()));
+        halves.addFirst(rows.part(0, rows.size() / 2));
         continue;
       }
       groupRows =
@@ -127,14 +134,6 @@ final class LookupJoinOperator implements Operator {
       joining = true;
       join.openWith(found);
     }
-  }
-
-  private static Batch part(Batch rows, int from, int end) {
-    int[] selection = new int[end - from];
-    for (int i = from; i < end; i++) {
-      selection[i - from] = rows.row(i);
-    }
-    return rows.select(selection, selection.length);
   }
 
   private int growth() {
@@ -156,7 +155,7 @@ final class LookupJoinOperator implements Operator {
       return found;
     }
     try (DataAccess.Chunks chunks =
-        context.data().scan(new KeySpans(spans), false, program, 0, Locking.NONE)) {
+        context.data().scan(new KeySpans(spans), false, program, 0, entries.locking())) {
       for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         context.evaluation().checkCancelled();
         byte[] output = chunk.output();

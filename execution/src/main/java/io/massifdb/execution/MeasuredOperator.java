@@ -2,20 +2,22 @@ package io.massifdb.execution;
 
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.KeyFilter;
-import java.util.function.LongSupplier;
+import io.massifdb.planner.plan.PhysicalPlan;
 import org.jspecify.annotations.Nullable;
 
 /// Counts and times what goes through an operator.
 final class MeasuredOperator implements Operator {
   private final Operator operator;
   private final NodeMeasure measure;
-  private final LongSupplier nanos;
+  private final PhysicalPlan node;
+  private final PlanProfile profile;
   private boolean first;
 
-  MeasuredOperator(Operator operator, NodeMeasure measure, LongSupplier nanos) {
+  MeasuredOperator(Operator operator, PhysicalPlan node, PlanProfile profile) {
     this.operator = operator;
-    this.measure = measure;
-    this.nanos = nanos;
+    this.measure = profile.measure(node);
+    this.node = node;
+    this.profile = profile;
   }
 
   Operator operator() {
@@ -29,20 +31,25 @@ final class MeasuredOperator implements Operator {
 
   @Override
   public void open() {
-    long started = nanos.getAsLong();
+    long started = profile.enter(node);
     measure.loops++;
     first = true;
     operator.open();
-    long spent = nanos.getAsLong() - started;
+    long spent = profile.leave() - started;
     measure.nanos += spent;
     measure.nanosToFirst += spent;
   }
 
   @Override
   public @Nullable Batch next() {
-    long started = nanos.getAsLong();
-    Batch batch = operator.next();
-    long spent = nanos.getAsLong() - started;
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
+    long started = profile.enter(node);
+    Batch batch = operator.next(wanted);
+    long spent = profile.leave() - started;
     measure.nanos += spent;
     if (first) {
       measure.nanosToFirst += spent;

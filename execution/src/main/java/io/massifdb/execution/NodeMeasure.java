@@ -1,6 +1,15 @@
 package io.massifdb.execution;
 
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.Waits;
 import io.massifdb.planner.explain.NodeRun;
+import io.massifdb.planner.explain.Traffic;
+import io.massifdb.txnlayer.routing.RequestCost;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// The growing figures of one node.
 final class NodeMeasure {
@@ -10,7 +19,30 @@ final class NodeMeasure {
   long nanos;
   long spilledBytes;
 
+  private final Set<RangeId> ranges = new HashSet<>();
+  private final Set<NodeId> nodes = new TreeSet<>();
+  private long requests;
+  private long retries;
+  private long bytes;
+  private Waits waits = Waits.NONE;
+
+  void add(RequestCost cost) {
+    waits = waits.plus(cost.waits());
+    if (cost instanceof RequestCost.OfRange request) {
+      requests++;
+      bytes += request.bytes();
+      if (request.answered()) {
+        ranges.add(request.range());
+        nodes.add(request.node());
+      } else {
+        retries++;
+      }
+    }
+  }
+
   NodeRun toRun() {
-    return new NodeRun(loops, rows, nanosToFirst, nanos, spilledBytes);
+    Traffic traffic =
+        new Traffic(requests, retries, bytes, ranges.size(), List.copyOf(nodes), waits);
+    return new NodeRun(loops, rows, nanosToFirst, nanos, spilledBytes, traffic);
   }
 }

@@ -71,6 +71,8 @@ final class OperatorFactory {
       case PointGet get -> new PointGetOperator(get, context.data(), scope);
       case KeyLookup lookup ->
           new KeyLookupOperator(lookup, create(lookup.input()), context.data(), scope);
+      case PhysicalPlan.LockRows lock ->
+          new LockRowsOperator(lock, create(lock.input()), context.data(), scope);
       case SystemTableScan scan -> new SystemTableOperator(scan, context);
       case FunctionScan scan -> new FunctionScanOperator(scan, scope);
       case Values values -> new ValuesOperator(values, scope);

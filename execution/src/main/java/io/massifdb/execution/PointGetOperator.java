@@ -36,8 +36,15 @@ final class PointGetOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
     while (next < keys.size()) {
-      int end = Math.min(keys.size(), next + Batch.CAPACITY);
+      int end =
+          Math.min(
+              keys.size(), next + Math.min(plan.locking().locks() ? wanted : ALL, Batch.CAPACITY));
       List<Key> chunk = keys.subList(next, end);
       next = end;
       Batch batch = compute(fetch(chunk));

@@ -11,7 +11,6 @@ import io.massifdb.expression.Vector;
 import io.massifdb.kvapi.Key;
 import io.massifdb.planner.layout.TableColumn;
 import io.massifdb.planner.layout.TableLayout;
-import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.planner.plan.ReferencedKey;
 import java.util.ArrayList;
@@ -22,8 +21,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The foreign keys of a statement that writes. The keys of new rows are looked up in the
-/// referenced index in one round trip for all of them; that read is validated at commit, so no lock
-/// is taken.
+/// referenced index in one round trip for all of them; that they are still there is validated at
+/// commit, so no lock is taken.
 final class ReferenceWatch {
   private final TableLayout table;
   private final List<ReferenceCheck> checks;
@@ -99,9 +98,9 @@ final class ReferenceWatch {
       return;
     }
     List<Key> keys = List.copyOf(wanted.keySet());
-    List<byte @Nullable []> found = context.data().check(keys, Locking.NONE);
+    List<Boolean> found = context.data().arePresent(keys);
     for (int i = 0; i < keys.size(); i++) {
-      if (found.get(i) == null) {
+      if (!found.get(i)) {
         missing(check, rows, Objects.requireNonNull(wanted.get(keys.get(i))));
       }
     }

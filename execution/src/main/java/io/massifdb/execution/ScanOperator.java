@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /// Reads spans of an index, chunk by chunk; filter and projections run beside the data, and the
 /// lower phase of an aggregation too.
 final class ScanOperator implements Operator {
+  /// Who wants more rows gets whole pages, which are read ahead and from memory.
+  private static final int SMALL_PAGE_ROWS_MAX = 2048;
+
   private final IndexScan plan;
 
   /// Null when the scan's rows are delivered.
@@ -39,6 +42,7 @@ final class ScanOperator implements Operator {
   private DataAccess.@Nullable Chunks chunks;
   private final Deque<Batch> batches = new ArrayDeque<>();
   private long rowsLeft;
+  private long lastPageRows;
 
   ScanOperator(IndexScan plan, DataAccess data, EvaluationContext context) {
     this.plan = plan;
@@ -72,7 +76,10 @@ final class ScanOperator implements Operator {
   public void open() {
     spans.clear();
     batches.clear();
-    List<KeySpan> all = new SpanEncoder(plan.index(), context).spans(plan.spans());
+    lastPageRows = 0;
+    SpanEncoder encoder = new SpanEncoder(plan.index(), context);
+    List<KeySpan> all =
+        plan.spans().skips() ? SkipSpans.of(plan, encoder, data) : encoder.spans(plan.spans());
     if (plan.reverse()) {
       all.forEach(span -> spans.addFirst(KeySpans.of(span)));
     } else if (!all.isEmpty()) {
@@ -104,9 +111,14 @@ final class ScanOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
     while (batches.isEmpty()) {
       context.checkCancelled();
-      DataAccess.Chunk chunk = rowsLeft == 0 ? null : nextChunk();
+      DataAccess.Chunk chunk = rowsLeft == 0 ? null : nextChunk(pageRows(wanted));
       if (chunk == null) {
         return null;
       }
@@ -120,11 +132,20 @@ final class ScanOperator implements Operator {
     }
     Batch batch = batches.pollFirst();
     // Without projections a range gives what the filter read, too.
-    boolean wanted = aggregation != null || !plan.columns().isEmpty();
-    return batch == null || wanted ? batch : batch.withoutColumns();
+    boolean hasColumns = aggregation != null || !plan.columns().isEmpty();
+    return batch == null || hasColumns ? batch : batch.withoutColumns();
   }
 
-  private DataAccess.@Nullable Chunk nextChunk() {
+  /// Pages grow while the rows turn out not to be enough; 0 = no limit.
+  private long pageRows(int wanted) {
+    if (plan.locking().locks()) {
+      return wanted == ALL ? 0 : wanted;
+    }
+    lastPageRows = Math.clamp(4 * lastPageRows, wanted, ALL);
+    return lastPageRows > SMALL_PAGE_ROWS_MAX || aggregation != null ? 0 : lastPageRows;
+  }
+
+  private DataAccess.@Nullable Chunk nextChunk(long rowsMax) {
     while (true) {
       DataAccess.Chunks open = chunks;
       if (open == null) {
@@ -136,7 +157,7 @@ final class ScanOperator implements Operator {
         open = profile == null ? open : profile.measured(plan, open);
         chunks = open;
       }
-      DataAccess.Chunk chunk = open.next();
+      DataAccess.Chunk chunk = open.next(rowsMax);
       if (chunk != null) {
         return chunk;
       }

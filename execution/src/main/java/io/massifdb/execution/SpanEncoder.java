@@ -14,8 +14,10 @@ import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.SpanTemplate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Makes key spans from a template, once the parameters are known.
@@ -33,8 +35,21 @@ final class SpanEncoder {
     if (template.isAll()) {
       return List.of(index.span());
     }
-    TreeMap<Key, KeySpan> spans = new TreeMap<>();
-    List<ColumnSpan> columns = template.columns();
+    List<KeySpan> spans = new ArrayList<>();
+    template.branches().forEach(branch -> addSpans(branch, spans));
+    spans.sort(Comparator.comparing(KeySpan::start));
+    List<KeySpan> apart = new ArrayList<>(spans.size());
+    for (KeySpan span : spans) {
+      if (apart.isEmpty() || apart.getLast().end().compareTo(span.start()) < 0) {
+        apart.add(span);
+      } else if (!apart.getLast().contains(span)) {
+        apart.add(new KeySpan(apart.removeLast().start(), span.end()));
+      }
+    }
+    return apart;
+  }
+
+  private void addSpans(List<ColumnSpan> columns, List<KeySpan> spans) {
     boolean ranged = columns.getLast() instanceof ColumnSpan.Range;
     int pointColumns = ranged ? columns.size() - 1 : columns.size();
     for (List<@Nullable Object> prefix : combinations(columns.subList(0, pointColumns))) {
@@ -43,20 +58,18 @@ final class SpanEncoder {
               ? rangeSpan(prefix, range)
               : pointSpan(prefix);
       if (span != null) {
-        spans.put(span.start(), span);
+        spans.add(span);
       }
     }
-    return List.copyOf(spans.values());
   }
 
   /// The keys in order; the template must bind every key column to points.
   List<Key> keys(SpanTemplate template) {
-    TreeMap<Key, Key> keys = new TreeMap<>();
-    for (List<@Nullable Object> values : combinations(template.columns())) {
-      Key key = index.keyOf(values);
-      keys.put(key, key);
+    Set<Key> keys = new TreeSet<>();
+    for (List<ColumnSpan> branch : template.branches()) {
+      combinations(branch).forEach(values -> keys.add(index.keyOf(values)));
     }
-    return List.copyOf(keys.values());
+    return List.copyOf(keys);
   }
 
   private List<List<@Nullable Object>> combinations(List<ColumnSpan> columns) {
@@ -94,7 +107,8 @@ final class SpanEncoder {
         yield values;
       }
       case ColumnSpan.Null _ -> Arrays.asList(new @Nullable Object[] {null});
-      case ColumnSpan.Range _ -> throw new AssertionError("a range has no list of values");
+      case ColumnSpan.Range _, ColumnSpan.Each _ ->
+          throw new AssertionError("no list of values: " + span);
     };
   }
 

@@ -53,6 +53,11 @@ public record TransactionAccess(Transaction transaction, boolean checksAtCommit,
   }
 
   @Override
+  public List<Boolean> arePresent(List<Key> keys) {
+    return transaction.arePresent(keys);
+  }
+
+  @Override
   public Chunks scan(
       KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking) {
     ScanSpec spec =
@@ -107,9 +112,9 @@ public record TransactionAccess(Transaction transaction, boolean checksAtCommit,
 
   private record CursorChunks(ScanCursor cursor) implements Chunks {
     @Override
-    public @Nullable Chunk next() {
+    public @Nullable Chunk next(long rowsMax) {
       try {
-        return switch (cursor.next()) {
+        return switch (cursor.next(rowsMax)) {
           case null -> null;
           case ScanChunk.Pairs pairs -> new Chunk(null, pairs.pairs().size(), pairs.pairs());
           case ScanChunk.Output output -> new Chunk(output.output(), output.rows(), List.of());

@@ -22,11 +22,13 @@ final class MapDataAccess implements DataAccess {
   private final TreeMap<Key, byte[]> map = new TreeMap<>();
   private TreeMap<Key, byte[]> statementStart = new TreeMap<>();
   private int requests;
+  private int entriesRead;
   private int insertedWithCheck;
 
   void beginStatement() {
     statementStart = new TreeMap<>(map);
     requests = 0;
+    entriesRead = 0;
     insertedWithCheck = 0;
   }
 
@@ -34,6 +36,11 @@ final class MapDataAccess implements DataAccess {
   void rollbackStatement() {
     map.clear();
     map.putAll(statementStart);
+  }
+
+  /// By the scans of the last statement.
+  int entriesRead() {
+    return entriesRead;
   }
 
   int requests() {
@@ -72,6 +79,12 @@ final class MapDataAccess implements DataAccess {
   }
 
   @Override
+  public List<Boolean> arePresent(List<Key> keys) {
+    requests++;
+    return keys.stream().map(map::containsKey).toList();
+  }
+
+  @Override
   public Chunks scan(
       KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking) {
     requests++;
@@ -85,11 +98,13 @@ final class MapDataAccess implements DataAccess {
       private long delivered;
 
       @Override
-      public @Nullable Chunk next() {
+      public @Nullable Chunk next(long rowsMax) {
         if (next >= entries.size() || (rowLimit > 0 && delivered >= rowLimit)) {
           return null;
         }
-        int end = Math.min(entries.size(), next + CHUNK_ROWS);
+        long most = rowsMax > 0 ? rowsMax : rowLimit > 0 ? rowLimit - delivered : CHUNK_ROWS;
+        int end = Math.min(entries.size(), next + (int) Math.min(most, CHUNK_ROWS));
+        entriesRead += end - next;
         List<Map.Entry<Key, byte[]>> part = entries.subList(next, end);
         next = end;
         Chunk chunk =

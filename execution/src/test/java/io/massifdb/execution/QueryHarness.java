@@ -4,12 +4,16 @@ import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TextFormat;
 import io.massifdb.planner.Planner;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Statistics;
 import io.massifdb.planner.explain.Explanation;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.statistics.StatisticsCodec;
+import io.massifdb.planner.statistics.StatisticsSample;
+import io.massifdb.planner.statistics.TableStatistics;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.CheckConstraint;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
@@ -28,12 +32,15 @@ import io.massifdb.sqlfrontend.system.SystemState;
 import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.sqlfrontend.validate.Binder;
 import io.massifdb.sqlfrontend.validate.ValidationContext;
+import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -362,5 +369,27 @@ final class QueryHarness {
       text.append('\n');
     }
     return text.toString();
+  }
+
+  /// Plans by statistics of the tables as they are now.
+  Statistics analyze() {
+    Map<Long, TableStatistics> known = new TreeMap<>();
+    for (TableDescriptor table : catalog().tables(1)) {
+      known.put(table.id(), sample(table));
+    }
+    setStatistics(id -> known.getOrDefault(id, TableStatistics.UNKNOWN));
+    return statistics;
+  }
+
+  private TableStatistics sample(TableDescriptor table) {
+    List<Integer> ids = table.visibleColumns().stream().map(it -> it.id()).toList();
+    List<SqlType> types = table.visibleColumns().stream().map(it -> it.type()).toList();
+    StatisticsSample sample = new StatisticsSample(ids, types, new SeededRandom(1));
+    for (@Nullable Object[] row : datums("SELECT * FROM " + table.name())) {
+      if (sample.wants()) {
+        sample.take(row);
+      }
+    }
+    return StatisticsCodec.decode(StatisticsCodec.encode(sample.statistics()));
   }
 }

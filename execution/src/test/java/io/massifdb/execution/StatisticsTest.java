@@ -7,17 +7,12 @@ import io.massifdb.expression.SqlType;
 import io.massifdb.planner.Planner;
 import io.massifdb.planner.Statistics;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.planner.statistics.StatisticsCodec;
 import io.massifdb.planner.statistics.StatisticsSample;
 import io.massifdb.planner.statistics.TableStatistics;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.testkit.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,24 +34,7 @@ class StatisticsTest {
             + " CASE WHEN i % 10 = 0 THEN NULL ELSE i / 7.0 END, i % 200"
             + " FROM generate_series(1, 5000) i");
     DATABASE.run("INSERT INTO dim SELECT i, 'name' || i FROM generate_series(0, 999) i");
-    Map<Long, TableStatistics> tables = new TreeMap<>();
-    for (TableDescriptor table : DATABASE.catalog().tables(1)) {
-      tables.put(table.id(), sample(table));
-    }
-    statistics = id -> tables.getOrDefault(id, TableStatistics.UNKNOWN);
-    DATABASE.setStatistics(statistics);
-  }
-
-  private static TableStatistics sample(TableDescriptor table) {
-    List<Integer> ids = table.publicColumns().stream().map(it -> it.id()).toList();
-    List<SqlType> types = table.publicColumns().stream().map(it -> it.type()).toList();
-    StatisticsSample sample = new StatisticsSample(ids, types, new SeededRandom(1));
-    for (@Nullable Object[] row : DATABASE.datums("SELECT * FROM " + table.name())) {
-      if (sample.wants()) {
-        sample.take(row);
-      }
-    }
-    return StatisticsCodec.decode(StatisticsCodec.encode(sample.statistics()));
+    statistics = DATABASE.analyze();
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.massifdb.expression;
 
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -99,5 +100,15 @@ public final class Batch {
       copies[c] = copy;
     }
     return new Batch(size, copies);
+  }
+
+  /// The living rows from one up to before another.
+  public Batch part(int from, int end) {
+    if (end - from == size()) {
+      return this;
+    }
+    int[] rows = new int[end - from];
+    Arrays.setAll(rows, i -> row(from + i));
+    return select(rows, rows.length);
   }
 }

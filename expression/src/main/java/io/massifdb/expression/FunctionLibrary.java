@@ -94,6 +94,11 @@ public final class FunctionLibrary {
     return BY_NAME.getOrDefault(name.equals("!=") ? "<>" : name, List.of());
   }
 
+  /// Whether a function of that name may give another value at each call.
+  public static boolean isVolatile(String name) {
+    return functions(name).stream().anyMatch(Function::isVolatile);
+  }
+
   /// Chooses the entry for a call. Null when none fits; an ambiguous call throws 42725.
   public static @Nullable ResolvedFunction resolve(String name, List<SqlType> arguments) {
     return FunctionResolver.resolve(functions(name), arguments);

@@ -36,6 +36,11 @@ public final class KeyCodec {
     };
   }
 
+  /// Whether keys have the order of the values. Those of jsonb have that of its text.
+  public static boolean keepsOrder(SqlType type) {
+    return (type.isArray() ? type.elementType() : type).kind() != TypeKind.JSONB;
+  }
+
   /// Whether values of the type can stand in a key.
   public static boolean isSupported(SqlType type) {
     return switch (type.kind()) {

@@ -9,13 +9,18 @@ public sealed interface BatchResult {
    * One answer per request, in their order. {@code begin}: what was drawn for a transaction that
    * began with the batch.
    */
-  record Answers(List<Answer> answers, @Nullable Timestamp begin) implements BatchResult {
+  record Answers(List<Answer> answers, @Nullable Timestamp begin, Waits waits)
+      implements BatchResult {
     public Answers {
       answers = List.copyOf(answers);
     }
 
     public Answers(List<Answer> answers) {
       this(answers, null);
+    }
+
+    public Answers(List<Answer> answers, @Nullable Timestamp begin) {
+      this(answers, begin, Waits.NONE);
     }
   }
 

@@ -1,31 +1,39 @@
 package io.massifdb.planner;
 
 import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Column;
-import io.massifdb.expression.ScanProgram.Source;
 import io.massifdb.planner.layout.IndexLayout;
-import io.massifdb.planner.layout.TableColumn;
 import io.massifdb.planner.layout.TableLayout;
 import io.massifdb.planner.plan.ExpressionTree;
-import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.Locking;
-import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.planner.plan.PhysicalPlan.Compute;
-import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
-import io.massifdb.planner.plan.PhysicalPlan.KeyLookup;
-import io.massifdb.planner.plan.PhysicalPlan.PointGet;
+import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
 import io.massifdb.planner.plan.SpanTemplate;
+import io.massifdb.planner.statistics.ColumnStatistics;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses the index that a table is read by, and builds the read.
+/// Chooses how a table is read, by cost in the unit of [JoinCosts]:
+///
+/// - spans of one index, for a first key column with few values below each of them (skip scan);
+/// - the union of what several indexes find for the operands of an OR;
+/// - the intersection of what two indexes find, when that saves enough fetches of rows;
+/// - when only the first rows of an order are wanted, an index that has this order.
 final class AccessPaths {
   private static final double SPAN_COST = 2;
+
+  /// A row compared with the last of those that are the first so far.
+  private static final double SORT_COST = 1;
+
+  /// The wanted rows may lie later in an index than their share suggests.
+  private static final double CAUTION = 2;
+
+  private static final int UNION_INPUTS_MAX = 8;
 
   /// What is read from a table.
   ///
@@ -37,7 +45,40 @@ final class AccessPaths {
       List<Integer> output,
       List<Expression> conjuncts,
       Locking locking,
-      Map<Integer, Expression> generated) {}
+      Map<Integer, Expression> generated) {
+
+    /// The primary keys of the rows that pass other conditions.
+    Read keysWhere(List<Expression> conditions) {
+      // Locked rows are tested again, and what is volatile must be asked once.
+      List<Expression> tested =
+          conditions.stream()
+              .filter(it -> !(locking.locks() && ExpressionTree.isVolatile(it)))
+              .toList();
+      return new Read(
+          table, table.primary().keyOrdinals(), tested, locking.ofCandidates(), generated);
+    }
+
+    /// With further columns behind the others.
+    Read with(Set<Integer> ordinals) {
+      Set<Integer> all = new LinkedHashSet<>(output);
+      all.addAll(ordinals);
+      return new Read(table, List.copyOf(all), conjuncts, locking, generated);
+    }
+  }
+
+  /// A way through one index.
+  ///
+  /// @param seeks cost of getting to the entries
+  private record Path(IndexLayout index, SpanBuilder.Spans spans, double seeks, double entries) {
+    double cost(Read read, double share) {
+      double each = !isDirect(read, index) ? 1 + JoinCosts.SEEK : index.primary() ? 1 : 0.9;
+      return seeks + entries * share * each;
+    }
+
+    PhysicalPlan keys(Read read) {
+      return TableReads.by(read.keysWhere(List.of()), index, spans, /* reverse= */ false);
+    }
+  }
 
   private final CardinalityEstimator estimator;
   private final boolean indexScans;
@@ -52,24 +93,144 @@ final class AccessPaths {
 
   /// The cheapest plan; its output is exactly the wanted columns.
   Planned plan(Read read) {
-    SpanBuilder builder = new SpanBuilder(read.conjuncts());
-    IndexLayout best = read.table().primary();
-    SpanBuilder.Spans bestSpans = builder.spans(best.keyOrdinals());
-    double bestCost = cost(read, best, bestSpans);
-    for (IndexLayout index : read.table().secondaries()) {
-      if (!indexScans || !index.state().isPublic() || !applies(read, index)) {
-        continue;
-      }
-      SpanBuilder.Spans spans = spans(read, index, builder);
-      double cost = cost(read, index, spans);
-      boolean worthwhile = !spans.template().isAll() || isCovering(read, index);
-      if (worthwhile && cost < bestCost) {
-        best = index;
-        bestSpans = spans;
-        bestCost = cost;
+    List<Path> paths = paths(read);
+    Path path = Collections.min(paths, Comparator.comparingDouble(it -> it.cost(read, 1)));
+    Planned best =
+        new Planned(
+            TableReads.by(read, path.index(), path.spans(), /* reverse= */ false),
+            path.cost(read, 1));
+    if (paths.size() == 1 || best.cost() < 2 * JoinCosts.REQUEST) {
+      return best;
+    }
+    for (Expression conjunct : read.conjuncts()) {
+      if (conjunct instanceof Expression.Or or) {
+        best = unionOr(best, read, Disjunctions.branches(or));
       }
     }
-    return new Planned(build(read, best, bestSpans), bestCost);
+    return intersectionOr(best, read, paths);
+  }
+
+  /// The first rows, of which no others are locked; the output begins with the wanted columns.
+  ///
+  /// @param first over the ordinals
+  PhysicalPlan first(Read read, FirstRows first) {
+    Read wide = read.with(first.columns());
+    Planned whole = plan(wide);
+    if (first.keys().isEmpty()) {
+      return first.limited(whole.plan());
+    }
+    double rows = estimator.rows(whole.plan());
+    PhysicalPlan ordered = inOrder(read, first, rows, whole.cost() + rows * SORT_COST);
+    if (ordered != null) {
+      return first.limited(ordered);
+    }
+    if (!read.locking().locks()) {
+      return first.over(wide.output()::indexOf).of(whole.plan());
+    }
+    Read keys = read.keysWhere(read.conjuncts()).with(first.columns());
+    PhysicalPlan sorted = first.over(keys.output()::indexOf).sorted(plan(keys).plan());
+    return first.limited(TableReads.rows(read, sorted, List.of()));
+  }
+
+  /// All rows, by an index that has their order; null when none gives the first ones for that cost.
+  ///
+  /// @param rows of which the first are wanted, were everything read
+  @Nullable PhysicalPlan inOrder(Read read, FirstRows first, double rows, double costMax) {
+    double share = Math.min(1, CAUTION * first.count() / rows);
+    PhysicalPlan best = null;
+    double bestCost = costMax;
+    for (Path path : paths(read)) {
+      IndexOrder order =
+          IndexOrder.of(
+              path.index(),
+              path.spans().template(),
+              first.sortKeys(),
+              ordinal -> read.table().columns().get(ordinal).nullable());
+      if (order != IndexOrder.OTHER && path.cost(read, share) <= bestCost) {
+        best = TableReads.by(read, path.index(), path.spans(), order == IndexOrder.BACKWARD);
+        bestCost = path.cost(read, share);
+      }
+    }
+    return best;
+  }
+
+  /// The primary index comes first.
+  private List<Path> paths(Read read) {
+    SpanBuilder builder = new SpanBuilder(read.conjuncts());
+    List<Path> paths = new ArrayList<>();
+    addPaths(read, read.table().primary(), builder, paths);
+    for (IndexLayout index : read.table().secondaries()) {
+      if (indexScans && index.state().isPublic() && applies(read, index)) {
+        addPaths(read, index, builder, paths);
+      }
+    }
+    return paths;
+  }
+
+  private void addPaths(Read read, IndexLayout index, SpanBuilder builder, List<Path> paths) {
+    SpanBuilder.Spans spans = spans(read, index, builder);
+    paths.add(new Path(index, spans, SPAN_COST, entries(read, index, spans)));
+    ColumnStatistics leading = estimator.keyColumn(index, 0);
+    if (indexScans && leading != null && spans.template().isAll()) {
+      SpanBuilder.Spans skipping = builder.skipping(index.keyOrdinals());
+      if (skipping != null) {
+        double seeks = (leading.distinct() + 1) * (JoinCosts.REQUEST + 2 * JoinCosts.SEEK);
+        paths.add(new Path(index, skipping, seeks, entries(read, index, skipping)));
+      }
+    }
+  }
+
+  private Planned unionOr(Planned best, Read read, List<List<Expression>> branches) {
+    if (branches.size() > UNION_INPUTS_MAX) {
+      return best;
+    }
+    List<Path> parts = new ArrayList<>();
+    double rows = 0;
+    for (List<Expression> branch : branches) {
+      List<Expression> all = new ArrayList<>(branch);
+      read.conjuncts().stream().filter(it -> !(it instanceof Expression.Or)).forEach(all::add);
+      parts.add(
+          Collections.min(
+              paths(read.keysWhere(all)),
+              Comparator.comparingDouble(it -> it.seeks() + it.entries() * JoinCosts.SEEK)));
+      rows += parts.getLast().entries();
+      if (rows * JoinCosts.SEEK > best.cost()) {
+        return best;
+      }
+    }
+    return combinedOr(best, read, SetOperation.Kind.UNION, parts, rows);
+  }
+
+  private Planned intersectionOr(Planned best, Read read, List<Path> paths) {
+    List<Path> two =
+        paths.stream()
+            .filter(path -> !path.spans().used().isEmpty())
+            .sorted(Comparator.comparingDouble(Path::entries))
+            .limit(2)
+            .toList();
+    if (two.size() < 2
+        || !Collections.disjoint(two.get(0).spans().used(), two.get(1).spans().used())) {
+      return best;
+    }
+    double all = estimator.spanRows(read.table().primary(), SpanTemplate.ALL);
+    double share =
+        CardinalityEstimator.together(two.stream().map(path -> path.entries() / all).toList());
+    return combinedOr(best, read, SetOperation.Kind.INTERSECT, two, all * share);
+  }
+
+  /// Primary keys from several indexes, then their rows; unless the best so far is cheaper.
+  private static Planned combinedOr(
+      Planned best, Read read, SetOperation.Kind kind, List<Path> parts, double rows) {
+    double cost = rows * JoinCosts.SEEK;
+    for (Path part : parts) {
+      cost += JoinCosts.REQUEST + part.seeks() + part.entries() * (1 + JoinCosts.BUILD);
+    }
+    if (cost >= best.cost()) {
+      return best;
+    }
+    List<PhysicalPlan> inputs = parts.stream().map(part -> part.keys(read)).toList();
+    PhysicalPlan keys = new SetOperation(inputs.getFirst().columns(), kind, false, inputs);
+    return new Planned(TableReads.rows(read, keys, read.conjuncts()), cost);
   }
 
   private static SpanBuilder.Spans spans(Read read, IndexLayout index, SpanBuilder builder) {
@@ -81,7 +242,9 @@ final class AccessPaths {
     conjuncts.add(shards.condition(read.conjuncts()));
     SpanBuilder.Spans spans = new SpanBuilder(conjuncts).spans(index.keyOrdinals());
     // All shards and nothing else is the whole index.
-    return spans.template().columns().size() > 1 ? spans : builder.spans(index.keyOrdinals());
+    return spans.template().branches().stream().allMatch(branch -> branch.size() > 1)
+        ? spans
+        : builder.spans(index.keyOrdinals());
   }
 
   /// A partial index is of use when the query asks for all that its predicate says.
@@ -96,10 +259,13 @@ final class AccessPaths {
             .allMatch(read.conjuncts()::contains);
   }
 
-  private double cost(Read read, IndexLayout index, SpanBuilder.Spans spans) {
-    double rows = estimator.spanRows(index, spans.template()) * shareOf(read, index);
-    boolean lookups = !index.primary() && (read.locking().locks() || !isCovering(read, index));
-    return SPAN_COST + rows * (lookups ? 1 + JoinCosts.SEEK : index.primary() ? 1 : 0.9);
+  private double entries(Read read, IndexLayout index, SpanBuilder.Spans spans) {
+    return estimator.spanRows(index, spans.template()) * shareOf(read, index);
+  }
+
+  /// Whether the index's entries are enough. Locks are on the table's rows.
+  static boolean isDirect(Read read, IndexLayout index) {
+    return index.primary() || (!read.locking().locks() && isCovering(read, index));
   }
 
   /// A partial index has entries for some of the rows only.
@@ -126,188 +292,5 @@ final class AccessPaths {
   static boolean covers(TableLayout table, IndexLayout index, Expression conjunct) {
     return ExpressionTree.columns(conjunct).stream()
         .allMatch(ordinal -> covers(table, index, ordinal));
-  }
-
-  private PhysicalPlan build(Read read, IndexLayout index, SpanBuilder.Spans spans) {
-    List<Expression> rest = new ArrayList<>(read.conjuncts());
-    rest.removeIf(conjunct -> spans.used().contains(conjunct));
-    boolean direct = index.primary() || (isCovering(read, index) && !read.locking().locks());
-    return direct
-        ? directRead(read, index, spans.template(), rest)
-        : lookupRead(read, index, spans.template(), rest);
-  }
-
-  private PhysicalPlan directRead(
-      Read read, IndexLayout index, SpanTemplate spans, List<Expression> rest) {
-    List<Expression> pushed = new ArrayList<>();
-    List<Expression> kept = new ArrayList<>();
-    boolean points = index.unique() && spans.isPoints(index.keyColumns().size());
-    for (Expression conjunct : rest) {
-      (points || ExpressionTree.isPushable(conjunct) ? pushed : kept).add(conjunct);
-    }
-    Set<Integer> delivered = new LinkedHashSet<>(read.output());
-    kept.forEach(conjunct -> delivered.addAll(ExpressionTree.columns(conjunct)));
-    Set<Integer> fetched = new LinkedHashSet<>(delivered);
-    pushed.forEach(conjunct -> fetched.addAll(ExpressionTree.columns(conjunct)));
-    List<Integer> inner = List.copyOf(fetched);
-    List<Integer> outer = List.copyOf(delivered);
-    Expression filter = over(pushed, inner);
-    List<Source> sources = sources(read.table(), index, inner);
-    List<Expression> projections =
-        inner.size() == outer.size() ? List.of() : columns(read.table(), outer, inner);
-    List<OutputColumn> columns = outputs(read.table(), outer);
-    PhysicalPlan scan =
-        points
-            ? new PointGet(
-                columns,
-                read.table().name(),
-                index,
-                sources,
-                spans,
-                filter,
-                projections,
-                read.locking())
-            : new IndexScan(
-                columns,
-                read.table().name(),
-                index,
-                sources,
-                spans,
-                filter,
-                projections,
-                null,
-                false,
-                read.locking());
-    return finish(read, scan, outer, kept);
-  }
-
-  private PhysicalPlan lookupRead(
-      Read read, IndexLayout index, SpanTemplate spans, List<Expression> rest) {
-    TableLayout table = read.table();
-    List<Expression> early = new ArrayList<>();
-    List<Expression> late = new ArrayList<>();
-    for (Expression conjunct : rest) {
-      (covers(table, index, conjunct) ? early : late).add(conjunct);
-    }
-    List<Integer> keys = table.primary().keyOrdinals();
-    Read entries = new Read(table, keys, early, Locking.NONE, read.generated());
-    PhysicalPlan input = directRead(entries, index, spans, early);
-    return read.locking().locks() ? lockedRows(read, input) : rows(read, input, late);
-  }
-
-  /// The table's rows for the primary keys that the input gives.
-  private static PhysicalPlan rows(Read read, PhysicalPlan input, List<Expression> conjuncts) {
-    TableLayout table = read.table();
-    List<Integer> keys = table.primary().keyOrdinals();
-    LookupBuilder lookup =
-        new LookupBuilder(
-            input,
-            JoinKind.INNER,
-            table.primary(),
-            columns(table, keys, keys),
-            new Read(table, read.output(), conjuncts, Locking.NONE, read.generated()));
-    List<Expression> projections = new ArrayList<>();
-    for (int ordinal : read.output()) {
-      projections.add(new Column(lookup.place(ordinal), table.columns().get(ordinal).type()));
-    }
-    return new Compute(outputs(table, read.output()), lookup.build(null), null, projections);
-  }
-
-  /// A row may have changed between its entry and its lock: everything is tested again.
-  private static PhysicalPlan lockedRows(Read read, PhysicalPlan input) {
-    TableLayout table = read.table();
-    List<Integer> keys = table.primary().keyOrdinals();
-    Set<Integer> fetched = new LinkedHashSet<>(read.output());
-    read.conjuncts().forEach(conjunct -> fetched.addAll(ExpressionTree.columns(conjunct)));
-    List<Integer> inner = List.copyOf(fetched);
-    List<OutputColumn> columns = new ArrayList<>(input.columns());
-    columns.addAll(outputs(table, inner));
-    Expression condition =
-        ExpressionTree.and(
-            read.conjuncts().stream()
-                .map(conjunct ->
-                    ExpressionTree.mapColumns(
-                        conjunct, ordinal -> keys.size() + inner.indexOf(ordinal)))
-                .toList());
-    PhysicalPlan lookup =
-        new KeyLookup(
-            columns,
-            input,
-            table.name(),
-            table.primary(),
-            columns(table, keys, keys),
-            sources(table, table.primary(), inner),
-            condition,
-            read.locking());
-    List<Expression> projections = new ArrayList<>();
-    for (int ordinal : read.output()) {
-      projections.add(
-          new Column(keys.size() + inner.indexOf(ordinal), table.columns().get(ordinal).type()));
-    }
-    return new Compute(outputs(table, read.output()), lookup, null, projections);
-  }
-
-  /// Reads an index, with conditions that can all be tested beside the data.
-  static IndexScan scan(Read read, IndexLayout index, SpanTemplate spans) {
-    Set<Integer> fetched = new LinkedHashSet<>(read.output());
-    read.conjuncts().forEach(conjunct -> fetched.addAll(ExpressionTree.columns(conjunct)));
-    List<Integer> inner = List.copyOf(fetched);
-    return new IndexScan(
-        outputs(read.table(), read.output()),
-        read.table().name(),
-        index,
-        sources(read.table(), index, inner),
-        spans,
-        over(read.conjuncts(), inner),
-        inner.size() == read.output().size()
-            ? List.of()
-            : columns(read.table(), read.output(), inner),
-        null,
-        false,
-        read.locking());
-  }
-
-  private static PhysicalPlan finish(
-      Read read, PhysicalPlan scan, List<Integer> delivered, List<Expression> kept) {
-    if (kept.isEmpty()) {
-      return scan;
-    }
-    return new Compute(
-        outputs(read.table(), read.output()),
-        scan,
-        over(kept, delivered),
-        delivered.equals(read.output()) ? null : columns(read.table(), read.output(), delivered));
-  }
-
-  /// The conjunction over columns that stand in this order.
-  private static @Nullable Expression over(List<Expression> conjuncts, List<Integer> order) {
-    return ExpressionTree.and(
-        conjuncts.stream()
-            .map(conjunct -> ExpressionTree.mapColumns(conjunct, order::indexOf))
-            .toList());
-  }
-
-  private static List<Expression> columns(
-      TableLayout table, List<Integer> wanted, List<Integer> order) {
-    List<Expression> columns = new ArrayList<>();
-    for (int ordinal : wanted) {
-      columns.add(new Column(order.indexOf(ordinal), table.columns().get(ordinal).type()));
-    }
-    return columns;
-  }
-
-  static List<Source> sources(TableLayout table, IndexLayout index, List<Integer> ordinals) {
-    return ordinals.stream()
-        .map(ordinal -> index.source(table.columns().get(ordinal).id()))
-        .toList();
-  }
-
-  static List<OutputColumn> outputs(TableLayout table, List<Integer> ordinals) {
-    List<OutputColumn> outputs = new ArrayList<>();
-    for (int ordinal : ordinals) {
-      TableColumn column = table.columns().get(ordinal);
-      outputs.add(new OutputColumn(column.name(), column.type()));
-    }
-    return outputs;
   }
 }

@@ -67,9 +67,12 @@ final class AggregateTranslator {
         addInputs(aggregate.getAggCallList().get(i), inputNeeded);
       }
     }
+    Piece extremes = Extremes.rows(aggregate, inputNeeded, translator);
     Piece input =
-        translator.translate(
-            aggregate.getInput(), inputNeeded, groupConditions(aggregate, groups, conditions));
+        extremes != null
+            ? extremes
+            : translator.translate(
+                aggregate.getInput(), inputNeeded, groupConditions(aggregate, groups, conditions));
     Build build = new Build(input);
     int[] positions = new int[aggregate.getRowType().getFieldCount()];
     Arrays.fill(positions, Piece.ABSENT);

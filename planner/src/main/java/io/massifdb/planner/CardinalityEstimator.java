@@ -69,6 +69,8 @@ final class CardinalityEstimator {
               rows(join.right()),
               share(join.condition(), bothColumns(join)));
       case Apply apply -> rows(apply.left()) * 2;
+      case SetOperation operation when operation.kind() == SetOperation.Kind.INTERSECT ->
+          operation.inputs().stream().mapToDouble(this::rows).min().orElseThrow();
       case SetOperation operation -> operation.inputs().stream().mapToDouble(this::rows).sum();
       default ->
           plan.children().isEmpty() ? 100 : plan.children().stream().mapToDouble(this::rows).sum();
@@ -129,10 +131,15 @@ final class CardinalityEstimator {
       return Math.min(tableRows, pointCount(spans));
     }
     List<SqlType> types = index.keyColumns().stream().map(KeyColumn::type).toList();
+    Selectivity selectivity = new Selectivity(column -> keyColumn(index, column));
     double share =
-        new Selectivity(column -> origins.source(index, new Source.KeyPart(column)))
-            .of(spans.columns(), types);
-    return Math.max(1, tableRows * share);
+        spans.branches().stream().mapToDouble(branch -> selectivity.of(branch, types)).sum();
+    return Math.max(1, tableRows * Math.min(1, share));
+  }
+
+  /// What is known of the key column at a place.
+  @Nullable ColumnStatistics keyColumn(IndexLayout index, int place) {
+    return origins.source(index, new Source.KeyPart(place));
   }
 
   /// Share of a table's rows for which a condition over its columns is true.
@@ -144,14 +151,13 @@ final class CardinalityEstimator {
   }
 
   private static double pointCount(SpanTemplate spans) {
-    double count = 1;
-    for (ColumnSpan span : spans.columns()) {
-      count *= span instanceof ColumnSpan.Points points ? points.values().size() : 10;
-    }
-    return count;
+    return spans.branches().stream()
+        .mapToDouble(
+            branch -> branch.stream().mapToDouble(ColumnSpan::count).reduce(1, (a, b) -> a * b))
+        .sum();
   }
 
-  private static double limited(double rows, @Nullable Expression limit) {
+  static double limited(double rows, @Nullable Expression limit) {
     if (limit == null) {
       return rows;
     }

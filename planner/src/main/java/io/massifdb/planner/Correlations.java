@@ -1,5 +1,6 @@
 package io.massifdb.planner;
 
+import io.massifdb.sqlfrontend.validate.LockingScan;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Set;
@@ -62,7 +63,10 @@ final class Correlations {
 
     @Override
     public RelNode visit(RelNode node) {
-      if (node instanceof LogicalFilter filter) {
+      if (node instanceof LockingScan) {
+        notTrusted =
+            true; // run for all outer rows at once, a sub-query would lock rows that none wants
+      } else if (node instanceof LogicalFilter filter) {
         notTrusted |=
             RelOptUtil.conjunctions(filter.getCondition()).stream().anyMatch(OuterReads::isOuter);
       } else if (node instanceof LogicalCorrelate correlate) {

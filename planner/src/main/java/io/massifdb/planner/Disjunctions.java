@@ -26,9 +26,21 @@ final class Disjunctions {
     return all;
   }
 
+  /// The conjuncts of each operand, of nested ORs too.
+  static List<List<Expression>> branches(Or or) {
+    List<List<Expression>> branches = new ArrayList<>();
+    for (Expression operand : or.operands()) {
+      if (operand instanceof Or nested) {
+        branches.addAll(branches(nested));
+      } else {
+        branches.add(ExpressionTree.conjuncts(operand));
+      }
+    }
+    return branches;
+  }
+
   private static void factor(Or or, List<Expression> all) {
-    List<List<Expression>> branches =
-        or.operands().stream().map(ExpressionTree::conjuncts).toList();
+    List<List<Expression>> branches = branches(or);
     List<Expression> common =
         branches.getFirst().stream()
             .distinct()

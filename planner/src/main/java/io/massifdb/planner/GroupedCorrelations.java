@@ -152,7 +152,7 @@ final class GroupedCorrelations extends RelHomogeneousShuttle {
       return LogicalJoin.create(
           numbered,
           inner.node(),
-          List.of(RelTranslator.MAY_REPEAT),
+          List.of(JoinTranslator.MAY_REPEAT),
           RexUtil.composeConjunction(builder, conditions),
           Set.of(),
           JoinRelType.LEFT);

@@ -5,11 +5,13 @@ import io.massifdb.expression.Expression.Call;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
+import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 
 /// Orders a set of inner joins. Up to a limit the cheapest tree is searched ([JoinSearch]). Above
 /// it the order is found greedily: always the two connected pieces whose join is estimated smallest
@@ -43,6 +45,20 @@ final class JoinOrder {
       throw new AssertionError("conditions without a home: " + open);
     }
     return ordered;
+  }
+
+  /// The others joined by lookups alone, which keep the order of the leading piece; null when they
+  /// cannot be, or other joins are cheaper.
+  @Nullable Piece lookedUp(Piece leading, List<Piece> others, List<Expression> conjuncts) {
+    for (int i = 0; i < others.size(); i++) {
+      List<Piece> rest = new ArrayList<>(others);
+      List<Expression> open = new ArrayList<>(conjuncts);
+      Piece joined = join(leading, rest.remove(i), open);
+      if (joined.plan() instanceof PhysicalPlan.LookupJoin) {
+        return lookedUp(joined, rest, open);
+      }
+    }
+    return others.isEmpty() ? leading : null;
   }
 
   private Piece build(JoinSearch.Tree tree, List<Piece> leaves, List<Expression> open) {

@@ -19,28 +19,36 @@ import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import io.massifdb.sqlfrontend.system.SystemTable;
+import io.massifdb.sqlfrontend.validate.LockingScan;
 import io.massifdb.sqlfrontend.validate.StoredRows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.RelOptTable;
 import org.apache.calcite.rel.core.TableFunctionScan;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.schema.TransientTable;
+import org.jspecify.annotations.Nullable;
 
 /// Where rows come from: tables, tables of the catalogue, functions.
 final class Leaves {
+  /// What a scan of a table costs beyond its rows when some of them are to be locked: it conflicts
+  /// with all who change others. Lookups are better then, however small the table is.
+  private static final double CONFLICT_COST = 50 * JoinCosts.REQUEST;
+
   private final CatalogSnapshot catalog;
   private final CardinalityEstimator estimator;
   private final AccessPaths accessPaths;
-  private final Map<Long, Locking> locks = new TreeMap<>();
+
   private final Function<TableDescriptor, Map<Integer, Expression>> indexExpressions;
 
   Leaves(
@@ -54,16 +62,10 @@ final class Leaves {
     this.accessPaths = new AccessPaths(estimator, settings.indexScans());
   }
 
-  /// Reads of this table lock what they deliver.
-  void lock(long tableId, Locking locking) {
-    locks.put(tableId, locking);
-  }
-
   Piece scan(TableScan scan, SortedSet<Integer> needed, List<Expression> conditions) {
     RelOptTable table = scan.getTable();
-    TableDescriptor descriptor = table.unwrap(TableDescriptor.class);
-    if (descriptor != null) {
-      return tableScan(descriptor, needed, conditions);
+    if (isStored(scan)) {
+      return table(scan, needed, conditions, null);
     }
     if (table.unwrap(TransientTable.class) != null) {
       return RelTranslator.filtered(workingTable(scan), conditions);
@@ -85,34 +87,68 @@ final class Leaves {
     return TableLayout.of(table, schema);
   }
 
-  private Piece tableScan(
-      TableDescriptor descriptor, SortedSet<Integer> needed, List<Expression> conditions) {
+  static boolean isStored(TableScan scan) {
+    return scan.getTable().unwrap(TableDescriptor.class) != null;
+  }
+
+  /// A piece that is a plain read, in the order of the keys; null when that does not pay.
+  ///
+  /// @param rows that come of the whole piece, and of which the first are wanted
+  @Nullable Piece inOrder(Piece piece, FirstRows first, double rows) {
+    LookupTarget target = piece.lookup();
+    if (target == null || !target.ordinals().keySet().containsAll(first.columns())) {
+      return null;
+    }
+    FirstRows ofTable = first.over(column -> Objects.requireNonNull(target.ordinals().get(column)));
+    PhysicalPlan plan = accessPaths.inOrder(target.read(), ofTable, rows, target.scanCost());
+    double read = Math.max(1, piece.rows() * Math.min(1, first.count() / rows));
+    return plan == null ? null : new Piece(plan, piece.positions(), read);
+  }
+
+  /// @param first null = all rows, in any order
+  Piece table(
+      TableScan scan,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      @Nullable FirstRows first) {
+    TableDescriptor descriptor = scan.getTable().unwrapOrThrow(TableDescriptor.class);
     TableLayout layout = layout(descriptor);
     int[] ordinals =
         descriptor.publicColumns().stream().mapToInt(it -> layout.ordinal(it.id())).toArray();
-    Locking locking = locks.getOrDefault(descriptor.id(), Locking.NONE);
+    Locking locking =
+        scan instanceof LockingScan locked && !locked.isDeferred()
+            ? Locking.of(locked.lock())
+            : Locking.NONE;
     Map<Integer, Expression> generated =
-        IndexExpressions.isNeeded(descriptor, conditions)
+        IndexExpressions.isNeeded(
+                descriptor, conditions.isEmpty() && first != null ? first.values() : conditions)
             ? indexExpressions.apply(descriptor)
             : Map.of();
     List<Integer> output = needed.stream().map(column -> ordinals[column]).toList();
-    List<Expression> conjuncts =
-        conditions.stream()
-            .map(condition -> ExpressionTree.mapColumns(condition, column -> ordinals[column]))
-            .map(condition -> IndexExpressions.replace(condition, layout, generated))
-            .toList();
+    UnaryOperator<Expression> ofTable =
+        value ->
+            IndexExpressions.replace(
+                ExpressionTree.mapColumns(value, column -> ordinals[column]), layout, generated);
+    List<Expression> conjuncts = conditions.stream().map(ofTable).toList();
     AccessPaths.Read read = new AccessPaths.Read(layout, output, conjuncts, locking, generated);
-    AccessPaths.Planned planned = accessPaths.plan(read);
-    PhysicalPlan plan = planned.plan();
     int[] positions = new int[ordinals.length];
     Arrays.fill(positions, Piece.ABSENT);
     int place = 0;
     for (int column : needed) {
       positions[column] = place++;
     }
+    if (first != null) {
+      PhysicalPlan plan = accessPaths.first(read, first.map(ofTable));
+      return new Piece(plan, positions, Math.max(1, estimator.rows(plan)));
+    }
+    AccessPaths.Planned planned = accessPaths.plan(read);
+    PhysicalPlan plan = planned.plan();
+    double conflicts =
+        scan instanceof LockingScan && !(plan instanceof PhysicalPlan.PointGet) ? CONFLICT_COST : 0;
     SortedMap<Integer, Integer> shown = new TreeMap<>();
     needed.forEach(column -> shown.put(column, ordinals[column]));
-    LookupTarget lookup = locking.locks() ? null : new LookupTarget(read, shown, planned.cost());
+    LookupTarget lookup =
+        locking.locks() ? null : new LookupTarget(read, shown, planned.cost() + conflicts);
     return new Piece(plan, positions, estimator.rows(plan), lookup);
   }
 

@@ -6,7 +6,6 @@ import io.massifdb.planner.layout.IndexLayout;
 import io.massifdb.planner.layout.TableLayout;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
-import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
@@ -51,8 +50,8 @@ final class LookupBuilder {
     late.forEach(conjunct -> all.addAll(ExpressionTree.columns(conjunct)));
     this.delivered = List.copyOf(all);
     AccessPaths.Read some =
-        new AccessPaths.Read(read.table(), delivered, early, Locking.NONE, read.generated());
-    this.entries = AccessPaths.scan(some, index, SpanTemplate.ALL);
+        new AccessPaths.Read(read.table(), delivered, early, read.locking(), read.generated());
+    this.entries = TableReads.scan(some, index, SpanTemplate.ALL);
   }
 
   /// Where a column of the table stands in the pairs of input and entry.

@@ -91,7 +91,7 @@ final class LookupPaths {
     if (known.isEmpty()) {
       return null;
     }
-    double entries = estimator.spanRows(index, new SpanTemplate(known));
+    double entries = estimator.spanRows(index, SpanTemplate.of(known));
     boolean covering = index.primary() || isCovering(target, index);
     double cost = JoinCosts.SEEK + entries * (covering ? 1 : 1 + JoinCosts.SEEK);
     return new Path(index, known.size(), covering, cost);

@@ -80,7 +80,6 @@ final class MutationPlanner {
 
   PhysicalPlan update(BoundStatement.Update statement) {
     TableLayout table = queries.layout(statement.table());
-    queries.lock(table.tableId(), Locking.EXCLUSIVE);
     int width = table.columns().size();
     int extra = statement.query().columns().size() - statement.oldColumnIds().size();
     PhysicalPlan input =
@@ -110,7 +109,6 @@ final class MutationPlanner {
 
   PhysicalPlan delete(BoundStatement.Delete statement) {
     TableLayout table = queries.layout(statement.table());
-    queries.lock(table.tableId(), Locking.EXCLUSIVE);
     PhysicalPlan input =
         oldRows(
             queries.plan(statement.query()),
@@ -183,14 +181,14 @@ final class MutationPlanner {
       keys.add(new Column(oldColumnIds.indexOf(column.id()), column.type()));
     }
     List<OutputColumn> columns = new ArrayList<>(query.columns());
-    columns.addAll(AccessPaths.outputs(table, hidden));
+    columns.addAll(TableReads.outputs(table, hidden));
     return new KeyLookup(
         columns,
         query,
         table.name(),
         table.primary(),
         keys,
-        AccessPaths.sources(table, table.primary(), hidden),
+        TableReads.sources(table, table.primary(), hidden),
         null,
         Locking.EXCLUSIVE);
   }

@@ -1,13 +1,9 @@
 package io.massifdb.planner;
 
 import io.massifdb.expression.Expression;
-import io.massifdb.kvapi.LockStrength;
-import io.massifdb.kvapi.WaitPolicy;
-import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.validate.BoundStatement;
-import io.massifdb.sqlfrontend.validate.BoundStatement.LockedTable;
 import io.massifdb.sqlfrontend.validate.BoundStatement.RowExpressions;
 import io.massifdb.sqlfrontend.validate.ValidatedQuery;
 import java.util.ArrayList;
@@ -37,12 +33,7 @@ public final class Planner {
     }
     QueryPlanner queries = new QueryPlanner(catalog, statistics, settings);
     return switch (statement) {
-      case BoundStatement.Select select -> {
-        for (LockedTable locked : select.locks()) {
-          queries.lock(locked.table().id(), locking(locked));
-        }
-        yield queries.plan(select.query());
-      }
+      case BoundStatement.Select select -> queries.plan(select.query());
       case BoundStatement.Insert insert -> new MutationPlanner(queries).insert(insert);
       case BoundStatement.Update update -> new MutationPlanner(queries).update(update);
       case BoundStatement.Delete delete -> new MutationPlanner(queries).delete(delete);
@@ -82,20 +73,5 @@ public final class Planner {
   /// How many rows the plan is expected to deliver; valid for every node of it.
   public static ToDoubleFunction<PhysicalPlan> estimator(Statistics statistics) {
     return new CardinalityEstimator(statistics)::rows;
-  }
-
-  private static Locking locking(LockedTable locked) {
-    LockStrength strength =
-        switch (locked.strength()) {
-          case UPDATE, NO_KEY_UPDATE -> LockStrength.EXCLUSIVE;
-          case SHARE, KEY_SHARE -> LockStrength.SHARED;
-        };
-    WaitPolicy wait =
-        switch (locked.waiting()) {
-          case BLOCK -> WaitPolicy.WAIT;
-          case NOWAIT -> WaitPolicy.NO_WAIT;
-          case SKIP_LOCKED -> WaitPolicy.SKIP_LOCKED;
-        };
-    return new Locking(strength, wait);
   }
 }

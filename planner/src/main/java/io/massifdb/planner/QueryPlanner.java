@@ -2,7 +2,6 @@ package io.massifdb.planner;
 
 import io.massifdb.expression.Expression;
 import io.massifdb.planner.layout.TableLayout;
-import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
@@ -64,10 +63,5 @@ final class QueryPlanner {
 
   TableLayout layout(TableDescriptor table) {
     return leaves.layout(table);
-  }
-
-  /// From now on reads of this table lock what they deliver.
-  void lock(long tableId, Locking locking) {
-    leaves.lock(tableId, locking);
   }
 }

@@ -2,11 +2,8 @@ package io.massifdb.planner;
 
 import io.massifdb.expression.ArrayValue;
 import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Call;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.Expression.Constant;
-import io.massifdb.expression.Expression.IsNull;
-import io.massifdb.expression.Expression.Not;
 import io.massifdb.expression.ResolvedFunction;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -14,14 +11,11 @@ import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TypeKind;
 import io.massifdb.planner.plan.AggregateCall;
 import io.massifdb.planner.plan.ExpressionTree;
-import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.planner.plan.PhysicalPlan.Apply;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.Recursion;
 import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
-import io.massifdb.planner.plan.SortKey;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -48,7 +42,6 @@ import org.apache.calcite.rel.core.TableFunctionScan;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.core.Values;
-import org.apache.calcite.rel.hint.RelHint;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
@@ -61,18 +54,16 @@ import org.jspecify.annotations.Nullable;
 final class RelTranslator {
   private final RexTranslator rex;
   private final Leaves leaves;
-  private final JoinBuilder joins;
+  private final JoinTranslator joins;
   private final CardinalityEstimator estimator;
   private final PartialAggregates phases;
-  private final int joinReorderLimit;
 
   RelTranslator(
       RexTranslator rex, Leaves leaves, CardinalityEstimator estimator, PlannerSettings settings) {
-    this.joinReorderLimit = settings.joinReorderLimit();
     this.rex = rex;
     this.leaves = leaves;
     this.estimator = estimator;
-    this.joins = new JoinBuilder(estimator, settings);
+    this.joins = new JoinTranslator(this, leaves, estimator, settings);
     this.phases = new PartialAggregates(estimator, settings.partialAggregates());
   }
 
@@ -93,7 +84,7 @@ final class RelTranslator {
         .toList();
   }
 
-  private Piece complete(RelNode node, List<Expression> conditions, List<String> names) {
+  Piece complete(RelNode node, List<Expression> conditions, List<String> names) {
     List<Integer> all = all(node);
     Piece piece = translate(node, new TreeSet<>(all), conditions);
     return piece.exactly(all, names, types(node));
@@ -110,11 +101,15 @@ final class RelTranslator {
     if (conditions.stream().anyMatch(RelTranslator::isNeverTrue)) {
       return nothing(node);
     }
+    LateLocks locks = new LateLocks(node, leaves);
+    if (!locks.isEmpty()) {
+      return locks.above(translate(locks.rest(), locks.withKeys(needed), conditions));
+    }
     return switch (node) {
-      case Filter filter -> filter(filter, needed, conditions);
-      case Project project -> project(project, needed, conditions);
+      case Filter filter -> translate(filter.getInput(), needed, with(filter, conditions));
+      case Project project -> project(project, needed, conditions, null);
       case TableScan scan -> leaves.scan(scan, needed, conditions);
-      case Join join -> join(join, needed, conditions);
+      case Join join -> joins.join(join, needed, conditions, null);
       case Aggregate aggregate ->
           filtered(
               new AggregateTranslator(this, estimator, phases)
@@ -123,7 +118,7 @@ final class RelTranslator {
       case org.apache.calcite.rel.core.Sort sort -> sort(sort, needed, conditions);
       case Values values -> filtered(values(values), conditions);
       case SetOp operation -> setOperation(operation, needed, conditions);
-      case Correlate correlate -> correlate(correlate, conditions);
+      case Correlate correlate -> joins.correlate(correlate, conditions);
       case TableFunctionScan scan -> filtered(leaves.function(scan, rex), conditions);
       case Collect collect -> filtered(collect(collect), conditions);
       case RepeatUnion repeat -> filtered(recursion(repeat), conditions);
@@ -134,15 +129,39 @@ final class RelTranslator {
     };
   }
 
+  /// As [#translate], but only the first rows, in their order.
+  Piece first(
+      RelNode node, SortedSet<Integer> needed, List<Expression> conditions, FirstRows first) {
+    if (conditions.stream().anyMatch(RelTranslator::isNeverTrue)) {
+      return first.limited(nothing(node));
+    }
+    SortedSet<Integer> wide = withColumns(needed, first.values());
+    LateLocks locks = new LateLocks(node, leaves);
+    if (!locks.isEmpty()) {
+      Piece all = translate(locks.rest(), locks.withKeys(wide), conditions);
+      PhysicalPlan sorted = first.map(all::map).sorted(all.plan());
+      return first.limited(locks.above(new Piece(sorted, all.positions(), all.rows())));
+    }
+    return switch (node) {
+      case Filter filter -> first(filter.getInput(), needed, with(filter, conditions), first);
+      case Project project when !project.containsOver() ->
+          project(project, needed, conditions, first);
+      case TableScan scan when Leaves.isStored(scan) ->
+          leaves.table(scan, needed, conditions, first);
+      case Join join -> joins.join(join, wide, conditions, first);
+      default -> first.of(translate(node, wide, conditions));
+    };
+  }
+
   RexTranslator rex() {
     return rex;
   }
 
-  private static boolean isNeverTrue(Expression condition) {
+  static boolean isNeverTrue(Expression condition) {
     return condition instanceof Constant constant && !Boolean.TRUE.equals(constant.value());
   }
 
-  private static Piece nothing(RelNode node) {
+  static Piece nothing(RelNode node) {
     List<OutputColumn> columns = new ArrayList<>();
     List<SqlType> types = types(node);
     for (int i = 0; i < types.size(); i++) {
@@ -168,26 +187,33 @@ final class RelTranslator {
     return new Piece(plan, piece.positions(), Math.max(1, rows));
   }
 
-  private Piece filter(Filter filter, SortedSet<Integer> needed, List<Expression> conditions) {
+  private List<Expression> with(Filter filter, List<Expression> conditions) {
     List<Expression> all = new ArrayList<>(conditions);
     all.addAll(conjuncts(filter.getCondition(), types(filter.getInput())));
-    return translate(filter.getInput(), needed, all);
+    return all;
   }
 
-  private List<Expression> conjuncts(RexNode condition, List<SqlType> types) {
+  List<Expression> conjuncts(RexNode condition, List<SqlType> types) {
     return Disjunctions.factored(
         ExpressionTree.conjuncts(ConstantFolder.fold(rex.translate(condition, types))));
   }
 
   // ---- project
 
-  private Piece project(Project project, SortedSet<Integer> needed, List<Expression> conditions) {
+  private Piece project(
+      Project project,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      @Nullable FirstRows first) {
     if (WindowTranslator.isNeeded(project.getProjects())) {
       return filtered(windowProject(project), conditions);
     }
     List<SqlType> inputTypes = types(project.getInput());
     List<@Nullable Expression> projections = new ArrayList<>();
     SortedSet<Integer> wanted = withColumns(needed, conditions);
+    if (first != null) {
+      wanted.addAll(first.columns());
+    }
     for (int i = 0; i < project.getProjects().size(); i++) {
       projections.add(
           wanted.contains(i)
@@ -207,13 +233,31 @@ final class RelTranslator {
         }
       }
     }
+    if (first != null && !(kept.isEmpty() && maySortBelow(first, needed, projections))) {
+      return first.of(project(project, withColumns(needed, first.values()), conditions, null));
+    }
     SortedSet<Integer> carried = withColumns(needed, kept);
     SortedSet<Integer> inputNeeded = new TreeSet<>();
     for (int column : carried) {
       inputNeeded.addAll(ExpressionTree.columns(present(projections.get(column))));
     }
-    Piece input = translate(project.getInput(), inputNeeded, pushed);
-    return filtered(project(project, carried, projections, input), kept);
+    Piece input =
+        first == null
+            ? translate(project.getInput(), inputNeeded, pushed)
+            : first(
+                project.getInput(),
+                inputNeeded,
+                pushed,
+                first.map(key -> inlined(key, projections)));
+    return filtered(computed(project, carried, projections, input), kept);
+  }
+
+  /// A key that is shown too is computed twice then, and has to come out the same.
+  private static boolean maySortBelow(
+      FirstRows first, SortedSet<Integer> needed, List<@Nullable Expression> projections) {
+    return first.columns().stream()
+        .noneMatch(column ->
+            needed.contains(column) && ExpressionTree.isVolatile(present(projections.get(column))));
   }
 
   /// Window functions see all rows, so that no condition goes below them.
@@ -239,7 +283,7 @@ final class RelTranslator {
     for (RexNode node : project.getProjects()) {
       projections.add(ConstantFolder.fold(rex.translate(node.accept(replacement), extendedTypes)));
     }
-    return project(project, new TreeSet<>(all(project)), projections, extended);
+    return computed(project, new TreeSet<>(all(project)), projections, extended);
   }
 
   private static Expression present(@Nullable Expression expression) {
@@ -257,12 +301,16 @@ final class RelTranslator {
         return null;
       }
     }
+    return inlined(condition, projections);
+  }
+
+  private static Expression inlined(Expression expression, List<@Nullable Expression> projections) {
     return ExpressionTree.transform(
-        condition,
+        expression,
         node -> node instanceof Column column ? present(projections.get(column.index())) : node);
   }
 
-  private static Piece project(
+  private static Piece computed(
       Project project,
       SortedSet<Integer> carried,
       List<@Nullable Expression> projections,
@@ -301,225 +349,6 @@ final class RelTranslator {
       shown.put(column, ((Column) present(projections.get(column))).index());
     }
     return target.projected(shown);
-  }
-
-  // ---- joins
-
-  /// On a left join whose outer rows may come once more without a partner beside those that have
-  /// one.
-  static final RelHint MAY_REPEAT = RelHint.builder("MAY_REPEAT").build();
-
-  private Piece join(Join join, SortedSet<Integer> needed, List<Expression> conditions) {
-    return switch (join.getJoinType()) {
-      case INNER -> innerJoins(join, needed, conditions);
-      case LEFT -> outerJoin(join, JoinKind.LEFT, needed, conditions);
-      case RIGHT -> outerJoin(join, JoinKind.RIGHT, needed, conditions);
-      case FULL -> outerJoin(join, JoinKind.FULL, needed, conditions);
-      case SEMI -> outerJoin(join, JoinKind.SEMI, needed, conditions);
-      case ANTI -> outerJoin(join, JoinKind.ANTI, needed, conditions);
-      default ->
-          throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "join type " + join.getJoinType());
-    };
-  }
-
-  private Piece innerJoins(Join root, SortedSet<Integer> needed, List<Expression> conditions) {
-    List<RelNode> inputs = new ArrayList<>();
-    List<Expression> conjuncts = new ArrayList<>(conditions);
-    flatten(root, 0, inputs, conjuncts);
-    List<Expression> all = JoinOrder.withImplied(conjuncts);
-    int width = root.getRowType().getFieldCount();
-    List<List<Expression>> own = new ArrayList<>();
-    List<Expression> open = new ArrayList<>(all);
-    int offset = 0;
-    for (RelNode input : inputs) {
-      int from = offset;
-      int end = offset + input.getRowType().getFieldCount();
-      List<Expression> mine =
-          all.stream().filter(conjunct -> JoinOrder.touchesOnly(conjunct, from, end)).toList();
-      open.removeAll(mine);
-      List<Expression> restrictions = new ArrayList<>(mine);
-      restrictions.addAll(Disjunctions.implied(all, from, end));
-      own.add(restrictions);
-      offset = end;
-    }
-    // What names no column decides for all rows at once.
-    List<Expression> constant =
-        open.stream().filter(conjunct -> !ExpressionTree.hasColumns(conjunct)).toList();
-    open.removeAll(constant);
-    if (constant.stream().anyMatch(RelTranslator::isNeverTrue)) {
-      return nothing(root);
-    }
-    SortedSet<Integer> carried = withColumns(needed, open);
-    List<Piece> pieces = new ArrayList<>();
-    offset = 0;
-    for (int i = 0; i < inputs.size(); i++) {
-      pieces.add(leaf(inputs.get(i), offset, width, carried, own.get(i)));
-      offset += inputs.get(i).getRowType().getFieldCount();
-    }
-    return filtered(
-        new JoinOrder(joins, estimator, joinReorderLimit).order(pieces, open), constant);
-  }
-
-  private void flatten(RelNode node, int offset, List<RelNode> inputs, List<Expression> conjuncts) {
-    switch (node) {
-      case Join join when join.getJoinType() == org.apache.calcite.rel.core.JoinRelType.INNER -> {
-        List<SqlType> types = types(join);
-        flatten(join.getLeft(), offset, inputs, conjuncts);
-        flatten(
-            join.getRight(),
-            offset + join.getLeft().getRowType().getFieldCount(),
-            inputs,
-            conjuncts);
-        addShifted(conjuncts(join.getCondition(), types), offset, conjuncts);
-      }
-      case Filter filter -> {
-        flatten(filter.getInput(), offset, inputs, conjuncts);
-        addShifted(conjuncts(filter.getCondition(), types(filter.getInput())), offset, conjuncts);
-      }
-      default -> inputs.add(node);
-    }
-  }
-
-  private static void addShifted(
-      List<Expression> conditions, int offset, List<Expression> conjuncts) {
-    for (Expression condition : conditions) {
-      conjuncts.add(ExpressionTree.mapColumns(condition, column -> column + offset));
-    }
-  }
-
-  private Piece leaf(
-      RelNode input,
-      int offset,
-      int width,
-      SortedSet<Integer> carried,
-      List<Expression> conditions) {
-    int fields = input.getRowType().getFieldCount();
-    SortedSet<Integer> needed = new TreeSet<>();
-    for (int column : carried.subSet(offset, offset + fields)) {
-      needed.add(column - offset);
-    }
-    List<Expression> own =
-        conditions.stream()
-            .map(condition -> ExpressionTree.mapColumns(condition, column -> column - offset))
-            .toList();
-    return translate(input, needed, own).shifted(offset, width);
-  }
-
-  /// Joins whose two sides are not alike.
-  private Piece outerJoin(
-      Join join, JoinKind kind, SortedSet<Integer> needed, List<Expression> conditions) {
-    int leftWidth = join.getLeft().getRowType().getFieldCount();
-    int width = leftWidth + join.getRight().getRowType().getFieldCount();
-    List<SqlType> types = new ArrayList<>(types(join.getLeft()));
-    types.addAll(types(join.getRight()));
-    JoinKind narrowed = narrowed(kind, conditions, leftWidth, width);
-    List<Expression> on = conjuncts(join.getCondition(), types);
-    List<Expression> leftOwn = new ArrayList<>();
-    List<Expression> rightOwn = new ArrayList<>();
-    List<Expression> above = new ArrayList<>();
-    for (Expression condition : conditions) {
-      boolean leftPasses = narrowed != JoinKind.RIGHT && narrowed != JoinKind.FULL;
-      boolean rightPasses = narrowed == JoinKind.RIGHT || narrowed == JoinKind.INNER;
-      if (leftPasses && JoinOrder.touchesOnly(condition, 0, leftWidth)) {
-        leftOwn.add(condition);
-      } else if (rightPasses && JoinOrder.touchesOnly(condition, leftWidth, width)) {
-        rightOwn.add(condition);
-      } else {
-        above.add(condition);
-      }
-    }
-    List<Expression> open = new ArrayList<>();
-    for (Expression condition : on) {
-      boolean rightMay = narrowed != JoinKind.RIGHT && narrowed != JoinKind.FULL;
-      boolean leftMay =
-          narrowed == JoinKind.RIGHT || narrowed == JoinKind.INNER || narrowed == JoinKind.SEMI;
-      if (rightMay && JoinOrder.touchesOnly(condition, leftWidth, width)) {
-        rightOwn.add(condition);
-      } else if (leftMay && JoinOrder.touchesOnly(condition, 0, leftWidth)) {
-        leftOwn.add(condition);
-      } else {
-        open.add(condition);
-      }
-    }
-    SortedSet<Integer> carried = withColumns(withColumns(needed, open), above);
-    Piece left = leaf(join.getLeft(), 0, width, carried, leftOwn);
-    Piece right = leaf(join.getRight(), leftWidth, width, carried, rightOwn);
-    Piece joined = joins.join(narrowed, left, right, open, join.getHints().contains(MAY_REPEAT));
-    Piece own = kind.showsRight() ? joined : truncated(joined, leftWidth);
-    return filtered(own, above);
-  }
-
-  private static Piece truncated(Piece piece, int width) {
-    return new Piece(piece.plan(), Arrays.copyOf(piece.positions(), width), piece.rows());
-  }
-
-  /// An outer join whose padded rows would be dropped by a condition above need not pad.
-  private static JoinKind narrowed(
-      JoinKind kind, List<Expression> conditions, int leftWidth, int width) {
-    boolean rejectsRight =
-        conditions.stream().anyMatch(condition -> rejectsNulls(condition, leftWidth, width));
-    boolean rejectsLeft =
-        conditions.stream().anyMatch(condition -> rejectsNulls(condition, 0, leftWidth));
-    return switch (kind) {
-      case LEFT -> rejectsRight ? JoinKind.INNER : kind;
-      case RIGHT -> rejectsLeft ? JoinKind.INNER : kind;
-      case FULL -> {
-        if (rejectsLeft && rejectsRight) {
-          yield JoinKind.INNER;
-        }
-        yield rejectsRight ? JoinKind.RIGHT : rejectsLeft ? JoinKind.LEFT : kind;
-      }
-      case INNER, SEMI, ANTI, RIGHT_SEMI, RIGHT_ANTI -> kind;
-    };
-  }
-
-  /// Whether the condition cannot be true when all columns in the range are NULL.
-  private static boolean rejectsNulls(Expression condition, int from, int end) {
-    return switch (condition) {
-      case Call call ->
-          call.function().isStrict()
-              && call.arguments().stream().anyMatch(argument -> isColumn(argument, from, end));
-      case Not not when not.operand() instanceof IsNull isNull ->
-          isColumn(isNull.operand(), from, end);
-      case Expression.In in -> isColumn(in.operand(), from, end);
-      default -> false;
-    };
-  }
-
-  private static boolean isColumn(Expression expression, int from, int end) {
-    return expression instanceof Column column && column.index() >= from && column.index() < end;
-  }
-
-  private Piece correlate(Correlate correlate, List<Expression> conditions) {
-    int leftWidth = correlate.getLeft().getRowType().getFieldCount();
-    JoinKind kind =
-        switch (correlate.getJoinType()) {
-          case INNER -> JoinKind.INNER;
-          case LEFT -> JoinKind.LEFT;
-          case SEMI -> JoinKind.SEMI;
-          case ANTI -> JoinKind.ANTI;
-          default ->
-              throw new SqlException(
-                  SqlState.FEATURE_NOT_SUPPORTED, "correlation " + correlate.getJoinType());
-        };
-    List<Expression> leftOwn = new ArrayList<>();
-    List<Expression> above = new ArrayList<>();
-    for (Expression condition : conditions) {
-      (JoinOrder.touchesOnly(condition, 0, leftWidth) ? leftOwn : above).add(condition);
-    }
-    Piece left =
-        complete(correlate.getLeft(), leftOwn, correlate.getLeft().getRowType().getFieldNames());
-    Piece right =
-        complete(
-            correlate.getRight(), List.of(), correlate.getRight().getRowType().getFieldNames());
-    List<OutputColumn> columns = new ArrayList<>(left.plan().columns());
-    if (kind.showsRight()) {
-      columns.addAll(right.plan().columns());
-    }
-    PhysicalPlan plan =
-        new Apply(
-            columns, left.plan(), right.plan(), kind, correlate.getCorrelationId().getId(), null);
-    return filtered(Piece.identity(plan, left.rows() * Math.max(1, right.rows())), above);
   }
 
   /// `ARRAY(SELECT ...)`: all rows in one array, which is empty when there is none.
@@ -581,11 +410,8 @@ final class RelTranslator {
     List<Expression> pushed = limits ? List.of() : conditions;
     List<Expression> above = limits ? conditions : List.of();
     SortedSet<Integer> carried = withColumns(needed, above);
-    for (RelFieldCollation key : sort.getCollation().getFieldCollations()) {
-      carried.add(key.getFieldIndex());
-    }
-    Piece input = translate(sort.getInput(), carried, pushed);
-    List<SortKey> keys = new ArrayList<>();
+    List<SqlType> types = types(sort);
+    List<FirstRows.Key> keys = new ArrayList<>();
     for (RelFieldCollation key : sort.getCollation().getFieldCollations()) {
       boolean descending = key.getDirection().isDescending();
       boolean nullsFirst =
@@ -594,13 +420,19 @@ final class RelTranslator {
             case LAST -> false;
             case UNSPECIFIED -> descending;
           };
-      keys.add(new SortKey(input.position(key.getFieldIndex()), descending, nullsFirst));
+      Column column = new Column(key.getFieldIndex(), types.get(key.getFieldIndex()));
+      keys.add(new FirstRows.Key(column, descending, nullsFirst));
     }
-    Expression limit = sort.fetch == null ? null : count(sort.fetch);
     Expression offset = sort.offset == null ? null : count(sort.offset);
-    PhysicalPlan plan = SortPlans.create(input.plan(), keys, limit, offset);
-    double rows = limit == null ? input.rows() : Math.min(input.rows(), 100);
-    return filtered(new Piece(plan, input.positions(), rows), above);
+    FirstRows first =
+        new FirstRows(keys, sort.fetch == null ? FirstRows.MANY : count(sort.fetch), offset);
+    if (sort.fetch != null) {
+      return filtered(first(sort.getInput(), carried, pushed, first), above);
+    }
+    Piece input = translate(sort.getInput(), withColumns(carried, first.values()), pushed);
+    PhysicalPlan plan =
+        SortPlans.create(input.plan(), first.map(input::map).sortKeys(), null, offset);
+    return filtered(new Piece(plan, input.positions(), input.rows()), above);
   }
 
   private Expression count(RexNode node) {

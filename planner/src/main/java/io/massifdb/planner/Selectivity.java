@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 final class Selectivity {
   static final double EQUAL = 0.01;
   static final double RANGE = 0.33;
-  private static final double BOTH_BOUNDS = RANGE * RANGE;
+
+  /// Who names both ends mostly wants little of a table; PostgreSQL guesses the same.
+  private static final double BOTH_BOUNDS = 0.005;
+
   private static final double LIKE = 0.05;
 
   /// Bounds that seem to leave nothing between them: statistics are not that exact.
@@ -229,6 +232,7 @@ final class Selectivity {
               ColumnStatistics known = statistics(column);
               yield Math.min(1, 10 * (known == null ? EQUAL : known.equalUnknown()));
             }
+            case ColumnSpan.Each _ -> 1;
             case ColumnSpan.Null _ -> conjunct(new IsNull(column));
             case ColumnSpan.Range range -> range(column, range);
           };
@@ -247,6 +251,9 @@ final class Selectivity {
           ? BOTH_BOUNDS
           : Math.max(0, known.below(to) - known.below(from) + known.equal(from));
     }
-    return lower != null ? above(column, lower) : upper != null ? below(column, upper) : 1;
+    if (lower != null) {
+      return above(column, lower);
+    }
+    return upper != null ? below(column, upper) : 1 - conjunct(new IsNull(column));
   }
 }

@@ -2,9 +2,7 @@ package io.massifdb.planner;
 
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
-import io.massifdb.expression.KeyColumn;
 import io.massifdb.expression.ScanProgram.Source;
-import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
 import io.massifdb.planner.plan.PhysicalPlan.Limit;
@@ -61,41 +59,18 @@ final class SortPlans {
 
   /// The scan in the order of the keys, null when the index has another order.
   static @Nullable IndexScan ordered(IndexScan scan, List<SortKey> keys) {
-    int place = 0;
-    for (ColumnSpan span : scan.spans().columns()) {
-      boolean single =
-          span instanceof ColumnSpan.Null
-              || (span instanceof ColumnSpan.Points points && points.values().size() == 1);
-      if (!single) {
-        break;
-      }
-      place++;
-    }
-    // Several points before the ordered columns mean several runs, not one order.
-    boolean manySpans =
-        scan.spans().columns().stream()
-            .anyMatch(span ->
-                span instanceof ColumnSpan.Elements
-                    || (span instanceof ColumnSpan.Points points && points.values().size() > 1));
-    if (manySpans || scan.limit() != null) {
+    List<SortKey> ofTable =
+        keys.stream()
+            .map(
+                key -> new SortKey(ordinal(scan, key.column()), key.descending(), key.nullsFirst()))
+            .toList();
+    IndexOrder order =
+        IndexOrder.of(scan.index(), scan.spans(), ofTable, _ -> !scan.index().primary());
+    if (order == IndexOrder.OTHER || scan.limit() != null) {
       return null;
     }
-    Boolean reverse = null;
-    for (SortKey key : keys) {
-      if (place >= scan.index().keyColumns().size() || !isKeyPart(scan, key.column(), place)) {
-        return null;
-      }
-      KeyColumn column = scan.index().keyColumns().get(place);
-      boolean flipped = column.descending() != key.descending();
-      boolean nullsFlipped = column.nullsFirst() != key.nullsFirst();
-      boolean hasNulls = !scan.index().primary();
-      if ((hasNulls && flipped != nullsFlipped) || (reverse != null && reverse != flipped)) {
-        return null;
-      }
-      reverse = flipped;
-      place++;
-    }
-    return reverse == null || reverse == scan.reverse()
+    boolean reverse = order == IndexOrder.BACKWARD;
+    return keys.isEmpty() || reverse == scan.reverse()
         ? scan
         : new IndexScan(
             scan.columns(),
@@ -110,20 +85,18 @@ final class SortPlans {
             scan.locking());
   }
 
-  /// Whether an output column is the index's key column at a place.
-  private static boolean isKeyPart(IndexScan scan, int output, int place) {
+  /// The column of the table that an output column shows; -1 when it is computed.
+  private static int ordinal(IndexScan scan, int output) {
     int wanted = output;
     if (!scan.projections().isEmpty()) {
       if (!(scan.projections().get(output) instanceof Column column)) {
-        return false;
+        return -1;
       }
       wanted = column.index();
     }
     return switch (scan.sources().get(wanted)) {
-      case Source.KeyPart part -> part.index() == place;
-      case Source.ValuePart part ->
-          scan.index().valueLayout().columns().get(part.index()).id()
-              == scan.index().keyIds().get(place);
+      case Source.KeyPart part -> scan.index().keyOrdinals().get(part.index());
+      case Source.ValuePart part -> scan.index().valueOrdinals().get(part.index());
     };
   }
 }

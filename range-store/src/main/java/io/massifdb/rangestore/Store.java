@@ -182,6 +182,11 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return loop.leaseTerm(range);
   }
 
+  @Override
+  public CompletableFuture<Boolean> confirmLeadership(RangeId range, long term) {
+    return loop.confirmLeadership(range, term);
+  }
+
   /** The node that leads a range, as far as this store knows. */
   public Optional<NodeId> leaderOf(RangeId range) {
     return loop.group(range).flatMap(ReplicaGroup::leader);

@@ -1,6 +1,7 @@
 package io.massifdb.server;
 
 import io.massifdb.rangestore.MvccSettings;
+import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.allocator.AllocatorSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param rangeSplitBytes a range above this size is split
  * @param gcTtl how long versions stay readable that are not the newest any more
  * @param deadAfter a node that is silent for so long is replaced
+ * @param leases what leaseholders assume of clocks
+ * @param acceptsClock the wall clock is right, though it be far beyond the last timestamp
  * @param heapSharers how many share the process's heap: nodes, and the application around them
  */
 public record NodeConfiguration(
@@ -33,6 +36,8 @@ public record NodeConfiguration(
     long rangeSplitBytes,
     Duration gcTtl,
     Duration deadAfter,
+    LeaseSettings leases,
+    boolean acceptsClock,
     int heapSharers) {
   public static final long RANGE_SPLIT_BYTES = 64L << 20;
   public static final Duration GC_TTL = MvccSettings.DEFAULT.gcTtl();

@@ -6,6 +6,7 @@ import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.engine.RocksEngine;
 import io.massifdb.rangestore.engine.RocksSettings;
 import io.massifdb.rangestore.log.FileDisk;
+import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.server.allocator.AllocatorSettings;
 import io.massifdb.server.cluster.Identity;
@@ -136,6 +137,9 @@ public final class NodeProcess implements AutoCloseable {
   private void run(Identity identity) {
     try {
       Node member = open(identity);
+      if (configuration.acceptsClock()) {
+        member.acceptClock();
+      }
       member.start();
       membership.serve(member);
       member.awaitReady();
@@ -208,6 +212,7 @@ public final class NodeProcess implements AutoCloseable {
     return NodeSettings.DEFAULT
         .withRangeSplitBytes(configuration.rangeSplitBytes())
         .withQueryMemoryBytes(part)
+        .withLoop(LoopSettings.DEFAULT.withLease(configuration.leases()))
         .withRows(RowCacheSettings.DEFAULT.withBytesMax(part))
         .withMvcc(MvccSettings.DEFAULT.withGcTtl(configuration.gcTtl()))
         .withAllocator(AllocatorSettings.DEFAULT.withDeadAfter(configuration.deadAfter()));

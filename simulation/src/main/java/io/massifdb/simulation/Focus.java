@@ -24,7 +24,9 @@ public record Focus(Set<Fault> faults, Set<TinyLimit> limits, boolean slowClient
     LOGS,
     RANGES,
     ALLOCATOR,
-    CATALOG_LEASE
+    CATALOG_LEASE,
+    /** No lease is trusted. */
+    READ_INDEX
   }
 
   public static Focus on(Fault... faults) {

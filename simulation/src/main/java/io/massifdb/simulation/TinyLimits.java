@@ -2,6 +2,7 @@ package io.massifdb.simulation;
 
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.log.LogSettings;
+import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.server.allocator.AllocatorSettings;
@@ -64,6 +65,11 @@ final class TinyLimits {
     }
     if (random.chance(0.5) || wanted.contains(TinyLimit.ALLOCATOR)) {
       settings = settings.withAllocator(allocator(random));
+    }
+    if (random.split("leases").chance(0.1) || wanted.contains(TinyLimit.READ_INDEX)) {
+      LeaseSettings leases =
+          new LeaseSettings(LeaseSettings.Mode.READ_INDEX, LeaseSettings.DEFAULT.driftPercent());
+      settings = settings.withLoop(settings.loop().withLease(leases));
     }
     return random.chance(0.3) || wanted.contains(TinyLimit.CATALOG_LEASE)
         ? settings.withCatalogLease(Duration.ofMillis(1_000L + random.nextInt(2_500)))

@@ -18,13 +18,17 @@ final class ScriptedCluster {
   private final Timeline timeline = new Timeline(random.split("timeline"));
   private final SimulatedScheduler scheduler = new SimulatedScheduler(timeline, "test");
   private final VirtualClock clock = new VirtualClock(timeline, scheduler);
-  private final SimulatedCluster cluster =
-      new SimulatedCluster(
-          timeline,
-          random.split("cluster"),
-          FaultPlan.draw(random.split("plan"), Focus.NONE).withoutBackground(),
-          InjectedBug.NONE,
-          Focus.NONE);
+  private final SimulatedCluster cluster;
+
+  ScriptedCluster() {
+    this(Focus.NONE);
+  }
+
+  ScriptedCluster(Focus focus) {
+    FaultPlan plan = FaultPlan.draw(random.split("plan"), Focus.NONE).withoutBackground();
+    cluster =
+        new SimulatedCluster(timeline, random.split("cluster"), plan, InjectedBug.NONE, focus);
+  }
 
   SimulatedCluster cluster() {
     return cluster;

@@ -6,9 +6,11 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.txnlayer.routing.RequestCost;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -81,17 +83,27 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public void observe(@Nullable Consumer<RequestCost> observer) {
+    state.observer = observer;
+    state.gateway.sender().observe(state.id(), observer);
+  }
+
+  @Override
   public void beginStatement() {
     state.failIfCancelled();
     state.writeThrough.failIfDoomed();
     state.statementStart = state.buffer.position();
     state.statementHasRead = false;
+    state.inFirstStatement = !state.hasRead && !hasWrites();
     state.endSnapshot();
   }
 
   @Override
   public void restartStatement() {
     truncate(state.statementStart);
+    if (state.isolation != IsolationLevel.READ_COMMITTED) {
+      state.forgetReads();
+    }
     beginStatement();
   }
 
@@ -118,6 +130,11 @@ final class BufferedTransaction implements Transaction {
   @Override
   public List<byte @Nullable []> check(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy) {
     return points.get(keys, lock, waitPolicy, true);
+  }
+
+  @Override
+  public List<Boolean> arePresent(List<Key> keys) {
+    return points.arePresent(keys);
   }
 
   @Override

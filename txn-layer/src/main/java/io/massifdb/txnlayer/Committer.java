@@ -8,7 +8,6 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.txnlayer.ReadSpans.ReadSpan;
-import io.massifdb.txnlayer.routing.Deadline;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
 import io.massifdb.txnlayer.routing.RoutingUnavailableException;
@@ -136,7 +135,6 @@ final class Committer {
       if (plan.keyBytes() + plan.valueBytes() > state.gateway.limits().onePhaseBytesMax()) {
         return null;
       }
-      Deadline patience = Deadline.in(state.gateway.clock(), state.lockTimeout);
       while (true) {
         KeySpan range = commonRange();
         if (range == null) {
@@ -147,7 +145,10 @@ final class Committer {
                 .gateway
                 .sender()
                 .sendToOneRange(
-                    header, plan.with(onePhaseForm(range)), state.deadline(), state.cancellation);
+                    header,
+                    plan.with(onePhaseForm(range)),
+                    state.lockDeadline(),
+                    state.cancellation);
         switch (outcome) {
           case SendOutcome.Answered(List<Answer> answers, boolean afterLoss, var _) -> {
             return judgeOnePhase(answers, afterLoss);
@@ -160,10 +161,7 @@ final class Committer {
             return afterLoss();
           }
           case SendOutcome.NotDone(Answer.Reason reason, String message) -> {
-            boolean waits =
-                reason == Answer.Reason.LOCK_TIMEOUT
-                    && (state.lockTimeout.isZero() || !patience.hasPassed());
-            if (!waits) {
+            if (reason != Answer.Reason.LOCK_TIMEOUT || !state.lockTimeout.isZero()) {
               throw Refusals.exception(new Answer.Refused(reason, message));
             }
           }
@@ -192,7 +190,7 @@ final class Committer {
     /** The reads that the leaseholder may refresh itself, should S not be possible (F7). */
     private CommitForm.OnePhase onePhaseForm(KeySpan range) {
       List<KeySpan> here = new ArrayList<>();
-      boolean elsewhere = false;
+      boolean elsewhere = !state.present.isEmpty(); // which only the gateway can renew
       for (ReadSpan read : state.reads.all()) {
         if (refresher.isValidatedByWrite(read)) {
           continue;

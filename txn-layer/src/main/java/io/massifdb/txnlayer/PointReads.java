@@ -14,6 +14,7 @@ import io.massifdb.txnlayer.routing.SendOutcome;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reads of single keys, one round for all, merged with the write buffer. */
@@ -29,6 +30,18 @@ final class PointReads {
   /** {@code check}: sees the running statement's writes and is guarded. */
   List<byte @Nullable []> get(
       List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean check) {
+    return get(keys, new Spec(lock, waitPolicy, check, false));
+  }
+
+  List<Boolean> arePresent(List<Key> keys) {
+    return get(keys, new Spec(LockStrength.NONE, WaitPolicy.WAIT, true, true)).stream()
+        .map(Objects::nonNull)
+        .toList();
+  }
+
+  private List<byte @Nullable []> get(List<Key> keys, Spec spec) {
+    LockStrength lock = spec.lock();
+    boolean check = spec.check();
     int position = check ? Integer.MAX_VALUE : state.statementStart;
     byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
     List<Integer> open = new ArrayList<>();
@@ -47,7 +60,7 @@ final class PointReads {
       }
     }
     while (!open.isEmpty()) {
-      open = round(keys, open, values, position, new Spec(lock, waitPolicy, check));
+      open = round(keys, open, values, position, spec);
       if (!open.isEmpty()) {
         mover.move();
         if (state.isolation != IsolationLevel.SERIALIZABLE) {
@@ -118,12 +131,13 @@ final class PointReads {
   /** The value in the ranges, whatever the buffer holds, as a guarded read. */
   byte @Nullable [] getBeneath(Key key) {
     byte[] @Nullable [] value = new byte[1] @Nullable [];
-    Spec spec = new Spec(LockStrength.NONE, WaitPolicy.WAIT, true);
+    Spec spec = new Spec(LockStrength.NONE, WaitPolicy.WAIT, true, false);
     round(List.of(key), List.of(0), value, Integer.MIN_VALUE, spec);
     return value[0];
   }
 
-  private record Spec(LockStrength lock, WaitPolicy waitPolicy, boolean check) {}
+  private record Spec(
+      LockStrength lock, WaitPolicy waitPolicy, boolean check, boolean presenceOnly) {}
 
   private List<Integer> remaining(List<Key> keys, int position, LockStrength lock) {
     List<Integer> open = new ArrayList<>();
@@ -150,6 +164,10 @@ final class PointReads {
                 state.header(position < 0 ? Integer.MAX_VALUE : position),
                 requests,
                 state.cancellation);
+    if (spec.lock() != LockStrength.NONE) {
+      // Before a refusal of one range is thrown: the others may have granted theirs.
+      requests.forEach(request -> state.noteLocked(request.span()));
+    }
     state.writeThrough.requireAlive();
     List<Key> absent = new ArrayList<>();
     List<Key> present = new ArrayList<>();
@@ -157,9 +175,6 @@ final class PointReads {
     for (RoutedAnswer routed : answers) {
       int at = open.get(routed.index());
       Key key = keys.get(at);
-      if (spec.lock() != LockStrength.NONE) {
-        state.noteLocked(KeySpan.of(key));
-      }
       if (routed.answer() instanceof Answer.Value value) {
         byte[] found = value.value();
         if (state.buffer.visible(key, position) == null) {
@@ -174,7 +189,11 @@ final class PointReads {
     // Without refreshes the whole call is repeated at the new S: what it read at the old is void.
     if (again.isEmpty() || state.isolation == IsolationLevel.SERIALIZABLE) {
       boolean locks = spec.lock() != LockStrength.NONE;
-      present.forEach(key -> state.noteRead(KeySpan.of(key), spec.check() || locks));
+      if (spec.presenceOnly()) {
+        present.forEach(state::notePresent);
+      } else {
+        present.forEach(key -> state.noteRead(KeySpan.of(key), spec.check() || locks));
+      }
       // A row that was left out reads as absent, which nobody relies on.
       if (!locks || spec.waitPolicy() != WaitPolicy.SKIP_LOCKED) {
         absent.forEach(key -> state.noteRead(KeySpan.of(key), spec.check()));

@@ -47,9 +47,8 @@ final class PointWriter {
   }
 
   PointWriteResult run() {
-    Deadline patience = Deadline.in(state.gateway.clock(), state.lockTimeout);
     while (true) {
-      switch (send()) {
+      switch (send(state.lockDeadline())) {
         case SendOutcome.Answered(List<Answer> answers, boolean afterLoss, var _) -> {
           return judge(answers, afterLoss);
         }
@@ -57,10 +56,7 @@ final class PointWriter {
           return afterLoss(lostReply());
         }
         case SendOutcome.NotDone(Answer.Reason reason, String message) -> {
-          boolean waits =
-              reason == Answer.Reason.LOCK_TIMEOUT
-                  && (state.lockTimeout.isZero() || !patience.hasPassed());
-          if (!waits) {
+          if (reason != Answer.Reason.LOCK_TIMEOUT || !state.lockTimeout.isZero()) {
             throw Refusals.exception(new Answer.Refused(reason, message));
           }
         }
@@ -68,11 +64,8 @@ final class PointWriter {
     }
   }
 
-  private SendOutcome send() {
-    return state
-        .gateway
-        .sender()
-        .sendToOneRange(header, requests, state.deadline(), state.cancellation);
+  private SendOutcome send(Deadline deadline) {
+    return state.gateway.sender().sendToOneRange(header, requests, deadline, state.cancellation);
   }
 
   private PointWriteResult judge(List<Answer> answers, boolean afterLoss) {
@@ -132,7 +125,8 @@ final class PointWriter {
 
   /** It is committed: the same request tells once more what it did. */
   private PointWriteResult output() {
-    if (send() instanceof SendOutcome.Answered(List<Answer> answers, boolean _, var _)
+    if (send(state.deadline())
+            instanceof SendOutcome.Answered(List<Answer> answers, boolean _, var _)
         && answers.getFirst() instanceof Answer.Rewritten(var _, long rows, byte[] output)) {
       return new PointWriteResult.Done(rows, output);
     }

@@ -35,6 +35,10 @@ final class RangeScanCursor implements ScanCursor {
   private final RangesAhead rangesAhead;
   private @Nullable KeySpans rest;
   private long rowsLeft;
+
+  /** Limit of the page that is being read; 0 means none. */
+  private long pageRows;
+
   private boolean closed;
 
   RangeScanCursor(TransactionState state, SnapshotMover mover, ScanSpec spec) {
@@ -50,7 +54,8 @@ final class RangeScanCursor implements ScanCursor {
   }
 
   @Override
-  public @Nullable ScanChunk next() {
+  public @Nullable ScanChunk next(long rowsMax) {
+    pageRows = rowsMax == 0 || (rowsLeft > 0 && rowsLeft < rowsMax) ? rowsLeft : rowsMax;
     while (rest != null) {
       ScanChunk chunk = page(rest);
       if (chunk instanceof ScanChunk.Pairs(List<KeyValue> pairs) && pairs.isEmpty()) {
@@ -82,8 +87,8 @@ final class RangeScanCursor implements ScanCursor {
       state.writeThrough.requireAlive();
       return answered(early.part(), early.answer());
     }
-    Deadline deadline = state.deadline();
-    KeySpans part = ahead.before(rangesAhead.before(firstPart(todo, deadline)));
+    KeySpans part = ahead.before(rangesAhead.before(firstPart(todo, state.deadline())));
+    Deadline deadline = spec.lock() == LockStrength.NONE ? state.deadline() : state.lockDeadline();
     List<KeyValue> overlay =
         state.buffer.overlay(part.hull(), position, OVERLAY_MAX + 1, spec.reverse());
     if (overlay.size() > OVERLAY_MAX) {
@@ -96,7 +101,7 @@ final class RangeScanCursor implements ScanCursor {
             .gateway
             .sender()
             .sendToOneRange(
-                header, List.of(request(part, rowsLeft, overlay)), deadline, state.cancellation);
+                header, List.of(request(part, pageRows, overlay)), deadline, state.cancellation);
     if (spec.lock() != LockStrength.NONE) {
       part.all().forEach(state::noteLocked);
     }
@@ -138,7 +143,7 @@ final class RangeScanCursor implements ScanCursor {
   private boolean mayReadAhead() {
     return spec.spans().isSingle()
         && !spec.reverse()
-        && spec.rowLimit() == 0
+        && pageRows == 0
         && spec.lock() == LockStrength.NONE
         && state.buffer.isEmpty()
         && !state.writeThrough.hasBegun();
@@ -274,7 +279,7 @@ final class RangeScanCursor implements ScanCursor {
    * only checks guard spans), and not when rows of others were left out.
    */
   private void noteSpan(KeySpan covered) {
-    if (spec.waitPolicy() == WaitPolicy.SKIP_LOCKED && spec.lock() != LockStrength.NONE) {
+    if (spec.waitPolicy() == WaitPolicy.SKIP_LOCKED) {
       state.hasRead = true;
       state.statementHasRead = true;
     } else {

@@ -92,6 +92,10 @@ final class ReadSpans {
     return mismatch < 0 ? end.length : mismatch;
   }
 
+  void clear() {
+    byStart.clear();
+  }
+
   boolean isEmpty() {
     return byStart.isEmpty();
   }

@@ -2,11 +2,13 @@ package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.ReadSpans.ReadSpan;
 import io.massifdb.txnlayer.routing.Cancellation;
-import io.massifdb.txnlayer.routing.RoutedAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,17 +46,9 @@ final class Refresher {
         requests.add(new Request.Refresh(read.span(), read.validAt(), to));
       }
     }
-    if (!requests.isEmpty()) {
-      for (RoutedAnswer answer :
-          state
-              .gateway
-              .sender()
-              .sendAcross(
-                  state.header(), requests, state.gateway.limits().requestBudget(), cancellation)) {
-        if (!isValid(answer.answer())) {
-          return false;
-        }
-      }
+    if (!(requests.isEmpty() || areValid(state.header(), requests, cancellation))
+        || !areStillPresent(to, cancellation)) {
+      return false;
     }
     if (!writesValidate) {
       state.reads.allValidAt(to);
@@ -62,9 +56,39 @@ final class Refresher {
     return true;
   }
 
+  /**
+   * Read again, beneath the transaction's own writes; as any read, that keeps deletions above it.
+   */
+  private boolean areStillPresent(Timestamp at, @Nullable Cancellation cancellation) {
+    List<Request> requests = new ArrayList<>();
+    state.present.forEach((key, seen) -> {
+      if (seen.isBefore(at)) {
+        requests.add(new Request.Get(key, LockStrength.NONE, WaitPolicy.WAIT));
+      }
+    });
+    return requests.isEmpty()
+        || areValid(
+            new TransactionHeader(state.id(), state.anchor(), state.gateway.self(), at, 0),
+            requests,
+            cancellation);
+  }
+
+  private boolean areValid(
+      TransactionHeader header, List<Request> requests, @Nullable Cancellation cancellation) {
+    return state
+        .gateway
+        .sender()
+        .sendAcross(header, requests, state.gateway.limits().requestBudget(), cancellation)
+        .stream()
+        .allMatch(routed -> isValid(routed.answer()));
+  }
+
   private static boolean isValid(Answer answer) {
     if (answer instanceof Answer.Done) {
       return true;
+    }
+    if (answer instanceof Answer.Value row) {
+      return row.value() != null;
     }
     if (answer instanceof Answer.Unknown(String message)) {
       throw new TransactionUnavailableException(message);

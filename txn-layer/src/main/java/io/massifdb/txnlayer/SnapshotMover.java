@@ -36,14 +36,21 @@ final class SnapshotMover {
       }
       case READ_COMMITTED -> {
         if (state.statementHasRead) {
-          throw new StatementRetryException("could not serialize access due to concurrent update");
+          throw conflict();
         }
         state.moveSnapshot(state.draw());
       }
     }
   }
 
-  private static TransactionRetryException conflict() {
-    return new TransactionRetryException("could not serialize access due to concurrent update");
+  /**
+   * A first statement is repeated with the lock in hand; a new attempt would queue again, and
+   * again.
+   */
+  private TransactionException conflict() {
+    String message = "could not serialize access due to concurrent update";
+    return state.inFirstStatement || state.isolation == IsolationLevel.READ_COMMITTED
+        ? new StatementRetryException(message)
+        : new TransactionRetryException(message);
   }
 }

@@ -1,8 +1,8 @@
 package io.massifdb.txnlayer;
 
 /**
- * READ COMMITTED only: the statement must be repeated after {@link Transaction#restartStatement};
- * locks and earlier statements are kept.
+ * At READ COMMITTED, and in the first statement of a transaction: the statement must be repeated
+ * after {@link Transaction#restartStatement}; locks and earlier statements are kept.
  */
 public final class StatementRetryException extends TransactionException {
   StatementRetryException(String message) {

@@ -6,9 +6,11 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.txnlayer.routing.RequestCost;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,9 @@ public interface Transaction {
    */
   void moveSnapshot();
 
+  /** From now on the cost of each request is told, on any thread; null ends that. */
+  void observe(@Nullable Consumer<RequestCost> observer);
+
   // ---- statements
 
   /**
@@ -78,6 +83,12 @@ public interface Transaction {
    * every isolation level.
    */
   List<byte @Nullable []> check(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy);
+
+  /**
+   * As the check of a foreign key: which of the keys have a row. Those must still have one at the
+   * commit, at every isolation level; a change of their values is no conflict.
+   */
+  List<Boolean> arePresent(List<Key> keys);
 
   ScanCursor scan(ScanSpec spec);
 

@@ -7,9 +7,11 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.txnlayer.routing.Cancellation;
 import io.massifdb.txnlayer.routing.Deadline;
+import io.massifdb.txnlayer.routing.RequestCost;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,10 @@ final class TransactionState {
   final WriteBuffer buffer = new WriteBuffer();
   final WriteThrough writeThrough = new WriteThrough(this);
   final ReadSpans reads;
+
+  /** Rows of which only the presence is relied on, with the timestamp at which it was seen last. */
+  final TreeMap<Key, Timestamp> present = new TreeMap<>();
+
   final Cancellation cancellation = new Cancellation();
 
   /** Where in-memory locks may be held, by start. */
@@ -41,7 +48,7 @@ final class TransactionState {
   private @Nullable TransactionId id;
   private @Nullable Timestamp snapshot;
 
-  /** READ COMMITTED: the snapshot belongs to a statement that ended. */
+  /** The snapshot belongs to a statement that was undone or, at READ COMMITTED, ended. */
   private boolean snapshotStale;
 
   /** Nothing is read or committed at or above it. */
@@ -60,6 +67,12 @@ final class TransactionState {
 
   /** Did the running statement read anything yet? */
   boolean statementHasRead;
+
+  /** Nothing was read or written before the running statement. */
+  boolean inFirstStatement;
+
+  /** Is told what each request cost; null when nobody wants to know. */
+  @Nullable Consumer<RequestCost> observer;
 
   TransactionState(Gateway gateway, IsolationLevel isolation, boolean readOnly) {
     this.gateway = gateway;
@@ -125,14 +138,20 @@ final class TransactionState {
   }
 
   void endSnapshot() {
-    snapshotStale = isolation == IsolationLevel.READ_COMMITTED;
+    snapshotStale |= isolation == IsolationLevel.READ_COMMITTED;
   }
 
   Timestamp draw() {
     Cancellation.enter(cancellation);
     try {
       failIfCancelled();
-      return gateway.oracle().draw(gateway.limits().requestBudget());
+      long since = gateway.clock().monotonicNanos();
+      Timestamp drawn = gateway.oracle().draw(gateway.limits().requestBudget());
+      if (observer != null) {
+        observer.accept(
+            new RequestCost.OfOracle(new Waits(0, 0, gateway.clock().monotonicNanos() - since)));
+      }
+      return drawn;
     } catch (TimestampUnavailableException e) {
       failIfCancelled();
       throw new TransactionUnavailableException(String.valueOf(e.getMessage()));
@@ -192,6 +211,11 @@ final class TransactionState {
     return Deadline.in(gateway.clock(), gateway.limits().requestBudget());
   }
 
+  /** Of a request that may wait for locks. */
+  Deadline lockDeadline() {
+    return lockTimeout.isZero() ? deadline() : Deadline.in(gateway.clock(), lockTimeout);
+  }
+
   /** Notes a read at S, where commit must validate it. */
   void noteRead(KeySpan span, boolean guard) {
     hasRead = true;
@@ -199,6 +223,30 @@ final class TransactionState {
     if (!readOnly && (guard || isolation == IsolationLevel.SERIALIZABLE)) {
       reads.add(span, snapshot());
     }
+  }
+
+  /** Notes that a row is there at S and has to be at the commit, whatever becomes of its value. */
+  void notePresent(Key key) {
+    if (readOnly || present.size() >= gateway.limits().readSpansMax()) {
+      noteRead(KeySpan.of(key), true);
+      return;
+    }
+    hasRead = true;
+    statementHasRead = true;
+    present.put(key, snapshot());
+  }
+
+  /**
+   * The first statement was undone before anybody saw what it read: the next read has a fresh S.
+   */
+  void forgetReads() {
+    if (!inFirstStatement) {
+      throw new AssertionError("earlier statements rely on the snapshot");
+    }
+    reads.clear();
+    present.clear();
+    hasRead = false;
+    snapshotStale = true;
   }
 
   void noteLocked(KeySpan span) {

@@ -10,6 +10,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.proto.KvProto;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,8 +97,12 @@ public final class BatchCodec {
   private static KvProto.BatchResult result(BatchResult result) {
     KvProto.BatchResult.Builder builder = KvProto.BatchResult.newBuilder();
     switch (result) {
-      case BatchResult.Answers(List<Answer> answers, Timestamp begin) -> {
-        KvProto.Answers.Builder list = KvProto.Answers.newBuilder();
+      case BatchResult.Answers(List<Answer> answers, Timestamp begin, Waits waits) -> {
+        KvProto.Answers.Builder list =
+            KvProto.Answers.newBuilder()
+                .setLockWaitNanos(waits.lockNanos())
+                .setConsensusWaitNanos(waits.consensusNanos())
+                .setOracleWaitNanos(waits.oracleNanos());
         if (begin != null) {
           list.setBegin(begin.value());
         }
@@ -138,13 +143,16 @@ public final class BatchCodec {
   private static BatchResult result(KvProto.BatchResult result) {
     return switch (result.getKindCase()) {
       case ANSWERS -> {
-        List<Answer> answers = new ArrayList<>(result.getAnswers().getAnswersCount());
-        for (KvProto.Answer answer : result.getAnswers().getAnswersList()) {
+        KvProto.Answers list = result.getAnswers();
+        List<Answer> answers = new ArrayList<>(list.getAnswersCount());
+        for (KvProto.Answer answer : list.getAnswersList()) {
           answers.add(AnswerCodec.of(answer));
         }
         yield new BatchResult.Answers(
             answers,
-            result.getAnswers().hasBegin() ? new Timestamp(result.getAnswers().getBegin()) : null);
+            list.hasBegin() ? new Timestamp(list.getBegin()) : null,
+            new Waits(
+                list.getLockWaitNanos(), list.getConsensusWaitNanos(), list.getOracleWaitNanos()));
       }
       case NOT_LEASEHOLDER -> {
         KvProto.NotLeaseholder answer = result.getNotLeaseholder();

@@ -2,6 +2,7 @@ package io.massifdb.kvapi.port;
 
 import io.massifdb.kvapi.RangeId;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Does this node hold the valid lease of a range? Implemented in range-store, used by the oracle's
@@ -10,4 +11,13 @@ import java.util.OptionalLong;
 public interface LeaseView {
   /** The Raft term of the valid lease that this node holds on the range now, or empty. */
   OptionalLong leaseTerm(RangeId range);
+
+  /**
+   * Whether what was read under the lease of a term may be answered. Where leases are trusted, at
+   * once; else when a quorum has confirmed the term after this call. Whatever depends on the future
+   * must not block.
+   */
+  default CompletableFuture<Boolean> confirmLeadership(RangeId range, long term) {
+    return CompletableFuture.completedFuture(true);
+  }
 }

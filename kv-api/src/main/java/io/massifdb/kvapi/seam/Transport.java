@@ -43,7 +43,8 @@ public interface Transport extends AutoCloseable {
     FLOW(Lane.BULK),
     PROTECTED_SNAPSHOTS(Lane.KV),
     NOTIFICATIONS(Lane.KV),
-    BACKENDS(Lane.KV);
+    BACKENDS(Lane.KV),
+    WALL_CLOCK(Lane.RAFT);
 
     private final Lane lane;
 

@@ -1,6 +1,7 @@
 package io.massifdb.planner.explain;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.massifdb.kvapi.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,6 +46,7 @@ final class ExplainJson {
       members.add(member("Actual Total Time", millis(run.nanos() / loops)));
       members.add(member("Actual Rows", Long.toString(Math.round(run.rows() / loops))));
       members.add(member("Actual Loops", Long.toString(run.loops())));
+      members.addAll(members(run.traffic()));
       if (run.spilledBytes() > 0) {
         members.add(member("Disk Usage", Long.toString(run.spilledBytes() / 1024)));
       }
@@ -54,6 +56,18 @@ final class ExplainJson {
           member(property.name(), property.text().isEmpty() ? "true" : quoted(property.text())));
     }
     return members;
+  }
+
+  private static List<String> members(Traffic traffic) {
+    return List.of(
+        member("Requests", Long.toString(traffic.requests())),
+        member("Retries", Long.toString(traffic.retries())),
+        member("Bytes", Long.toString(traffic.bytes())),
+        member("Ranges", Long.toString(traffic.ranges())),
+        member("Nodes", traffic.nodes().stream().map(NodeId::value).toList().toString()),
+        member("Lock Wait Time", millis((double) traffic.waits().lockNanos())),
+        member("Consensus Wait Time", millis((double) traffic.waits().consensusNanos())),
+        member("Oracle Wait Time", millis((double) traffic.waits().oracleNanos())));
   }
 
   private static String member(String name, String value) {

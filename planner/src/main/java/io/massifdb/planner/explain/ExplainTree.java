@@ -87,6 +87,7 @@ final class ExplainTree {
               + lookup.entries().index().name()
               + " on "
               + lookup.entries().tableName();
+      case PhysicalPlan.LockRows lock -> "Lock Rows on " + lock.tableName();
       case SystemTableScan scan -> "System Scan on " + scan.table();
       case FunctionScan scan -> "Function Scan on " + scan.function().name();
       case Values values -> values.rows().isEmpty() ? "Empty Result" : "Values Scan";
@@ -241,15 +242,24 @@ final class ExplainTree {
   }
 
   private static void addSpans(List<Property> found, IndexLayout index, SpanTemplate spans) {
-    if (spans.isAll()) {
-      return;
+    if (!spans.isAll()) {
+      found.add(
+          new Property(
+              "Index Cond",
+              spans.branches().stream()
+                  .map(branch -> condition(index, branch))
+                  .collect(Collectors.joining(" OR "))));
     }
+  }
+
+  private static String condition(IndexLayout index, List<ColumnSpan> branch) {
     List<String> parts = new ArrayList<>();
     ExpressionPrinter printer = new ExpressionPrinter(List.of());
-    for (int i = 0; i < spans.columns().size(); i++) {
+    for (int i = 0; i < branch.size(); i++) {
       String column = index.keyNames().get(i);
       parts.add(
-          switch (spans.columns().get(i)) {
+          switch (branch.get(i)) {
+            case ColumnSpan.Each _ -> "each " + column;
             case ColumnSpan.Points points when points.values().size() == 1 ->
                 column + " = " + printer.print(points.values().getFirst());
             case ColumnSpan.Points points ->
@@ -260,7 +270,7 @@ final class ExplainTree {
             case ColumnSpan.Range range -> range(column, range, printer);
           });
     }
-    found.add(new Property("Index Cond", String.join(" AND ", parts)));
+    return String.join(" AND ", parts);
   }
 
   private static String range(String column, ColumnSpan.Range range, ExpressionPrinter printer) {
@@ -273,7 +283,7 @@ final class ExplainTree {
     if (upper != null) {
       parts.add(column + (range.upperInclusive() ? " <= " : " < ") + printer.print(upper));
     }
-    return String.join(" AND ", parts);
+    return parts.isEmpty() ? column + " IS NOT NULL" : String.join(" AND ", parts);
   }
 
   private static String keys(List<SortKey> keys, List<String> names) {

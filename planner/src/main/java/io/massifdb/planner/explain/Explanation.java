@@ -1,11 +1,14 @@
 package io.massifdb.planner.explain;
 
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Waits;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A plan explained: the tree of its nodes with the planner's expectations and, when it was run,
@@ -51,9 +54,38 @@ public final class Explanation {
     if (run != null && run.spilledBytes() > 0) {
       lines.add(propertyIndent + "Disk: " + run.spilledBytes() / 1024 + "kB");
     }
+    if (run != null) {
+      traffic(run.traffic()).forEach(line -> lines.add(propertyIndent + line));
+    }
     for (ExplainNode child : node.children()) {
       addText(child, depth + 1, lines);
     }
+  }
+
+  private static List<String> traffic(Traffic traffic) {
+    List<String> lines = new ArrayList<>();
+    if (traffic.requests() > 0) {
+      lines.add(
+          String.format(
+              Locale.ROOT,
+              "Requests: %d retries=%d bytes=%d ranges=%d nodes=%s",
+              traffic.requests(),
+              traffic.retries(),
+              traffic.bytes(),
+              traffic.ranges(),
+              traffic.nodes().stream().map(NodeId::toString).collect(Collectors.joining(","))));
+    }
+    Waits waits = traffic.waits();
+    if (!waits.equals(Waits.NONE)) {
+      lines.add(
+          String.format(
+              Locale.ROOT,
+              "Waits: lock=%.3f consensus=%.3f oracle=%.3f",
+              waits.lockNanos() / 1e6,
+              waits.consensusNanos() / 1e6,
+              waits.oracleNanos() / 1e6));
+    }
+    return lines;
   }
 
   private String figures(ExplainNode node) {

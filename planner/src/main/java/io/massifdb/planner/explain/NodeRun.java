@@ -7,4 +7,5 @@ package io.massifdb.planner.explain;
 /// @param nanosToFirst until the first batch, of all loops
 /// @param nanos spent in it and in its inputs, of all loops
 /// @param spilledBytes written to disk because memory did not suffice
-public record NodeRun(long loops, long rows, long nanosToFirst, long nanos, long spilledBytes) {}
+public record NodeRun(
+    long loops, long rows, long nanosToFirst, long nanos, long spilledBytes, Traffic traffic) {}

@@ -9,6 +9,15 @@ import org.jspecify.annotations.Nullable;
 /// (a bigint parameter against an int column), for the encoder narrows them soundly. A bound that
 /// is NULL matches nothing.
 public sealed interface ColumnSpan {
+  /// How many spans it stands for, as far as a planner can tell.
+  default int count() {
+    return switch (this) {
+      case Points points -> points.values().size();
+      case Elements _, Each _ -> 10;
+      case Null _, Range _ -> 1;
+    };
+  }
+
   /// One of these values.
   record Points(List<Expression> values) implements ColumnSpan {
     public Points {
@@ -19,6 +28,10 @@ public sealed interface ColumnSpan {
   /// One of the elements of an array: `column = ANY (array)`.
   record Elements(Expression array) implements ColumnSpan {}
 
+  /// Each value that the index has, for a first key column with few of them: a skip scan. It may
+  /// read more than the later columns allow.
+  record Each() implements ColumnSpan {}
+
   /// `IS NULL`.
   record Null() implements ColumnSpan {}
 
@@ -28,5 +41,7 @@ public sealed interface ColumnSpan {
       boolean lowerInclusive,
       @Nullable Expression upper,
       boolean upperInclusive)
-      implements ColumnSpan {}
+      implements ColumnSpan {
+    public static final Range NOT_NULL = new Range(null, false, null, false);
+  }
 }

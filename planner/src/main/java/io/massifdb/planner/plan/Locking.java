@@ -2,11 +2,38 @@ package io.massifdb.planner.plan;
 
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.sqlfrontend.parser.RowLock;
 
 /// Whether a read locks the rows that it delivers, and what it does about foreign locks.
 public record Locking(LockStrength strength, WaitPolicy waitPolicy) {
   public static final Locking NONE = new Locking(LockStrength.NONE, WaitPolicy.WAIT);
   public static final Locking EXCLUSIVE = new Locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
+
+  public static Locking of(RowLock lock) {
+    LockStrength strength =
+        switch (lock.strength()) {
+          case UPDATE, NO_KEY_UPDATE -> LockStrength.EXCLUSIVE;
+          case SHARE, KEY_SHARE -> LockStrength.SHARED;
+        };
+    WaitPolicy wait =
+        switch (lock.waiting()) {
+          case BLOCK -> WaitPolicy.WAIT;
+          case NOWAIT -> WaitPolicy.NO_WAIT;
+          case SKIP_LOCKED -> WaitPolicy.SKIP_LOCKED;
+        };
+    return new Locking(strength, wait);
+  }
+
+  /// For the read that finds the rows to lock. Who skips locked rows does not rely on seeing all:
+  /// were that read validated, the workers of a queue would each conflict with what the others
+  /// took.
+  public Locking ofCandidates() {
+    return skips() ? new Locking(LockStrength.NONE, waitPolicy) : NONE;
+  }
+
+  public boolean skips() {
+    return waitPolicy == WaitPolicy.SKIP_LOCKED;
+  }
 
   public boolean locks() {
     return strength != LockStrength.NONE;

@@ -99,6 +99,28 @@ public sealed interface PhysicalPlan {
     }
   }
 
+  /// Locks the rows of a table that the input has read, as they are asked for, and passes them on;
+  /// less those that SKIP LOCKED leaves out. Should one have changed since, the transaction or the
+  /// statement meets that conflict as for any other read.
+  ///
+  /// @param keys over the input, the primary key; NULL where an outer join found no row
+  record LockRows(
+      PhysicalPlan input,
+      String tableName,
+      IndexLayout index,
+      List<Expression> keys,
+      Locking locking)
+      implements Unary {
+    public LockRows {
+      keys = List.copyOf(keys);
+    }
+
+    @Override
+    public List<OutputColumn> columns() {
+      return input.columns();
+    }
+  }
+
   /// A table of the catalogue, computed at the gateway.
   ///
   /// @param ordinals which of the table's columns are delivered
@@ -562,7 +584,7 @@ public sealed interface PhysicalPlan {
       case Mutation _ -> false;
       case IndexScan scan -> !scan.locking().locks();
       case PointGet get -> !get.locking().locks();
-      case KeyLookup _ -> false;
+      case KeyLookup _, LockRows _ -> false;
       default -> children().stream().allMatch(PhysicalPlan::isReadOnly);
     };
   }

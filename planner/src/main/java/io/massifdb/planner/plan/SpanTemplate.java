@@ -1,31 +1,69 @@
 package io.massifdb.planner.plan;
 
 import java.util.List;
+// is
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
-/// The part of an index that a scan reads, before parameters are known: what is known of the first
-/// key columns. Only the last entry may be a range; the entries before it are points or NULL, and
-/// the spans are all their combinations. Empty = the whole index.
-public record SpanTemplate(List<ColumnSpan> columns) {
-  public static final SpanTemplate ALL = new SpanTemplate(List.of());
+/// The part of an index that a scan reads, before parameters are known: the union of its branches.
+///
+/// A branch tells what is known of the first key columns. Only its last entry may be a range; the
+/// entries before it are points or NULL, and its spans are all their combinations. An empty branch
+/// the whole index.
+public record SpanTemplate(List<List<ColumnSpan>> branches) {
+  public static final SpanTemplate ALL = of(List.of());
 
   public SpanTemplate {
-    columns = List.copyOf(columns);
-    for (int i = 0; i + 1 < columns.size(); i++) {
-      if (columns.get(i) instanceof ColumnSpan.Range) {
-        throw new AssertionError("a range ends the template: " + columns);
+    branches = branches.stream().map(List::copyOf).toList();
+    for (List<ColumnSpan> branch : branches) {
+      for (int i = 0; i + 1 < branch.size(); i++) {
+        if (branch.get(i) instanceof ColumnSpan.Range) {
+          throw new AssertionError("a range ends a branch: " + branch);
+        }
       }
     }
   }
 
+  public static SpanTemplate of(List<ColumnSpan> branch) {
+    return new SpanTemplate(List.of(branch));
+  }
+
   public boolean isAll() {
-    return columns.isEmpty();
+    return branches.getFirst().isEmpty();
+  }
+
+  /// Whether the scan goes from one value of the first key column to the next.
+  public boolean skips() {
+    return !isAll() && branches.getFirst().getFirst() instanceof ColumnSpan.Each;
   }
 
   /// Whether every column of the key is bound to points, so that rows can be fetched by key.
   public boolean isPoints(int keyColumnCount) {
-    return columns.size() == keyColumnCount
-        && columns.stream()
-            .allMatch(column ->
-                column instanceof ColumnSpan.Points || column instanceof ColumnSpan.Elements);
+    return IntStream.range(0, keyColumnCount)
+        .allMatch(place ->
+            all(
+                place,
+                span -> span instanceof ColumnSpan.Points || span instanceof ColumnSpan.Elements));
+  }
+
+  /// Whether all entries have the same value in the key column at that place.
+  public boolean isFixed(int place) {
+    return all(
+        place,
+        span ->
+            span.equals(branches.getFirst().get(place))
+                && (span instanceof ColumnSpan.Null
+                    || (span instanceof ColumnSpan.Points points && points.values().size() == 1)));
+  }
+
+  /// Whether no entry has NULL there.
+  public boolean excludesNull(int place) {
+    return all(
+        place, span -> !(span instanceof ColumnSpan.Null || span instanceof ColumnSpan.Each));
+  }
+
+  private boolean all(int place, Predicate<ColumnSpan> test) {
+    return branches.stream()
+        .allMatch(branch -> place < branch.size() && test.test(branch.get(place)));
   }
 }

@@ -12,6 +12,7 @@ import io.massifdb.raft.PeerProgress;
 import io.massifdb.raft.ProposalAnswer;
 import io.massifdb.raft.RaftConfiguration;
 import io.massifdb.raft.RaftNode;
+import io.massifdb.raft.Ready;
 import io.massifdb.raft.Role;
 import io.massifdb.rangestore.log.GroupLog;
 import java.util.List;
@@ -41,6 +42,7 @@ final class Group {
   private final Applier applier;
   private final ApplyWorker worker;
   private final GroupLease lease;
+  private final LeadershipChecks checks;
   private final HandOver handOver;
   private final GroupHandle handle;
   private final Publication publication;
@@ -63,7 +65,9 @@ final class Group {
     this.log = log;
     this.storage = new GroupStorage(log, applied);
     this.node = new RaftNode(configuration(loop, applied.index()), storage);
-    this.lease = new GroupLease(replicaId, loop.settings().lease());
+    this.lease =
+        new GroupLease(replicaId, loop.settings().lease().length(loop.settings().promise()));
+    this.checks = new LeadershipChecks(node);
     this.handOver = new HandOver(node, lease);
     this.worker = loop.workerOf(range);
     this.promiseForgotten = !isAlone(applied.configuration());
@@ -137,6 +141,7 @@ final class Group {
     return node.commitIndex() == node.lastIndex()
         && node.appliedIndex() == node.lastIndex()
         && pending.isEmpty()
+        && checks.isEmpty()
         && notices.isEmpty()
         && applying == 0
         && eagerTicks == 0
@@ -217,10 +222,11 @@ final class Group {
     if (destroyed) {
       return;
     }
+    checks.ask();
     while (node.hasReady()) {
-      for (Message message : node.ready().messages()) {
-        carryOut(message);
-      }
+      Ready ready = node.ready();
+      ready.messages().forEach(this::carryOut);
+      ready.readStates().forEach(checks::confirmed);
     }
     if (handOver.watch()) {
       loop.dirty(this);
@@ -452,6 +458,16 @@ final class Group {
     loop.dirty(this);
   }
 
+  void confirmLeadership(long term, CompletableFuture<Boolean> leads) {
+    if (destroyed) {
+      leads.complete(false);
+      return;
+    }
+    sleep.wake();
+    checks.add(term, leads);
+    loop.dirty(this);
+  }
+
   void campaign() {
     sleep.wake();
     eagerTicks = EAGER_TICKS;
@@ -477,6 +493,7 @@ final class Group {
       return;
     }
     destroyed = true;
+    checks.failAll();
     installation.end();
     sleep.end();
     publication.end();
@@ -508,6 +525,7 @@ final class Group {
 
   void close() {
     pending.failAll("the store was closed");
+    checks.failAll();
   }
 
   MemberAddresses addresses() {

@@ -96,6 +96,17 @@ final class GroupHandle implements ReplicaGroup {
   }
 
   @Override
+  public CompletableFuture<Boolean> confirmLeadership(long term) {
+    CompletableFuture<Boolean> leads = new CompletableFuture<>();
+    if (loop.settings().lease().mode() == LeaseSettings.Mode.CLOCK) {
+      leads.complete(true);
+    } else if (!loop.post(() -> group.confirmLeadership(term, leads))) {
+      leads.complete(false);
+    }
+    return leads;
+  }
+
+  @Override
   public long appliedIndex() {
     return appliedIndex;
   }

@@ -12,8 +12,7 @@ import java.time.Duration;
  * @param heartbeatTicks between two heartbeats
  * @param sleepAfterTicks a group with nothing to do for this long sleeps; 0: never
  * @param promise how long a voter keeps silent after hearing a leader, or after starting
- * @param lease how long a lease lasts, from the sending of what a quorum acknowledged; shorter than
- *     the promise by more than clocks may differ in rate
+ * @param lease how much of the promise a leader counts on
  * @param applyWorkers threads that apply; a group stays with one
  * @param messageBytes entries in one append
  * @param inflightBytes appends sent to one follower ahead of its acknowledgements
@@ -33,7 +32,7 @@ public record LoopSettings(
     int heartbeatTicks,
     int sleepAfterTicks,
     Duration promise,
-    Duration lease,
+    LeaseSettings lease,
     int applyWorkers,
     int messageBytes,
     int inflightBytes,
@@ -53,7 +52,7 @@ public record LoopSettings(
           2,
           20,
           Duration.ofMillis(600),
-          Duration.ofMillis(450),
+          LeaseSettings.DEFAULT,
           2,
           512 << 10,
           16 << 20,
@@ -92,13 +91,21 @@ public record LoopSettings(
 
   /** For tests: another time until idle groups sleep. */
   public LoopSettings withSleepAfterTicks(int after) {
+    return with(after, lease);
+  }
+
+  public LoopSettings withLease(LeaseSettings other) {
+    return with(sleepAfterTicks, other);
+  }
+
+  private LoopSettings with(int after, LeaseSettings leases) {
     return new LoopSettings(
         tick,
         electionTicks,
         heartbeatTicks,
         after,
         promise,
-        lease,
+        leases,
         applyWorkers,
         messageBytes,
         inflightBytes,

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -211,6 +212,14 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   public OptionalLong leaseTerm(RangeId range) {
     Group group = groups.get(range);
     return group == null ? OptionalLong.empty() : group.handle().leaseTerm();
+  }
+
+  @Override
+  public CompletableFuture<Boolean> confirmLeadership(RangeId range, long term) {
+    Group group = groups.get(range);
+    return group == null
+        ? CompletableFuture.completedFuture(false)
+        : group.handle().confirmLeadership(term);
   }
 
   // The loop

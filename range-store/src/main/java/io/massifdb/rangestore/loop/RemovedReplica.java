@@ -34,6 +34,11 @@ record RemovedReplica(RangeId range, long replicaId) implements ReplicaGroup {
   }
 
   @Override
+  public CompletableFuture<Boolean> confirmLeadership(long term) {
+    return CompletableFuture.completedFuture(false);
+  }
+
+  @Override
   public long appliedIndex() {
     return 0;
   }

@@ -2,6 +2,7 @@ package io.massifdb.rangestore.loop;
 
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.raft.ConfigurationState;
 import io.massifdb.raft.PeerProgress;
 import java.util.List;
@@ -36,6 +37,9 @@ public interface ReplicaGroup {
    * before and again after producing its result.
    */
   OptionalLong leaseTerm();
+
+  /** As {@link LeaseView#confirmLeadership}. */
+  CompletableFuture<Boolean> confirmLeadership(long term);
 
   /** The last log index whose effects the engine holds. */
   long appliedIndex();

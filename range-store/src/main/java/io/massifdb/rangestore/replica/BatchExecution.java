@@ -11,13 +11,13 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.loop.ProposalOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +39,9 @@ final class BatchExecution {
   private final List<Key> writtenKeys;
   private final boolean begins;
   private boolean inDoubt;
+  private long lockNanos;
+  private long consensusNanos;
+  private long oracleNanos;
 
   BatchExecution(Replica replica, BatchRequest batch, Deadline deadline) {
     this(replica, batch, deadline, false);
@@ -88,7 +91,9 @@ final class BatchExecution {
                   new Answer.Refused(
                       Answer.Reason.LOCK_NOT_AVAILABLE, "begun, but another is in the way"));
             }
+            long since = nanos();
             Answer.Refused refused = await(met.obstacle());
+            lockNanos += nanos() - since;
             if (refused != null) {
               return all(refused);
             }
@@ -226,7 +231,13 @@ final class BatchExecution {
       return new Round.Met(unlocked);
     }
     if (turn.isDiscarded() || turn.writer.isEmpty()) {
-      return replica.tenures().holds(tenure) ? finished(answers) : new Round.Again(false);
+      if (!replica.tenures().holds(tenure)) {
+        return new Round.Again(false);
+      }
+      CompletableFuture<Boolean> leads = replica.group().confirmLeadership(tenure.term());
+      return awaitQuorum(leads, deadline.remaining()) && leads.join()
+          ? finished(answers)
+          : new Round.Again(true);
     }
     return propose(tenure, turn, answers, hold, closing);
   }
@@ -264,7 +275,9 @@ final class BatchExecution {
           public Timestamp draw() {
             Timestamp present = drawn;
             if (present == null) {
+              long since = nanos();
               present = replica.services().timestamps().draw(drawing.remaining());
+              oracleNanos += nanos() - since;
               drawn = present;
             }
             return present;
@@ -345,11 +358,7 @@ final class BatchExecution {
     boolean done = false;
     inDoubt = true;
     try {
-      done =
-          replica
-              .services()
-              .clock()
-              .await(proposal, deadline.atLeast(replica.settings().proposalWait()));
+      done = awaitQuorum(proposal, deadline.atLeast(replica.settings().proposalWait()));
     } finally {
       if (!done) {
         hold.passTo(proposal);
@@ -374,7 +383,7 @@ final class BatchExecution {
     for (int i = 0; i < answers.size(); i++) {
       dropLocks(batch.requests().get(i), answers.get(i));
     }
-    return new Round.Finished(new BatchResult.Answers(answers));
+    return new Round.Finished(result(answers));
   }
 
   private void dropLocks(Request request, Answer answer) {
@@ -427,8 +436,26 @@ final class BatchExecution {
   }
 
   private BatchResult all(Answer answer) {
-    Answer[] answers = new Answer[batch.requests().size()];
-    Arrays.fill(answers, answer);
-    return new BatchResult.Answers(Collections.unmodifiableList(Arrays.asList(answers)));
+    return result(Collections.nCopies(batch.requests().size(), answer));
+  }
+
+  private BatchResult result(List<Answer> answers) {
+    return new BatchResult.Answers(
+        answers, null, new Waits(lockNanos, consensusNanos, oracleNanos));
+  }
+
+  private boolean awaitQuorum(CompletableFuture<?> answer, Duration limit)
+      throws InterruptedException {
+    if (answer.isDone()) {
+      return true;
+    }
+    long since = nanos();
+    boolean done = replica.services().clock().await(answer, limit);
+    consensusNanos += nanos() - since;
+    return done;
+  }
+
+  private long nanos() {
+    return replica.services().clock().monotonicNanos();
   }
 }

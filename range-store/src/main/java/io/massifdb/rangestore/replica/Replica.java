@@ -14,6 +14,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
@@ -223,8 +224,8 @@ public final class Replica {
             batch.requests(),
             batch.budgetMillis());
     BatchResult result = BatchExecution.beginning(this, begun, deadline).run();
-    if (result instanceof BatchResult.Answers(List<Answer> answers, var _)) {
-      return new BatchResult.Answers(answers, begin);
+    if (result instanceof BatchResult.Answers(List<Answer> answers, var _, Waits waits)) {
+      return new BatchResult.Answers(answers, begin, waits);
     }
     concurrency.release(new TransactionId(begin), KeySpan.ALL); // nobody will hear of this B
     return result;

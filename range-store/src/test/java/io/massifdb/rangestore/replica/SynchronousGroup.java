@@ -154,6 +154,11 @@ final class SynchronousGroup implements ReplicaGroup {
   }
 
   @Override
+  public CompletableFuture<Boolean> confirmLeadership(long term) {
+    return CompletableFuture.completedFuture(true);
+  }
+
+  @Override
   public long appliedIndex() {
     return index;
   }

@@ -1,5 +1,6 @@
 package io.massifdb.server.command;
 
+import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.Certificates;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
@@ -79,6 +80,24 @@ public final class StartCommand implements Callable<Integer> {
               + " on all nodes")
   private Duration deadAfter = NodeConfiguration.DEAD_AFTER;
 
+  @Option(
+      names = "--lease-mode",
+      paramLabel = "clock|read-index",
+      description =
+          "read-index trusts no clock: a quorum confirms each read and timestamp (default clock)")
+  private String leaseMode = "clock";
+
+  @Option(
+      names = "--lease-drift",
+      paramLabel = "PERCENT",
+      description = "by how much one node's clock may run slower than another's (default 25)")
+  private int leaseDrift = LeaseSettings.DEFAULT.driftPercent();
+
+  @Option(
+      names = "--accept-clock",
+      description = "the date is right, though the cluster last ran more than a year before it")
+  private boolean acceptsClock;
+
   @Override
   public Integer call() throws InterruptedException {
     NodeConfiguration configuration = configuration();
@@ -125,10 +144,20 @@ public final class StartCommand implements Callable<Integer> {
           rangeSplitBytes,
           gcTtl,
           deadAfter,
+          new LeaseSettings(leaseMode(), leaseDrift),
+          acceptsClock,
           1);
     } catch (IllegalArgumentException e) {
       throw usage(String.valueOf(e.getMessage()));
     }
+  }
+
+  private LeaseSettings.Mode leaseMode() {
+    return switch (leaseMode) {
+      case "clock" -> LeaseSettings.Mode.CLOCK;
+      case "read-index" -> LeaseSettings.Mode.READ_INDEX;
+      default -> throw usage("--lease-mode is clock or read-index, not " + leaseMode);
+    };
   }
 
   private void checkAddress(String text) {

@@ -1,5 +1,6 @@
 package io.massifdb.server.embedded;
 
+import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
 import io.massifdb.server.rpc.HostAndPort;
@@ -53,6 +54,9 @@ public final class EmbeddedCluster implements AutoCloseable {
                     NodeConfiguration.RANGE_SPLIT_BYTES,
                     NodeConfiguration.GC_TTL,
                     NodeConfiguration.DEAD_AFTER,
+                    LeaseSettings.DEFAULT,
+                    // One clock, and no operator: a file that has rested for years still opens.
+                    /* acceptsClock= */ true,
                     count + 1)));
       }
       nodes.getFirst().initialise("");

@@ -2,14 +2,17 @@ package io.massifdb.server.node;
 
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.port.RangeService;
 import io.massifdb.rangestore.Store;
 import io.massifdb.txnlayer.routing.RangeCache;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,5 +58,27 @@ final class LocalRanges implements RangeService, LeaseView {
   public OptionalLong leaseTerm(RangeId range) {
     Store opened = store;
     return opened == null ? OptionalLong.empty() : opened.leaseTerm(range);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> confirmLeadership(RangeId range, long term) {
+    Store opened = store;
+    return opened == null
+        ? CompletableFuture.completedFuture(false)
+        : opened.confirmLeadership(range, term);
+  }
+
+  /** Of the system range, as this node's replica of it knows them; none without one. */
+  List<NodeId> systemVoters() {
+    Store opened = store;
+    if (opened == null) {
+      return List.of();
+    }
+    return opened.descriptors().stream()
+        .filter(range -> range.id().equals(RangeId.SYSTEM))
+        .flatMap(range -> range.replicas().stream())
+        .filter(replica -> !replica.learner())
+        .map(ReplicaDescriptor::node)
+        .toList();
   }
 }

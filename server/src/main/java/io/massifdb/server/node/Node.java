@@ -49,6 +49,7 @@ import io.massifdb.txnlayer.deadlock.DeadlockClient;
 import io.massifdb.txnlayer.deadlock.DeadlockServer;
 import io.massifdb.txnlayer.oracle.OracleClient;
 import io.massifdb.txnlayer.oracle.OracleServer;
+import io.massifdb.txnlayer.oracle.VoterClocks;
 import io.massifdb.txnlayer.routing.RangeCache;
 import io.massifdb.txnlayer.routing.RangeSender;
 import io.massifdb.txnlayer.snapshots.SnapshotClient;
@@ -85,6 +86,7 @@ public final class Node implements ClusterService, AutoCloseable {
   private final RangeCache ranges;
   private final LocalRanges localRanges;
   private final RangeSender sender;
+  private final OracleServer oracleServer;
   private final GatewayTransactions transactions;
   private final CatalogStore catalog;
   private final NodeRegistry registry;
@@ -130,8 +132,9 @@ public final class Node implements ClusterService, AutoCloseable {
             seams.scheduler(),
             seams.random().split("sender"),
             ranges);
-    OracleServer oracleServer =
-        new OracleServer(localRanges, sender, seams.clock(), seams.scheduler());
+    VoterClocks clocks = new VoterClocks(transport, seams.clock(), localRanges::systemVoters);
+    this.oracleServer =
+        new OracleServer(localRanges, sender, seams.clock(), clocks, seams.scheduler());
     OracleClient oracle =
         new OracleClient(transport, seams.clock(), seams.scheduler(), ranges, oracleServer);
     DeadlockServer deadlockServer = new DeadlockServer(localRanges, seams.clock());
@@ -227,6 +230,7 @@ public final class Node implements ClusterService, AutoCloseable {
         () -> store.leaderOf(RangeId.SYSTEM).orElseGet(this::systemLeaderElsewhere);
     transport.register(Channel.KV, this::serveBatch);
     transport.register(Channel.ORACLE, oracleServer.handler(systemLeader));
+    transport.register(Channel.WALL_CLOCK, clocks.handler());
     transport.register(Channel.WAITS, deadlockServer.handler(systemLeader));
     transport.register(Channel.PROTECTED_SNAPSHOTS, snapshotServer.handler(systemLeader));
     transport.register(Channel.TRANSACTION_STATUS, liveTransactions.handler());
@@ -308,6 +312,11 @@ public final class Node implements ClusterService, AutoCloseable {
     statistics.start(seams.scheduler());
     indexJobs.start(seams.scheduler());
     allocator.start();
+  }
+
+  /** The wall clock is right, however long ago the last timestamp was issued. */
+  public void acceptClock() {
+    oracleServer.confirmClock(seams.clock().wallMillis());
   }
 
   /** Gives all leases to others, as far as they take them in time; before {@link #close}. */

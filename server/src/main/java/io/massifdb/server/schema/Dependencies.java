@@ -164,7 +164,7 @@ final class Dependencies {
   private static boolean mentions(String sql, String column) {
     ParsedStatement parsed = SqlParser.parseOne(sql);
     boolean[] found = {false};
-    if (parsed.statement() instanceof Statement.Query(SqlNode node, _)) {
+    if (parsed.statement() instanceof Statement.Query(SqlNode node)) {
       node.accept(
           new SqlBasicVisitor<@Nullable Void>() {
             @Override
@@ -190,7 +190,7 @@ final class Dependencies {
 
   private static boolean names(String sql, Relation relation, CatalogSnapshot catalog) {
     ParsedStatement parsed = SqlParser.parseOne(sql);
-    if (!(parsed.statement() instanceof Statement.Query(SqlNode node, _))) {
+    if (!(parsed.statement() instanceof Statement.Query(SqlNode node))) {
       return false;
     }
     String schema = catalog.schema(relation.schemaId()).map(it -> it.name()).orElse("");

@@ -6,29 +6,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * The system's clocks. {@code System.nanoTime} may stand still while the machine is suspended, so
- * monotonic time also advances by what the wall clock ran ahead: a step forward of the wall clock
- * only ends leases early. Thread-safe.
- */
+/** The system's clocks; monotonic time is {@link ElapsedTime}. Thread-safe. */
 public final class SystemClock implements Clock, AutoCloseable {
-  /** Below this the two clocks are taken to agree. */
-  private static final long GAP_NANOS = Duration.ofMillis(250).toNanos();
 
   /** A wait no longer than this ends in time, whatever it costs. */
   private static final Duration SHORT_WAIT = Duration.ofMillis(100);
 
-  private static final long CHECK_NANOS = Duration.ofMillis(20).toNanos();
-
   private final ScheduledThreadPoolExecutor timers;
   private final TimedWaits waits = new TimedWaits();
-  private final ReentrantLock lock = new ReentrantLock();
-  private final AtomicLong offsetNanos = new AtomicLong();
-  private volatile long checkedNanos = System.nanoTime();
-  private long checkedWallMillis = System.currentTimeMillis();
+  private final ElapsedTime elapsed = new ElapsedTime(System::nanoTime, System::currentTimeMillis);
 
   public SystemClock() {
     timers =
@@ -44,30 +31,7 @@ public final class SystemClock implements Clock, AutoCloseable {
 
   @Override
   public long monotonicNanos() {
-    long now = System.nanoTime();
-    if (now - checkedNanos > CHECK_NANOS) {
-      countSuspension(now);
-    }
-    return now + offsetNanos.get();
-  }
-
-  private void countSuspension(long now) {
-    lock.lock();
-    try {
-      if (now - checkedNanos <= CHECK_NANOS) {
-        return;
-      }
-      long wallMillis = System.currentTimeMillis();
-      long wallNanos = TimeUnit.MILLISECONDS.toNanos(wallMillis - checkedWallMillis);
-      long gap = wallNanos - (now - checkedNanos);
-      if (gap > GAP_NANOS) {
-        offsetNanos.addAndGet(gap);
-      }
-      checkedNanos = now;
-      checkedWallMillis = wallMillis;
-    } finally {
-      lock.unlock();
-    }
+    return elapsed.nanos();
   }
 
   @Override

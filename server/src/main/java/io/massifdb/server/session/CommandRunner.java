@@ -52,8 +52,8 @@ final class CommandRunner {
   private void run(ParsedStatement parsed) {
     switch (parsed.statement()) {
       case Statement.Begin begin -> begin(begin, parsed.asOf());
-      case Statement.Commit(boolean chain) -> commit(chain);
-      case Statement.Rollback(boolean chain) -> rollback(chain);
+      case Statement.Commit(boolean chain) -> end(/* commit= */ true, chain);
+      case Statement.Rollback(boolean chain) -> end(/* commit= */ false, chain);
       case Statement.Savepoint(String name) -> {
         requireBlock("SAVEPOINT");
         transaction.savepoint(name);
@@ -135,8 +135,9 @@ final class CommandRunner {
         session.largeObjects().changeOwner(oid, owner.getSimple(), transaction.catalog());
         writer.commandComplete("ALTER LARGE OBJECT");
       }
-      case Statement.LockTable _ -> {
+      case Statement.LockTable lock -> {
         requireBlock("LOCK TABLE");
+        new TableLocks(session, services.clock(), transaction, statements).take(lock);
         writer.commandComplete("LOCK TABLE");
       }
       case Statement.Listen(String channel) -> {
@@ -182,39 +183,26 @@ final class CommandRunner {
     }
   }
 
-  private void commit(boolean chain) {
-    switch (transaction.status()) {
-      case BLOCK -> {
-        session.holdCursors();
-        session.portals().closeUnheld();
-        statements.commit();
-        writer.commandComplete("COMMIT");
-      }
-      case FAILED -> {
-        session.portals().closeUnheld();
-        transaction.rollback();
-        writer.commandComplete("ROLLBACK");
-      }
-      case IDLE, IMPLICIT -> {
-        writer.notice("WARNING", "25P01", "there is no transaction in progress");
-        writer.commandComplete("COMMIT");
-      }
-    }
+  /** COMMIT or ROLLBACK; outside of a block, of what stands before it in the same query text. */
+  private void end(boolean commit, boolean chain) {
     if (chain) {
-      transaction.beginBlock(Statement.TransactionModes.NONE);
-    }
-  }
-
-  private void rollback(boolean chain) {
-    if (transaction.inBlock()) {
-      session.portals().closeUnheld();
-      transaction.rollback();
-    } else {
+      requireBlock(commit ? "COMMIT AND CHAIN" : "ROLLBACK AND CHAIN");
+    } else if (!transaction.inBlock()) {
       writer.notice("WARNING", "25P01", "there is no transaction in progress");
     }
-    writer.commandComplete("ROLLBACK");
+    Statement.TransactionModes modes = transaction.modes();
+    if (commit && transaction.status() != SessionTransaction.Status.FAILED) {
+      session.holdCursors();
+      session.portals().closeUnheld();
+      statements.commit();
+      writer.commandComplete("COMMIT");
+    } else {
+      session.portals().closeUnheld();
+      transaction.rollback();
+      writer.commandComplete("ROLLBACK");
+    }
     if (chain) {
-      transaction.beginBlock(Statement.TransactionModes.NONE);
+      transaction.beginBlock(modes);
     }
   }
 

@@ -157,5 +157,6 @@ public final class PlanCache {
   /** The planner would choose differently now. */
   public void clear() {
     plans.invalidateAll();
+    shapes.invalidateAll();
   }
 }

@@ -54,7 +54,7 @@ final class Portals {
 
   /** As if none had run: their statement was undone and is run again. */
   void rewind() {
-    open.values().forEach(Portal::rewind);
+    open.values().stream().filter(portal -> portal.heldColumns() == null).forEach(Portal::rewind);
   }
 
   /** Those WITH HOLD whose rows were not read yet, before their transaction commits. */

@@ -49,7 +49,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Indexes of a table with rows, which take long: DELETE_ONLY, WRITE_ONLY, backfill in chunks,
  *       PUBLIC, a dropped one the same way back, while others go on. Each step is published to all
  *       nodes before the next, so that no two users of the table are two steps apart. An index of
- *       an empty table takes the second way.
+ *       an empty table takes the second way, and so does one that has to succeed or fail together
+ *       with something else.
  * </ul>
  */
 final class SchemaRunner {
@@ -146,10 +147,18 @@ final class SchemaRunner {
     }
     RowRewrite.requireAlone(change);
     Set<Long> knownEmpty = new TreeSet<>();
-    Set<Long> own = ownTables(before, change, knownEmpty);
+    Set<Long> own = ownTables(before, change, knownEmpty, isAlone(statement));
     CatalogSnapshot after = publicWhereOwn(change, own);
     List<SchemaWork> work = new ArrayList<>(work(change, own, sql));
-    after = retiring(before, after, work, sql);
+    List<SchemaWork.RetireIndex> dropped = new ArrayList<>();
+    CatalogSnapshot retiring = retiring(before, after, dropped, sql);
+    if (isAlone(statement)) {
+      after = retiring;
+      work.addAll(dropped);
+    } else {
+      // A unique index that is still maintained would refuse the transaction's next rows.
+      dropped.forEach(it -> fence(Set.of(it.index().tableId())));
+    }
     List<RowRewrite> rewrites =
         change.rewrites().stream()
             .map(it -> new RowRewrite(ownStatements, it, services.catalog().newId()))
@@ -170,6 +179,17 @@ final class SchemaRunner {
     if (statement instanceof Statement.RefreshMaterializedView refresh) {
       refresh(refresh);
     }
+  }
+
+  /**
+   * The transaction does one thing: if a job for that fails after the commit, nothing is left of
+   * it.
+   */
+  private boolean isAlone(Statement statement) {
+    return session.isAloneInTransaction()
+        && !(statement instanceof Statement.Alter alter
+            && (alter.actions().size() > 1
+                || alter.actions().getFirst() instanceof Statement.AlterAction.AddColumn));
   }
 
   private SchemaContext context(CatalogSnapshot catalog) {
@@ -344,16 +364,21 @@ final class SchemaRunner {
 
   /**
    * Tables that nobody else uses until the commit, to be changed and filled inside the transaction:
-   * those that it made, those whose rows the change computes, and empty ones that get an index.
+   * those that it made, those whose rows the change computes, and those that get an index which
+   * cannot be a job or, as they are empty, need not.
    *
-   * @param knownEmpty the latter are added here
+   * @param knownEmpty the empty ones are added here
    */
-  private Set<Long> ownTables(CatalogSnapshot before, SchemaChange change, Set<Long> knownEmpty) {
+  private Set<Long> ownTables(
+      CatalogSnapshot before, SchemaChange change, Set<Long> knownEmpty, boolean alone) {
     Set<Long> own = createdHere(before, change.catalog());
     Set<Long> filled = new TreeSet<>();
     change.newValues().forEach(value -> filled.add(value.tableId()));
     change.newDefaults().forEach(column -> filled.add(column.tableId()));
     change.rewrites().forEach(rewrite -> filled.add(rewrite.old().id()));
+    if (!alone) {
+      change.newIndexes().forEach(index -> filled.add(index.tableId()));
+    }
     Set<Long> read = new TreeSet<>(filled);
     change.checks().forEach(check -> read.add(check.tableId()));
     read.removeAll(own);
@@ -433,7 +458,10 @@ final class SchemaRunner {
    * of the user's, until nobody does.
    */
   private CatalogSnapshot retiring(
-      CatalogSnapshot before, CatalogSnapshot after, List<SchemaWork> work, String sql) {
+      CatalogSnapshot before,
+      CatalogSnapshot after,
+      List<SchemaWork.RetireIndex> work,
+      String sql) {
     CatalogSnapshot result = after;
     for (TableDescriptor old : before.tables(session.databaseId())) {
       TableDescriptor table = after.table(old.id()).orElse(null);
@@ -473,7 +501,7 @@ final class SchemaRunner {
     transaction.open().beginStatement();
     var _ =
         IndexBackfill.runAll(
-            new TransactionAccess(transaction.open(), false),
+            new TransactionAccess(transaction.open(), false, true),
             table,
             table.findIndex(index.indexId()).orElseThrow(),
             ownStatements.evaluation());

@@ -131,6 +131,17 @@ final class SessionSettings {
     }
   }
 
+  /** For a savepoint: what puts the settings back to what they are now. */
+  Runnable restorer() {
+    Map<String, String> then = Map.copyOf(values);
+    Map<String, @Nullable String> local = new LinkedHashMap<>(onCommit);
+    return () -> {
+      onRollback.keySet().forEach(key -> change(key, then.get(key)));
+      onCommit.clear();
+      onCommit.putAll(local);
+    };
+  }
+
   /** Outside of a transaction block each statement ends one. */
   void transactionEnded(boolean committed) {
     Map<String, @Nullable String> restore = new LinkedHashMap<>(committed ? onCommit : onRollback);

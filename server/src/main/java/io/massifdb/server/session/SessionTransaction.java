@@ -76,7 +76,8 @@ final class SessionTransaction {
       Savepoint at,
       @Nullable CatalogSnapshot catalog,
       int schemaWork,
-      int notifications) {}
+      int notifications,
+      Runnable settings) {}
 
   SessionTransaction(
       TransactionCoordinator coordinator, CatalogStore catalogStore, SessionSettings settings) {
@@ -161,6 +162,11 @@ final class SessionTransaction {
       }
       adopt(settings.get("transaction_isolation"), only);
     }
+  }
+
+  /** For the next transaction of a chain. */
+  TransactionModes modes() {
+    return new TransactionModes(settings.get("transaction_isolation"), readOnly, null);
   }
 
   private void adopt(String level, boolean only) {
@@ -354,7 +360,12 @@ final class SessionTransaction {
   void savepoint(String name) {
     savepoints.add(
         new NamedSavepoint(
-            name, open().savepoint(), changedCatalog, schemaWork.size(), notifications.mark()));
+            name,
+            open().savepoint(),
+            changedCatalog,
+            schemaWork.size(),
+            notifications.mark(),
+            settings.restorer()));
     seen();
   }
 
@@ -375,6 +386,8 @@ final class SessionTransaction {
     }
     schemaWork = new ArrayList<>(schemaWork.subList(0, savepoint.schemaWork()));
     notifications.rollbackTo(savepoint.notifications());
+    savepoint.settings().run();
+    readOnly = isOn("transaction_read_only");
     savepoints.subList(at + 1, savepoints.size()).clear();
     status = Status.BLOCK;
   }
@@ -404,7 +417,9 @@ final class SessionTransaction {
       }
       Committed committed =
           new Committed(catalogBefore, changedCatalog, List.copyOf(schemaWork), fences);
-      fences = new ArrayList<>();
+      if (changedCatalog != null) {
+        fences = new ArrayList<>(); // they stand until the change is published
+      }
       end(true);
       return committed;
     } catch (CommitAmbiguousException e) {
@@ -486,7 +501,13 @@ final class SessionTransaction {
   void fail() {
     switch (status) {
       case IMPLICIT -> rollback();
-      case BLOCK -> status = Status.FAILED;
+      case BLOCK -> {
+        status = Status.FAILED;
+        Transaction open = transaction;
+        if (open != null && savepoints.isEmpty()) {
+          open.rollback(); // nothing can save it: others need not wait for its client to say so
+        }
+      }
       case IDLE, FAILED -> {}
     }
   }

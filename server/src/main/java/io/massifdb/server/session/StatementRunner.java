@@ -330,11 +330,6 @@ final class StatementRunner {
     if (isWrittenAtOnce(portal, plan, maxRows, evaluation, encoder)) {
       return;
     }
-    ResultCursor cursor = portal.cursor();
-    if (cursor == null) {
-      cursor = open(plan, evaluation);
-      portal.open(cursor);
-    }
     boolean more = repeatStatement(portal, plan, evaluation, encoder, maxRows);
     ResultCursor ended = portal.cursor();
     if (more) {
@@ -389,9 +384,7 @@ final class StatementRunner {
     if (bound == null) {
       return false;
     }
-    touch(plan.tables());
-    Transaction open = transaction.open();
-    open.beginStatement();
+    Transaction open = beginStatement(plan.tables());
     if (!(open.writeAndCommit(bound.key(), bound.program())
         instanceof PointWriteResult.Done(long rows, byte[] output))) {
       return false;
@@ -406,7 +399,7 @@ final class StatementRunner {
     return true;
   }
 
-  /** READ COMMITTED: a conflict inside the statement repeats it with a fresh snapshot. */
+  /** At READ COMMITTED, and in a first statement, a conflict repeats it with a fresh snapshot. */
   private boolean repeatStatement(
       Portal portal,
       PlannedStatement plan,
@@ -414,6 +407,7 @@ final class StatementRunner {
       ResultEncoder encoder,
       int maxRows) {
     long mark = writer.mark();
+    boolean resumed = portal.cursor() != null; // then the client has some of its rows
     for (int repeats = 0; ; repeats++) {
       ResultCursor cursor = portal.cursor();
       if (cursor == null) {
@@ -428,7 +422,7 @@ final class StatementRunner {
         return more;
       } catch (StatementRetryException e) {
         // What only a later statement of ours met cannot be repeated by repeating this one.
-        if (written || repeats >= STATEMENT_REPEATS_MAX || !writer.rewind(mark)) {
+        if (written || resumed || repeats >= STATEMENT_REPEATS_MAX || !writer.rewind(mark)) {
           throw e;
         }
         portal.close();
@@ -463,14 +457,16 @@ final class StatementRunner {
    * @param guards what is read is validated at commit at every isolation level
    */
   ResultCursor open(PlannedStatement plan, EvaluationContext evaluation, boolean guards) {
-    touch(plan.tables());
-    transaction.open().beginStatement();
-    transaction.applyLockTimeout();
+    beginStatement(plan.tables());
     return Executor.execute(plan.plan(), context(evaluation, null, guards));
   }
 
-  private void touch(Set<Long> tables) {
+  private Transaction beginStatement(Set<Long> tables) {
     transaction.touch(tables, session::checkCancelled);
+    Transaction open = transaction.open();
+    open.beginStatement();
+    transaction.applyLockTimeout();
+    return open;
   }
 
   private ExecutionContext context(
@@ -521,8 +517,7 @@ final class StatementRunner {
     Set<Long> tables = new TreeSet<>();
     tables.add(plan.table().tableId());
     plan.references().forEach(reference -> tables.add(reference.parent().tableId()));
-    touch(tables);
-    transaction.open().beginStatement();
+    beginStatement(tables);
     try (ResultCursor cursor =
         Executor.execute(plan, context(evaluation(List.of()), null, false))) {
       cursor.drain();
@@ -566,11 +561,19 @@ final class StatementRunner {
   void runProfiled(PlannedStatement plan, PlanProfile profile) {
     requireRights(plan);
     requireWritable(plan);
-    touch(plan.tables());
-    transaction.open().beginStatement();
+    Transaction open = beginStatement(plan.tables());
     ExecutionContext context = context(evaluation(List.of()), profile, false);
-    try (ResultCursor cursor = Executor.execute(plan.plan(), context)) {
-      cursor.drain();
+    open.observe(profile::add);
+    try {
+      try (ResultCursor cursor = Executor.execute(plan.plan(), context)) {
+        cursor.drain();
+        consequences(cursor.references());
+      }
+      if (session.isAloneInTransaction()) {
+        commit(); // the writes leave the gateway only now
+      }
+    } finally {
+      open.observe(null);
     }
   }
 

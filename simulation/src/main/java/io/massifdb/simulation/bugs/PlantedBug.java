@@ -154,6 +154,9 @@ public enum PlantedBug {
       "a refresh overlooks intents of others",
       no("rangestore.replica.ReadEvaluation", "foreignIntents")),
   READ_SPANS_LOST("a transaction forgets what it read", no("txnlayer.ReadSpans", "add")),
+  PARENT_NOT_LOOKED_FOR(
+      "a commit that moves takes the rows that it refers to for present",
+      yes("txnlayer.Refresher", "areStillPresent")),
   SAVEPOINT_NOT_TRUNCATED(
       "rolling back to a savepoint keeps the writes", no("txnlayer.WriteBuffer", "truncate")),
   OWN_WRITES_INVISIBLE(
@@ -231,6 +234,7 @@ public enum PlantedBug {
     List<WorkloadKind> able =
         switch (this) {
           case EXPIRY_NOT_CHECKED, CHANGE_DOES_NOT_WAIT, OLD_DEFINITION_USED -> List.of(DDL);
+          case PARENT_NOT_LOOKED_FOR -> List.of(WorkloadKind.REFERENCES);
           case PLAN_OF_OLD_TABLE -> List.of(DDL, DDL_COLUMNS, TRUNCATE);
           case SCAN_IGNORES_INTENTS -> List.of(RANGES, BANK_INDEX, SETS);
           case OLD_INDEX_ENTRIES_STAY -> List.of(SETS, DDL);

@@ -13,6 +13,13 @@ import java.util.TreeMap;
  * counter is between the increments acknowledged and those that may have happened.
  */
 final class CounterWorkload implements Workload {
+  /** In one request; and with the row read before it is locked. */
+  private static final List<String> INCREMENTS =
+      List.of(
+          "UPDATE counters SET n = n + 1 WHERE id = $1 RETURNING n",
+          "UPDATE counters c SET n = c.n + 1 FROM counters o WHERE o.id = c.id AND o.id = $1"
+              + " RETURNING c.n");
+
   private final Isolation isolation;
   private final int counters;
   private final List<Counter> all = new ArrayList<>();
@@ -67,7 +74,7 @@ final class CounterWorkload implements Workload {
       fate =
           actor.alone(
               answer -> taken[0] = number(answer),
-              "UPDATE counters SET n = n + 1 WHERE id = $1 RETURNING n",
+              INCREMENTS.get(actor.random().nextInt(INCREMENTS.size())),
               id);
     } else {
       fate =

@@ -27,7 +27,11 @@ public enum WorkloadKind {
   /** The set while columns of its table come and go. */
   DDL_COLUMNS,
   /** The set while its table is truncated. */
-  TRUNCATE;
+  TRUNCATE,
+  /** Jobs that workers take with SKIP LOCKED. */
+  QUEUE,
+  /** Rows that refer to others, which change and go. */
+  REFERENCES;
 
   /** A workload with the details drawn. */
   public Workload draw(SeededRandom random) {
@@ -49,6 +53,8 @@ public enum WorkloadKind {
       case LONG_FORK -> new InsertWorkload(Reading.LONG_FORK, isolation, random);
       case SEQUENTIAL -> new InsertWorkload(Reading.SEQUENTIAL, isolation, random);
       case MONOTONIC -> new CounterWorkload(isolation, random);
+      case QUEUE -> new QueueWorkload(isolation);
+      case REFERENCES -> new ReferenceWorkload(isolation);
       case SETS -> new SetWorkload(SetWorkload.Changes.NONE);
       case DDL -> new SetWorkload(SetWorkload.Changes.INDEXES);
       case DDL_COLUMNS -> new SetWorkload(SetWorkload.Changes.COLUMNS);

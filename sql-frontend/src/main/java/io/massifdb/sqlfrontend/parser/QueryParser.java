@@ -5,7 +5,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TypeKind;
-import io.massifdb.sqlfrontend.parser.Statement.RowLock;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammar;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.parser.generated.Token;
@@ -31,7 +30,7 @@ class QueryParser extends MassifGrammar {
   final String sql;
   private final List<SqlToken> tokens;
   private final int to;
-  private final List<RowLock> locks = new ArrayList<>();
+
   private @Nullable Into into;
   private int parameterCount;
   private @Nullable Changes changes;
@@ -57,13 +56,6 @@ class QueryParser extends MassifGrammar {
 
   int parameterCount() {
     return parameterCount;
-  }
-
-  /// The locking clauses read since the last call.
-  List<RowLock> takeLocks() {
-    List<RowLock> taken = List.copyOf(locks);
-    locks.clear();
-    return taken;
   }
 
   /// `INTO name` of a SELECT.
@@ -600,34 +592,8 @@ class QueryParser extends MassifGrammar {
   }
 
   @Override
-  protected void lockingClause() throws ParseException {
-    RowLock.Strength strength;
-    if (accept("update")) {
-      strength = RowLock.Strength.UPDATE;
-    } else if (accept("share")) {
-      strength = RowLock.Strength.SHARE;
-    } else if (accept("no", "key")) {
-      expect("update");
-      strength = RowLock.Strength.NO_KEY_UPDATE;
-    } else if (accept("key")) {
-      expect("share");
-      strength = RowLock.Strength.KEY_SHARE;
-    } else {
-      throw syntaxError(peek(1));
-    }
-    List<SqlIdentifier> tables = new ArrayList<>();
-    if (accept("of")) {
-      do {
-        tables.add(CompoundIdentifier());
-      } while (accept(COMMA));
-    }
-    RowLock.Wait wait = RowLock.Wait.BLOCK;
-    if (accept("nowait")) {
-      wait = RowLock.Wait.NOWAIT;
-    } else if (accept("skip", "locked")) {
-      wait = RowLock.Wait.SKIP_LOCKED;
-    }
-    locks.add(new RowLock(strength, List.copyOf(tables), wait));
+  protected void lockingClause(SqlNode query) throws ParseException {
+    LockingClause.read(this).applyTo(query);
   }
 
   @Override

@@ -26,29 +26,7 @@ public sealed interface Statement {
   // ---- queries and changes of rows
 
   /// SELECT, VALUES, TABLE, set operations, with all their clauses.
-  ///
-  /// @param locks the FOR UPDATE clauses, in their order
-  record Query(SqlNode node, List<RowLock> locks) implements Statement {}
-
-  /// One FOR UPDATE / FOR SHARE clause.
-  ///
-  /// @param tables the aliases behind OF; empty means all tables of the query
-  record RowLock(Strength strength, List<SqlIdentifier> tables, Wait waiting) {
-    /// How strong the lock is.
-    public enum Strength {
-      UPDATE,
-      NO_KEY_UPDATE,
-      SHARE,
-      KEY_SHARE
-    }
-
-    /// What to do when somebody else has a lock.
-    public enum Wait {
-      BLOCK,
-      NOWAIT,
-      SKIP_LOCKED
-    }
-  }
+  record Query(SqlNode node) implements Statement {}
 
   /// What WITH CHECK OPTION of a view demands of new rows, once a change of the view has become one
   /// of its table.

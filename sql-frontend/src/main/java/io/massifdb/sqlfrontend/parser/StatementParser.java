@@ -149,9 +149,7 @@ final class StatementParser {
   }
 
   private Query readQuery() throws ParseException {
-    in.takeLocks();
-    SqlNode node = in.QueryExpression();
-    return new Query(node, in.takeLocks());
+    return new Query(in.QueryExpression());
   }
 
   private Statement change(SqlToken verb, @Nullable SqlNodeList with) throws ParseException {
@@ -164,7 +162,6 @@ final class StatementParser {
   }
 
   private Statement with() throws ParseException {
-    in.takeLocks();
     SqlNodeList list = in.WithList();
     SqlToken verb = in.peek(1);
     if (verb.is("insert") || verb.is("update") || verb.is("delete")) {
@@ -175,7 +172,7 @@ final class StatementParser {
     }
     SqlNode query = in.SetExpression();
     SqlNode node = in.OrderAndLimit(new SqlWith(list.getParserPosition(), list, query));
-    return new Query(node, in.takeLocks());
+    return new Query(node);
   }
 
   // ---- pieces that several statements share

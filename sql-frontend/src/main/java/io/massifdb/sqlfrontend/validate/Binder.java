@@ -7,20 +7,13 @@ import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.parser.Statement;
-import io.massifdb.sqlfrontend.parser.Statement.RowLock;
-import io.massifdb.sqlfrontend.validate.BoundStatement.LockedTable;
 import io.massifdb.sqlfrontend.validate.BoundStatement.RowExpressions;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlJoin;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
-import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.util.SqlShuttle;
 
 /// Binds statements that read or change rows. A change becomes a query that gives the rows to
@@ -41,30 +34,14 @@ public final class Binder {
       return new StatementSteps(context, parameters).bind(statement);
     }
     return switch (statement) {
-      case Statement.Query query -> select(query, context, parameters);
+      case Statement.Query query ->
+          new BoundStatement.Select(Validator.validate(query.node(), context, parameters));
       case Statement.Insert insert -> new InsertBinder(insert, context, parameters).bind();
       case Statement.Update update -> new UpdateBinder(context, parameters).bind(update);
       case Statement.Delete delete -> new UpdateBinder(context, parameters).bind(delete);
       case Statement.Merge merge -> new MergeBinder(merge, context, parameters).bind();
       default -> throw new AssertionError("not a statement over rows: " + statement.getClass());
     };
-  }
-
-  private static BoundStatement select(
-      Statement.Query query, ValidationContext context, Parameters parameters) {
-    List<LockedTable> locks = new ArrayList<>();
-    SqlException problem = null;
-    try {
-      locks.addAll(locks(query, context));
-    } catch (SqlException e) {
-      // What is wrong with the query itself is said first.
-      problem = e;
-    }
-    ValidatedQuery validated = Validator.validate(query.node(), context, parameters);
-    if (problem != null) {
-      throw problem;
-    }
-    return new BoundStatement.Select(validated, locks);
   }
 
   /// Binds expressions over a row of a table: checks, defaults, predicates of indexes.
@@ -148,86 +125,5 @@ public final class Binder {
                 check.view(),
                 rowExpressions(table, alias, List.of(check.condition()), context, parameters)))
         .toList();
-  }
-
-  // ---- row locks
-
-  private static List<LockedTable> locks(Statement.Query query, ValidationContext context) {
-    List<LockedTable> locked = new ArrayList<>();
-    for (RowLock lock : query.locks()) {
-      SqlNode core = core(query.node());
-      if (!(core instanceof SqlSelect select) || select.isDistinct() || select.getGroup() != null) {
-        String clause =
-            core instanceof SqlSelect select
-                ? select.isDistinct() ? "DISTINCT clause" : "GROUP BY clause"
-                : "UNION/INTERSECT/EXCEPT";
-        throw new SqlException(
-            SqlState.FEATURE_NOT_SUPPORTED,
-            "FOR " + lock.strength().name().replace('_', ' ') + " is not allowed with " + clause);
-      }
-      if (select.getFrom() != null) {
-        collect(select.getFrom(), lock, context, locked);
-      }
-      for (SqlIdentifier wanted : lock.tables()) {
-        boolean found = locked.stream().anyMatch(it -> it.alias().equals(wanted.names.getLast()));
-        if (!found) {
-          throw Errors.at(
-              new SqlException(
-                  SqlState.UNDEFINED_TABLE,
-                  "relation \""
-                      + wanted
-                      + "\" in FOR "
-                      + lock.strength().name().replace('_', ' ')
-                      + " clause not found in FROM clause"),
-              wanted);
-        }
-      }
-    }
-    return locked;
-  }
-
-  private static SqlNode core(SqlNode query) {
-    return switch (query) {
-      case SqlOrderBy order -> core(order.query);
-      case SqlWith with -> core(with.body);
-      default -> query;
-    };
-  }
-
-  private static void collect(
-      SqlNode from, RowLock lock, ValidationContext context, List<LockedTable> locked) {
-    switch (from) {
-      case SqlJoin join -> {
-        collect(join.getLeft(), lock, context, locked);
-        collect(join.getRight(), lock, context, locked);
-      }
-      case SqlIdentifier name -> table(name, name.names.getLast(), lock, context, locked);
-      case SqlCall call when call.getKind() == SqlKind.AS -> {
-        if (call.operand(0) instanceof SqlIdentifier name) {
-          String alias = ((SqlIdentifier) call.operand(1)).getSimple();
-          table(name, alias, lock, context, locked);
-        }
-      }
-      default -> {}
-    }
-  }
-
-  private static void table(
-      SqlIdentifier name,
-      String alias,
-      RowLock lock,
-      ValidationContext context,
-      List<LockedTable> locked) {
-    boolean wanted =
-        lock.tables().isEmpty()
-            || lock.tables().stream().anyMatch(it -> it.names.getLast().equals(alias));
-    if (wanted) {
-      QueryTrees.find(name, context)
-          .filter(table -> !table.isView())
-          .ifPresent(table -> {
-            context.scope().locks(table);
-            locked.add(new LockedTable(table, alias, lock.strength(), lock.waiting()));
-          });
-    }
   }
 }

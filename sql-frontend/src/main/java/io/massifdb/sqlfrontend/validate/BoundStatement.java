@@ -3,7 +3,6 @@ package io.massifdb.sqlfrontend.validate;
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
-import io.massifdb.sqlfrontend.parser.Statement.RowLock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,19 +17,13 @@ public sealed interface BoundStatement {
   /// Types of the statement's parameters.
   List<SqlType> parameterTypes();
 
-  /// @param locks FOR UPDATE and the like with the names resolved to tables
-  record Select(ValidatedQuery query, List<LockedTable> locks) implements BoundStatement {
+  /// A query.
+  record Select(ValidatedQuery query) implements BoundStatement {
     @Override
     public List<SqlType> parameterTypes() {
       return query.parameterTypes();
     }
   }
-
-  /// A table of the query whose rows are locked.
-  ///
-  /// @param alias the name by which the query calls it
-  record LockedTable(
-      TableDescriptor table, String alias, RowLock.Strength strength, RowLock.Wait waiting) {}
 
   /// @param source gives one column for each of `columnIds`, already of that column's type
   /// @param columnIds all columns of the table that an insert writes, in the table's order;

@@ -5,9 +5,7 @@ import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.parser.Statement.MergeAction;
 import io.massifdb.sqlfrontend.parser.Statement.MergeClause;
-import io.massifdb.sqlfrontend.parser.Statement.RowLock;
 import io.massifdb.sqlfrontend.parser.TreeCopy;
-import io.massifdb.sqlfrontend.validate.BoundStatement.LockedTable;
 import io.massifdb.sqlfrontend.validate.BoundStatement.Once;
 import io.massifdb.sqlfrontend.validate.BoundStatement.Outcome;
 import io.massifdb.sqlfrontend.validate.BoundStatement.Step;
@@ -68,15 +66,11 @@ final class MergeBinder {
     }
     SqlNode query = QueryTrees.with(merge.with(), QueryTrees.select(items, joined(), null));
     ValidatedQuery rows = Validator.validate(query, context, parameters);
-    LockedTable lock =
-        new LockedTable(table, alias.getSimple(), RowLock.Strength.UPDATE, RowLock.Wait.BLOCK);
     StoredRows stored = StoredRows.of("merge#" + context.stored().size(), rows.columns());
     List<Step> steps = new ArrayList<>();
     steps.add(
         new Step(
-            stored.name(),
-            new BoundStatement.Select(rows, List.of(lock)),
-            new Once(actionColumn, keyColumns())));
+            stored.name(), new BoundStatement.Select(rows), new Once(actionColumn, keyColumns())));
     ValidationContext known = context.withStored(stored);
     BoundStatement body = null;
     for (int i = 0; i < merge.clauses().size(); i++) {
@@ -98,7 +92,7 @@ final class MergeBinder {
         merge.source(),
         SqlLiteral.createBoolean(false, POS),
         JoinType.LEFT.symbol(POS),
-        QueryTrees.table(table, alias, context),
+        QueryTrees.lockedTable(table, alias, context),
         JoinConditionType.ON.symbol(POS),
         merge.condition());
   }

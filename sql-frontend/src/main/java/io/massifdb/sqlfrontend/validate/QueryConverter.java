@@ -2,6 +2,8 @@ package io.massifdb.sqlfrontend.validate;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.parser.LockedName;
+import io.massifdb.sqlfrontend.parser.RowLock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -9,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.plan.RelOptTable;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.prepare.Prepare;
 import org.apache.calcite.rel.RelNode;
@@ -16,6 +19,7 @@ import org.apache.calcite.rel.RelRoot;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.RelFactories;
+import org.apache.calcite.rel.hint.RelHint;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalIntersect;
@@ -72,6 +76,9 @@ final class QueryConverter extends SqlToRelConverter {
 
   /// The sub-query that Calcite shall convert now.
   private @Nullable SqlNode passing;
+
+  /// Of the item of FROM that is being converted.
+  private @Nullable RowLock lock;
 
   QueryConverter(SqlValidator validator, RelOptCluster cluster, Config config) {
     super(
@@ -182,6 +189,7 @@ final class QueryConverter extends SqlToRelConverter {
     if (join) {
       joins.push(start);
     }
+    lock = from instanceof LockedName name ? name.lock() : null;
     super.convertFrom(board, from, names);
     position = start + board.root().getRowType().getFieldCount();
     if (join) {
@@ -194,6 +202,12 @@ final class QueryConverter extends SqlToRelConverter {
     if (alias != null) {
       items.add(new Item(alias, start));
     }
+  }
+
+  @Override
+  public RelNode toRel(RelOptTable table, List<RelHint> hints) {
+    RelNode relation = super.toRel(table, hints);
+    return lock == null ? relation : LockingScan.allOf(relation, lock);
   }
 
   /// A join whose right side reads its left.

@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.parser.ChangeNode;
 import io.massifdb.sqlfrontend.parser.DistinctOn;
+import io.massifdb.sqlfrontend.parser.LockedName;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import io.massifdb.sqlfrontend.parser.TypeNameSpec;
 import io.massifdb.sqlfrontend.parser.WindowFilter;
@@ -78,6 +79,9 @@ final class QueryRewrites extends SqlShuttle {
   public @Nullable SqlNode visit(SqlIdentifier id) {
     if (id instanceof ChangeNode change) {
       throw StatementSteps.misplaced(change);
+    }
+    if (id instanceof LockedName locked && locked.isWritten()) {
+      QueryTrees.find(id, context).ifPresent(context.scope()::locks);
     }
     return super.visit(id);
   }

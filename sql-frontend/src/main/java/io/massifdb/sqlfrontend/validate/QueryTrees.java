@@ -8,6 +8,7 @@ import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
 import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.sqlfrontend.parser.LockedName;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
@@ -35,7 +36,7 @@ final class QueryTrees {
 
   /// A fresh tree of a view's text; the validator uses trees up.
   static SqlNode ofView(String query) {
-    if (SqlParser.parseOne(query).statement() instanceof Statement.Query(SqlNode node, _)) {
+    if (SqlParser.parseOne(query).statement() instanceof Statement.Query(SqlNode node)) {
       return node;
     }
     throw new AssertionError("a view is a query: " + query);
@@ -120,6 +121,14 @@ final class QueryTrees {
     SqlNode name = new SqlIdentifier(List.of(schema, table.name()), pos);
     SqlIdentifier as = alias == null ? new SqlIdentifier(table.name(), pos) : alias;
     return SqlStdOperatorTable.AS.createCall(pos, name, as);
+  }
+
+  /// As [#table], for the query that finds the rows which a statement changes.
+  static SqlNode lockedTable(
+      TableDescriptor table, @Nullable SqlIdentifier alias, ValidationContext context) {
+    SqlCall named = (SqlCall) table(table, alias, context);
+    named.setOperand(0, LockedName.byChange(named.operand(0)));
+    return named;
   }
 
   static SqlIdentifier reference(String alias, TableDescriptor table, ColumnDescriptor column) {

@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.sqlfrontend.parser.LockedName;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.parser.Statement;
 import java.util.ArrayList;
@@ -37,14 +38,13 @@ record SimpleView(
     if (sql == null
         || !(SqlParser.parseOne(sql).statement() instanceof Statement.Query query)
         || !(query.node() instanceof SqlSelect select)
-        || !query.locks().isEmpty()
         || !isPlain(select)) {
       return null;
     }
     SqlNode from = select.getFrom();
     SqlNode relation =
         from != null && from.getKind() == SqlKind.AS ? ((SqlCall) from).operand(0) : from;
-    if (!(relation instanceof SqlIdentifier base)) {
+    if (!(relation instanceof SqlIdentifier base) || base instanceof LockedName) {
       return null;
     }
     TableDescriptor below = QueryTrees.find(base, context).orElse(null);

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.expression.FunctionLibrary;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
@@ -17,6 +18,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -43,8 +45,20 @@ final class StatementSteps {
 
   private static boolean changes(Statement statement) {
     SqlNodeList with = with(statement);
-    return with != null
-        && with.stream().anyMatch(it -> ((SqlWithItem) it).query instanceof ChangeNode);
+    return with != null && with.stream().anyMatch(it -> stepOf((SqlWithItem) it) != null);
+  }
+
+  /// What runs once, however often it is read: a change, or a query that would not give the same
+  /// rows again. Null for one that may be put in wherever it is read.
+  private static @Nullable Statement stepOf(SqlWithItem item) {
+    if (item.query instanceof ChangeNode change) {
+      return change.statement();
+    }
+    boolean isVolatile =
+        !item.recursive.booleanValue()
+            && SqlUtil.containsCall(
+                item.query, call -> FunctionLibrary.isVolatile(call.getOperator().getName()));
+    return isVolatile ? new Statement.Query(item.query) : null;
   }
 
   BoundStatement bind(Statement statement) {
@@ -62,8 +76,9 @@ final class StatementSteps {
     }
     for (SqlNode node : with) {
       SqlWithItem item = (SqlWithItem) node;
-      if (item.query instanceof ChangeNode change) {
-        step(item, change.statement(), kept, steps);
+      Statement own = stepOf(item);
+      if (own != null) {
+        step(item, own, kept, steps);
       } else {
         kept.add(item);
       }
@@ -142,7 +157,7 @@ final class StatementSteps {
       case Statement.Merge it ->
           new Statement.Merge(
               it.table(), it.alias(), it.source(), it.condition(), it.clauses(), with);
-      case Statement.Query it -> new Statement.Query(replaced(it.node(), with), it.locks());
+      case Statement.Query it -> new Statement.Query(replaced(it.node(), with));
       default -> throw new AssertionError("no statement with WITH: " + statement.getClass());
     };
   }
@@ -192,7 +207,7 @@ final class StatementSteps {
         Validator.validate(QueryTrees.with(copy, query), context.withStored(rows), parameters);
     return new BoundStatement.WithSteps(
         List.of(new Step(rows.name(), changed, null)),
-        new BoundStatement.Select(body, List.of()),
+        new BoundStatement.Select(body),
         Outcome.FIRST_STEP,
         parameters.all());
   }

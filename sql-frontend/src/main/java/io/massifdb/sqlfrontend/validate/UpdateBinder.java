@@ -44,7 +44,7 @@ final class UpdateBinder {
         JoinedColumns.of(update.from(), update.with(), update.returning(), context);
     items.addAll(others.items());
     others.noteReads(update.returning(), context);
-    SqlNode from = joined(QueryTrees.table(table, update.alias(), context), update.from());
+    SqlNode from = joined(QueryTrees.lockedTable(table, update.alias(), context), update.from());
     SqlNode query = QueryTrees.with(update.with(), QueryTrees.select(items, from, update.where()));
     ValidatedQuery validated = Validator.validate(query, context, parameters);
     RowExpressions returning = returning(table, update.alias(), update.returning(), others);
@@ -67,7 +67,7 @@ final class UpdateBinder {
     List<SqlNode> items = oldColumns(table, delete.alias());
     items.addAll(others.items());
     others.noteReads(delete.returning(), context);
-    SqlNode from = joined(QueryTrees.table(table, delete.alias(), context), delete.using());
+    SqlNode from = joined(QueryTrees.lockedTable(table, delete.alias(), context), delete.using());
     SqlNode query = QueryTrees.with(delete.with(), QueryTrees.select(items, from, delete.where()));
     ValidatedQuery validated = Validator.validate(query, context, parameters);
     RowExpressions returning = returning(table, delete.alias(), delete.returning(), others);

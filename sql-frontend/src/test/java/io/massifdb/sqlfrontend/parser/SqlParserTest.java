@@ -11,6 +11,10 @@ import io.massifdb.expression.SqlType;
 import io.massifdb.testkit.script.ScriptRunner;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlSelect;
 import org.junit.jupiter.api.Test;
 
 final class SqlParserTest {
@@ -162,12 +166,9 @@ final class SqlParserTest {
     Statement.Query query =
         (Statement.Query)
             one("select * from t a offset 2 limit 3 for no key update of a skip locked");
-    assertThat(query.locks())
-        .singleElement()
-        .satisfies(lock -> {
-          assertThat(lock.strength()).isEqualTo(Statement.RowLock.Strength.NO_KEY_UPDATE);
-          assertThat(lock.waiting()).isEqualTo(Statement.RowLock.Wait.SKIP_LOCKED);
-        });
+    SqlCall table = (SqlCall) ((SqlSelect) ((SqlOrderBy) query.node()).query).getFrom();
+    assertThat(Objects.requireNonNull(table).<LockedName>operand(0).lock())
+        .isEqualTo(new RowLock(RowLock.Strength.NO_KEY_UPDATE, RowLock.Wait.SKIP_LOCKED));
     assertThat(query.node().toString()).contains("OFFSET 2 ROWS").contains("NEXT 3 ROWS");
   }
 }

@@ -109,13 +109,7 @@ final class BindingScriptTest {
 
   private static String show(BoundStatement statement) {
     return switch (statement) {
-      case BoundStatement.Select select -> {
-        String locks =
-            select.locks().stream()
-                .map(it -> "lock " + it.alias() + " " + it.strength() + " " + it.waiting() + "\n")
-                .collect(Collectors.joining());
-        yield show(select.query()) + locks;
-      }
+      case BoundStatement.Select select -> show(select.query());
       case BoundStatement.Insert insert ->
           "insert into columns "
               + insert.columnIds()

@@ -20,9 +20,12 @@ import java.util.TreeMap;
  * the report that closed the cycle came from there. Sans-IO; not thread-safe.
  */
 final class DeadlockDetector {
+  private static final int SWEEPS_PER_LIFETIME = 8;
+
   private final long edgeNanos;
   private final TreeMap<TransactionId, Map<TransactionId, Long>> waitsFor = new TreeMap<>();
   private final TreeMap<TransactionId, Long> victims = new TreeMap<>();
+  private long sweptNanos;
 
   DeadlockDetector(long edgeNanos) {
     this.edgeNanos = edgeNanos;
@@ -32,16 +35,20 @@ final class DeadlockDetector {
   Set<TransactionId> report(List<Edge> edges, long nowNanos) {
     expire(nowNanos);
     Set<TransactionId> waiters = new LinkedHashSet<>();
+    // Most reports repeat the last, and only a new edge can close a cycle.
+    Set<TransactionId> withNewEdge = new LinkedHashSet<>();
     for (Edge edge : edges) {
       if (edge.waiter().equals(edge.holder())) {
         continue;
       }
       waiters.add(edge.waiter());
-      waitsFor
-          .computeIfAbsent(edge.waiter(), _ -> new LinkedHashMap<>())
-          .put(edge.holder(), nowNanos + edgeNanos);
+      Map<TransactionId, Long> holders =
+          waitsFor.computeIfAbsent(edge.waiter(), _ -> new LinkedHashMap<>());
+      if (holders.put(edge.holder(), nowNanos + edgeNanos) == null) {
+        withNewEdge.add(edge.waiter());
+      }
     }
-    for (TransactionId waiter : waiters) {
+    for (TransactionId waiter : withNewEdge) {
       breakCycles(waiter, nowNanos);
     }
     waiters.retainAll(victims.keySet());
@@ -92,7 +99,12 @@ final class DeadlockDetector {
     return path;
   }
 
+  /** Not at each report: long queues have thousands of edges. */
   private void expire(long nowNanos) {
+    if (Math.abs(nowNanos - sweptNanos) < edgeNanos / SWEEPS_PER_LIFETIME) {
+      return;
+    }
+    sweptNanos = nowNanos;
     waitsFor.values().forEach(holders -> holders.values().removeIf(end -> end - nowNanos <= 0));
     waitsFor.values().removeIf(Map::isEmpty);
     victims.values().removeIf(end -> end - nowNanos <= 0);

@@ -20,11 +20,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The oracle on one node; serves while {@link LeaseView} says that the node holds the system
@@ -45,9 +48,12 @@ public final class OracleServer {
 
   private static final Duration WINDOW_BUDGET = Duration.ofSeconds(5);
 
+  private static final Logger LOG = LoggerFactory.getLogger(OracleServer.class);
+
   private final LeaseView lease;
   private final KvSender sender;
   private final Clock clock;
+  private final VoterClocks voters;
   private final Scheduler scheduler;
   private final TimestampOracle core;
   private final ReentrantLock lock = new ReentrantLock();
@@ -55,23 +61,27 @@ public final class OracleServer {
   private final LongAdder drawnHere = new LongAdder();
   private final Map<NodeId, LongAdder> drawnElsewhere = new ConcurrentHashMap<>();
   private boolean extending;
+  private boolean jumpTold;
 
   public OracleServer(
       LeaseView lease,
       KvSender sender,
       Clock clock,
+      VoterClocks voters,
       Scheduler scheduler,
       long windowMillis,
       long jumpMillisMax) {
     this.lease = lease;
     this.sender = sender;
     this.clock = clock;
+    this.voters = voters;
     this.scheduler = scheduler;
     this.core = new TimestampOracle(windowMillis, jumpMillisMax);
   }
 
-  public OracleServer(LeaseView lease, KvSender sender, Clock clock, Scheduler scheduler) {
-    this(lease, sender, clock, scheduler, WINDOW_MILLIS, JUMP_MILLIS_MAX);
+  public OracleServer(
+      LeaseView lease, KvSender sender, Clock clock, VoterClocks voters, Scheduler scheduler) {
+    this(lease, sender, clock, voters, scheduler, WINDOW_MILLIS, JUMP_MILLIS_MAX);
   }
 
   /** Serves channel ORACLE; {@code leaderHint} guesses where the lease is. */
@@ -85,9 +95,10 @@ public final class OracleServer {
         return;
       }
       drawnElsewhere.computeIfAbsent(from, _ -> new LongAdder()).add(count);
-      LeaderReply fast = tryDraw(count);
+      CompletableFuture<LeaderReply> fast = tryDraw(count);
       if (fast != null) {
-        reply.ok(MessageCodec.encode(withHint(fast, leaderHint)));
+        var _ =
+            fast.thenAccept(drawn -> reply.ok(MessageCodec.encode(withHint(drawn, leaderHint))));
         return;
       }
       scheduler.spawn(
@@ -119,13 +130,10 @@ public final class OracleServer {
   }
 
   private LeaderReply drawPatiently(int count, Deadline deadline) {
-    if (count < 1 || count > COUNT_MAX) {
-      return new LeaderReply.Unavailable("a draw of " + count + " timestamps");
-    }
     while (true) {
-      LeaderReply reply = tryDraw(count);
+      CompletableFuture<LeaderReply> reply = tryDraw(count);
       if (reply != null) {
-        return reply;
+        return awaited(reply, deadline);
       }
       LeaderReply failure = moveWindow(deadline);
       if (failure != null) {
@@ -135,6 +143,17 @@ public final class OracleServer {
         return new LeaderReply.Unavailable("the oracle's window could not be moved in time");
       }
     }
+  }
+
+  private LeaderReply awaited(CompletableFuture<LeaderReply> reply, Deadline deadline) {
+    try {
+      if (reply.isDone() || clock.await(reply, deadline.remaining())) {
+        return reply.join();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return new LeaderReply.Unavailable("no quorum confirmed the oracle in time");
   }
 
   /** An operator accepts the wall clock up to this point after a jump. */
@@ -148,13 +167,14 @@ public final class OracleServer {
   }
 
   /** Without blocking; null when the window must move first. */
-  private @Nullable LeaderReply tryDraw(int count) {
+  private @Nullable CompletableFuture<LeaderReply> tryDraw(int count) {
     if (count < 1 || count > COUNT_MAX) {
-      return new LeaderReply.Unavailable("a draw of " + count + " timestamps");
+      return CompletableFuture.completedFuture(
+          new LeaderReply.Unavailable("a draw of " + count + " timestamps"));
     }
     OptionalLong term = lease.leaseTerm(RangeId.SYSTEM);
     if (term.isEmpty()) {
-      return new LeaderReply.NotLeader(null);
+      return CompletableFuture.completedFuture(new LeaderReply.NotLeader(null));
     }
     Draw draw;
     boolean extend;
@@ -172,18 +192,21 @@ public final class OracleServer {
     }
     // The linearization point: whoever holds the lease now issued these values.
     if (!lease.leaseTerm(RangeId.SYSTEM).equals(term)) {
-      return new LeaderReply.NotLeader(null);
+      return CompletableFuture.completedFuture(new LeaderReply.NotLeader(null));
     }
     return switch (draw) {
-      case Draw.Issued(Timestamp first, int issued) -> new LeaderReply.Drawn(first, issued);
-      case Draw.JumpRefused(String message) -> new LeaderReply.Unavailable(message);
+      case Draw.Issued(Timestamp first, int issued) ->
+          lease
+              .confirmLeadership(RangeId.SYSTEM, term.getAsLong())
+              .thenApply(leads ->
+                  leads ? new LeaderReply.Drawn(first, issued) : new LeaderReply.NotLeader(null));
       case Draw.WindowNeeded() -> null;
     };
   }
 
   /** Called with the lock held. */
   private long presentMillis() {
-    return core.presentMillis(clock.wallMillis(), clock.monotonicNanos());
+    return core.presentMillis(voters.wallMillis(), clock.monotonicNanos());
   }
 
   private void extend() {
@@ -210,6 +233,10 @@ public final class OracleServer {
       if (!stillNeeded(term.getAsLong())) {
         return null; // the one before us moved it
       }
+      OptionalLong latestMillis = voters.compare();
+      if (latestMillis.isEmpty()) {
+        return new LeaderReply.Unavailable("too few voters told the oracle their time");
+      }
       Answer read = sender.send(new Request.MetaGet(Keys.ORACLE_WINDOW), deadline.remaining());
       if (!(read instanceof Answer.Value value)) {
         return new LeaderReply.Unavailable("reading the oracle's window: " + read);
@@ -217,7 +244,7 @@ public final class OracleServer {
       byte @Nullable [] present = value.value();
       Timestamp durable =
           present == null ? Timestamp.ZERO : new Timestamp(ByteBuffer.wrap(present).getLong());
-      return extendFrom(term.getAsLong(), present, durable, deadline);
+      return extendFrom(term.getAsLong(), present, durable, latestMillis.getAsLong(), deadline);
     } finally {
       windowLock.unlock();
     }
@@ -233,14 +260,23 @@ public final class OracleServer {
   }
 
   private @Nullable LeaderReply extendFrom(
-      long term, byte @Nullable [] present, Timestamp durable, Deadline deadline) {
+      long term,
+      byte @Nullable [] present,
+      Timestamp durable,
+      long latestMillis,
+      Deadline deadline) {
     Timestamp end;
     lock.lock();
     try {
-      long millis = presentMillis();
+      long millis = Math.min(presentMillis(), latestMillis);
       end = core.windowEnd(durable, millis);
       if (end == null) {
-        return new LeaderReply.Unavailable(core.jumpMessage(durable, millis));
+        String message = core.jumpMessage(durable, millis);
+        if (!jumpTold) {
+          jumpTold = true;
+          LOG.error("no timestamps: {}", message);
+        }
+        return new LeaderReply.Unavailable(message);
       }
     } finally {
       lock.unlock();

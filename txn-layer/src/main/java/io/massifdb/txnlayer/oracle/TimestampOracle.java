@@ -47,9 +47,6 @@ final class TimestampOracle {
 
     /** Nothing issued: make a window durable first; {@link #windowEnd} says up to where. */
     record WindowNeeded() implements Draw {}
-
-    /** Nothing issued: the wall clock jumped; see the message. */
-    record JumpRefused(String message) implements Draw {}
   }
 
   /** The present, which the other methods take, from the wall clock and one that is never set. */
@@ -61,10 +58,6 @@ final class TimestampOracle {
   Draw draw(long currentTerm, int count, long presentMillis) {
     if (currentTerm != term) {
       return new Draw.WindowNeeded();
-    }
-    String jump = jump(presentMillis, end);
-    if (jump != null) {
-      return new Draw.JumpRefused(jump);
     }
     long first = skipNeverIssued(Math.max(next, Timestamp.ofMillis(presentMillis).value()), count);
     if (first + count > end) {
@@ -143,6 +136,7 @@ final class TimestampOracle {
             + knownMillis
             + " to "
             + presentMillis
-            + " ms; the timestamp oracle waits until an operator confirms it";
+            + " ms; the timestamp oracle waits until an operator confirms it"
+            + " by starting the nodes with --accept-clock";
   }
 }

@@ -10,6 +10,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.KvSender;
 import io.massifdb.kvapi.port.RangeClient;
 import io.massifdb.kvapi.seam.Clock;
@@ -19,6 +20,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +57,7 @@ public final class RangeSender implements KvSender {
   private final RangeDirectory directory;
   private final Fanout fanout;
   private final Backoff.Source backoffs;
+  private final Map<TransactionId, Consumer<RequestCost>> observers = new ConcurrentHashMap<>();
 
   public RangeSender(
       NodeId self,
@@ -77,6 +82,15 @@ public final class RangeSender implements KvSender {
   /** Whether a timestamp is drawn without a message, as far as is known. */
   public boolean isOracleHere() {
     return self.equals(cache.system().leaseholder());
+  }
+
+  /** Has the cost of each try for a transaction told; null ends that. */
+  public void observe(TransactionId transaction, @Nullable Consumer<RequestCost> observer) {
+    if (observer == null) {
+      observers.remove(transaction);
+    } else {
+      observers.put(transaction, observer);
+    }
   }
 
   Backoff backoff() {
@@ -314,6 +328,10 @@ public final class RangeSender implements KvSender {
           new BatchRequest(
               range.id(), range.epoch(), transaction, requests, Math.max(1, wait.toMillis()));
       BatchResult result = client.send(node, batch, wait.plus(REPLY_MARGIN));
+      Consumer<RequestCost> observer = transaction == null ? null : observers.get(transaction.id());
+      if (observer != null) {
+        observer.accept(RequestCost.OfRange.of(node, batch, result));
+      }
       waitedInRange = false;
       boolean servedHere = readsHere && node.equals(self);
       readsHere = false; // what it does not serve goes the usual way

@@ -84,14 +84,28 @@ class OracleTest {
       OracleNode node = world.nodes.getFirst();
       Deadline deadline = Deadline.in(node.clock, Duration.ofSeconds(1));
       Timestamp before = drawn(node.server.draw(1, deadline));
-      node.clock.setWallOffset(Duration.ofDays(10_000));
+      world.nodes.forEach(each -> each.clock.setWallOffset(Duration.ofDays(10_000)));
       assertThat(node.server.draw(1, deadline)).isInstanceOf(LeaderReply.Unavailable.class);
-      node.clock.setWallOffset(Duration.ofDays(-10_000));
+      world.nodes.forEach(each -> each.clock.setWallOffset(Duration.ofDays(-10_000)));
       assertThat(drawn(node.server.draw(1, deadline))).isGreaterThan(before);
-      node.clock.setWallOffset(Duration.ofDays(10_000));
+      world.nodes.forEach(each -> each.clock.setWallOffset(Duration.ofDays(10_000)));
       node.server.confirmClock(node.clock.wallMillis());
       assertThat(drawn(node.server.draw(1, Deadline.in(node.clock, Duration.ofSeconds(1)))))
           .isGreaterThan(before);
+    });
+  }
+
+  @Test
+  void f17OneClockAloneDoesNotCarryTimestampsAlong() {
+    world.run(() -> {
+      OracleNode leader = world.nodes.getFirst();
+      for (int minutes : new int[] {-10, 10, 10_000_000}) {
+        leader.clock.setWallOffset(Duration.ofMinutes(minutes));
+        Timestamp now = leader.client.draw(Duration.ofSeconds(20));
+        assertThat(now.millis() - world.nodes.get(1).clock.wallMillis()).isBetween(-1_000L, 1_000L);
+        // From here on it is one against one.
+        world.network.isolate(new NodeId(3));
+      }
     });
   }
 

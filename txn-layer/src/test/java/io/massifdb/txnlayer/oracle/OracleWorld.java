@@ -87,7 +87,13 @@ final class OracleWorld {
       scheduler = new SimulatedScheduler(timeline, "n" + (index + 1));
       clock = new VirtualClock(timeline, scheduler);
       SimulatedTransport transport = network.join(new NodeId(index + 1), scheduler, clock);
-      server = new OracleServer(this, this, clock, scheduler, 200, 1_000_000);
+      VoterClocks voters =
+          new VoterClocks(
+              transport,
+              clock,
+              () -> system().replicas().stream().map(ReplicaDescriptor::node).toList());
+      transport.register(Transport.Channel.WALL_CLOCK, voters.handler());
+      server = new OracleServer(this, this, clock, voters, scheduler, 200, 1_000_000);
       client = new OracleClient(transport, clock, scheduler, new RangeCache(system()), server);
       transport.register(Transport.Channel.ORACLE, server.handler(() -> new NodeId(leader + 1)));
     }

@@ -1,0 +1,38 @@
+package io.massifdb.rangestore.loop;
+
+import java.time.Duration;
+
+/**
+ * What a leaseholder assumes of clocks (R7).
+ *
+ * @param driftPercent by how much the clock of one node may run slower than that of another; a
+ *     lease is so much shorter than the voters' promise
+ */
+public record LeaseSettings(Mode mode, int driftPercent) {
+  public static final LeaseSettings DEFAULT = new LeaseSettings(Mode.CLOCK, 25);
+
+  /** With more a lease would end between two heartbeats whenever one is late. */
+  private static final int DRIFT_PERCENT_MAX = 60;
+
+  /** How a leaseholder knows that no other has come. */
+  public enum Mode {
+    /** By its clock: reads and timestamps cost no message. */
+    CLOCK,
+    /**
+     * A quorum says so after each read and draw, for all together that wait: no clock is trusted.
+     */
+    READ_INDEX
+  }
+
+  public LeaseSettings {
+    if (driftPercent < 1 || driftPercent > DRIFT_PERCENT_MAX) {
+      throw new IllegalArgumentException(
+          "the drift of clocks must be 1 to " + DRIFT_PERCENT_MAX + " percent");
+    }
+  }
+
+  /** From the sending of what a quorum acknowledged. */
+  Duration length(Duration promise) {
+    return promise.multipliedBy(100L - driftPercent).dividedBy(100);
+  }
+}

@@ -1,0 +1,60 @@
+-- section: indexes in transaction blocks
+create table t (id int primary key, v int);
+insert into t values (1, 1), (2, 2);
+begin;
+insert into t values (7, 1);
+create unique index t_v on t (v);
+commit;
+select * from t order by 1;
+begin;
+create unique index t_v on t (v);
+insert into t values (7, 1) on conflict (v) do nothing;
+savepoint a;
+insert into t values (7, 1);
+rollback to a;
+commit;
+begin;
+drop index t_v;
+insert into t values (7, 1);
+commit;
+alter table t add column w int, add unique (v);
+alter table t add column w int default 0 unique;
+select * from t order by 1;
+-- section: settings and savepoints
+begin;
+set local lock_timeout = 5000;
+savepoint a;
+set lock_timeout = 7000;
+set transaction read only;
+rollback to a;
+show lock_timeout;
+update t set v = v;
+commit;
+show lock_timeout;
+-- section: chains
+commit and chain;
+rollback and chain;
+begin isolation level repeatable read, read only;
+commit and chain;
+show transaction_isolation;
+rollback and chain;
+show transaction_read_only;
+rollback;
+-- section: locking clauses
+select * from (select distinct v from t for update) q;
+select * from (select v from t group by v) q for share;
+select * from t a for update of t;
+select distinct v from (select * from t for update) q order by 1;
+begin read only;
+with q as (select * from t for update) select count(*) from q;
+rollback;
+begin;
+lock t in share mode;
+lock t in odd mode;
+rollback;
+-- section: queries of WITH run once
+create sequence s;
+with r as (select nextval('s') n) select * from r a, r b;
+with r (n) as materialized (select random()) select a.n = b.n from r a, r b;
+with r as (select nextval('s') + 10 n), i as (insert into t select n, 0 from r returning id) select * from r, i;
+with r as (select nextval('s') + 10 n) insert into t select a.n, b.n from r a, r b returning *;

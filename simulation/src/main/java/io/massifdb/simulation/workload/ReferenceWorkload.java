@@ -1,0 +1,85 @@
+package io.massifdb.simulation.workload;
+
+import io.massifdb.testkit.SeededRandom;
+import io.massifdb.testkit.history.Fate;
+import java.util.List;
+
+/**
+ * Children are added while their parents are changed, deleted and made anew. No snapshot has an
+ * orphan.
+ */
+final class ReferenceWorkload implements Workload {
+  private static final int PARENTS = 3;
+
+  private final Isolation isolation;
+  private long lastChild;
+
+  ReferenceWorkload(Isolation isolation) {
+    this.isolation = isolation;
+  }
+
+  @Override
+  public List<String> setup() {
+    return List.of(
+        "CREATE TABLE IF NOT EXISTS parents (id INT PRIMARY KEY, n INT NOT NULL)",
+        "CREATE TABLE IF NOT EXISTS children (id BIGINT PRIMARY KEY,"
+            + " parent INT REFERENCES parents ON DELETE CASCADE)");
+  }
+
+  @Override
+  public String split(SeededRandom random) {
+    return random.chance(0.5)
+        ? "ALTER TABLE parents SPLIT AT VALUES (" + random.nextInt(PARENTS) + ")"
+        : "ALTER TABLE children SPLIT AT VALUES (" + lastChild + ")";
+  }
+
+  @Override
+  public void act(Actor actor) {
+    if (actor.random().chance(0.3)) {
+      var _ = finish(actor);
+      return;
+    }
+    var _ =
+        actor
+            .tolerating("23503")
+            .transact(
+                isolation.begin(),
+                () -> {
+                  do {
+                    change(actor);
+                  } while (actor.random().chance(0.4));
+                  return true;
+                });
+  }
+
+  private void change(Actor actor) {
+    int parent = actor.random().nextInt(PARENTS);
+    var _ =
+        switch (actor.random().nextInt(6)) {
+          case 0 -> actor.query("DELETE FROM parents WHERE id = $1", parent);
+          case 1, 2 ->
+              actor.query(
+                  "INSERT INTO parents VALUES ($1, 0) ON CONFLICT (id) DO UPDATE SET n = parents.n"
+                      + " + 1",
+                  parent);
+          default -> actor.query("INSERT INTO children VALUES ($1, $2)", ++lastChild, parent);
+        };
+  }
+
+  @Override
+  public boolean finish(Actor actor) {
+    return actor.alone(
+            ReferenceWorkload::expectNone,
+            "SELECT * FROM children WHERE NOT EXISTS (SELECT FROM parents p WHERE p.id = parent)")
+        == Fate.COMMITTED;
+  }
+
+  private static void expectNone(Connection.Answer orphans) {
+    if (!orphans.rows().isEmpty()) {
+      throw new InvariantViolation("children without a parent: " + orphans.rows());
+    }
+  }
+
+  @Override
+  public void judge() {}
+}
