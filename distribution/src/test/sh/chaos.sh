@@ -258,7 +258,8 @@ bank=$!
 "$massif" workload append --url "$url" --connections 4 --seconds 100000 --until "$work/end" --check \
   --edn "$work/history.edn" --gaps "$work/gaps" >"$work/append.log" 2>&1 &
 append=$!
-sleep 6
+until grep -qs '^running' "$work/append.log" || ! kill -0 "$append" 2>/dev/null; do sleep 0.5; done
+sleep 4
 : >"$work/faults"
 run_faults $((SECONDS + total_seconds))
 touch "$work/end"

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-// index.
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A request counts for the node that is running, and for the root when none is, as in the commit.
 /// Pages that are read ahead arrive while others run: they count for the last reader of their
+/// index.
 public final class PlanProfile {
   private final LongSupplier nanos;
   private final IdentityHashMap<PhysicalPlan, NodeMeasure> measures = new IdentityHashMap<>();

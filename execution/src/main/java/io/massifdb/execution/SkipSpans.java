@@ -3,7 +3,6 @@ package io.massifdb.execution;
 import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.KeyCodec;
 import io.massifdb.expression.SqlType;
-// phantom.
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -19,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The spans of a skip scan. The values of the first key column are found by reading one entry of
 /// each; as the gaps between them are read too, a value that comes later is a conflict like any
+/// phantom.
 final class SkipSpans {
   /// With more values the statistics were wrong, and the rest of the index is read whole.
   private static final int VALUES_MAX = 500;

@@ -12,6 +12,9 @@ public final class NumericArithmetic {
   private static final int MAX_DISPLAY_SCALE = 1000;
   private static final double LOG10_E = 0.434294481903252;
 
+  /// PostgreSQL's limit, e to the 6000. Longer results would take hours that nobody can cancel.
+  private static final double SERIES_DIGITS_MAX = 6000 * LOG10_E;
+
   private NumericArithmetic() {}
 
   public static Numeric add(Numeric a, Numeric b) {
@@ -179,17 +182,21 @@ public final class NumericArithmetic {
       return a.signum() < 0 ? Numeric.ZERO : a;
     }
     double digits = a.value().doubleValue() * LOG10_E;
-    if (Math.abs(digits) > 131_072) {
-      if (digits < 0) {
-        return Numeric.of(BigDecimal.ZERO.setScale(MAX_DISPLAY_SCALE));
-      }
-      throw new SqlException(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value overflows numeric format");
+    if (Math.abs(digits) >= SERIES_DIGITS_MAX) {
+      return beyondSeries(digits);
     }
     int scale = bounded(Math.max(MIN_SIGNIFICANT_DIGITS - (int) digits, a.scale()));
     int precision = scale + Math.max(0, (int) digits) + 12;
     return Numeric.of(
         Transcendental.exp(a.value(), new MathContext(precision))
             .setScale(scale, RoundingMode.HALF_UP));
+  }
+
+  private static Numeric beyondSeries(double digits) {
+    if (digits > 0) {
+      throw new SqlException(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value overflows numeric format");
+    }
+    return Numeric.of(BigDecimal.ZERO.setScale(MAX_DISPLAY_SCALE));
   }
 
   private static SqlException badLogarithm(Numeric a) {
@@ -279,14 +286,18 @@ public final class NumericArithmetic {
     if (whole && e.abs().compareTo(BigDecimal.valueOf(999_999_999)) < 0) {
       return wholePower(b, e.intValueExact(), digits);
     }
+    if (Math.abs(digits) >= SERIES_DIGITS_MAX) {
+      return beyondSeries(digits);
+    }
     int scale =
         bounded(
             Math.max(
                 MIN_SIGNIFICANT_DIGITS - (int) digits, Math.max(base.scale(), exponent.scale())));
     MathContext context = new MathContext(scale + Math.max(0, (int) digits) + 20);
     BigDecimal result =
-        Transcendental.exp(e.multiply(Transcendental.ln(b, context), context), context);
-    return Numeric.of(result.setScale(scale, RoundingMode.HALF_UP));
+        Transcendental.exp(e.multiply(Transcendental.ln(b.abs(), context), context), context);
+    boolean negative = b.signum() < 0 && e.toBigInteger().testBit(0);
+    return Numeric.of((negative ? result.negate() : result).setScale(scale, RoundingMode.HALF_UP));
   }
 
   private static Numeric wholePower(BigDecimal base, int exponent, double digits) {

@@ -17,9 +17,10 @@ public sealed interface Answer {
   /**
    * Of Scan with a program: its encoded output; {@code rows} how many rows passed its filter,
    * {@code visited} how many were looked at for it. The outputs of neighbouring parts, one behind
-   * the other, are an output of both.
+   * the other, are an output of both. {@code locked}: the keys of those rows, if the scan locks.
    */
-  record Output(byte[] output, long rows, long visited, @Nullable Key resume) implements Answer {}
+  record Output(byte[] output, long rows, long visited, List<Key> locked, @Nullable Key resume)
+      implements Answer {}
 
   /** The program failed on a row; {@code error} is opaque to the store. */
   record ProgramFailed(byte[] error) implements Answer {}

@@ -94,6 +94,7 @@ final class BufferedTransaction implements Transaction {
     state.writeThrough.failIfDoomed();
     state.statementStart = state.buffer.position();
     state.statementHasRead = false;
+    state.reads.addUnwritten();
     state.inFirstStatement = !state.hasRead && !hasWrites();
     state.endSnapshot();
   }
@@ -157,6 +158,7 @@ final class BufferedTransaction implements Transaction {
     requireWritable();
     limitRow(key, value);
     state.buffer.put(key, value, readAt);
+    state.reads.written(key, readAt);
     limitBuffer();
   }
 
@@ -203,6 +205,7 @@ final class BufferedTransaction implements Transaction {
       state.buffer.deleteChecked(key, state.snapshot());
     } else {
       state.buffer.put(key, null, readAt);
+      state.reads.written(key, readAt);
     }
     limitBuffer();
   }

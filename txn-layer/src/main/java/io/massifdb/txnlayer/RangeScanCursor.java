@@ -212,14 +212,15 @@ final class RangeScanCursor implements ScanCursor {
 
   private @Nullable ScanChunk answered(KeySpans part, Answer answer) {
     if (answer instanceof Answer.Pairs(List<KeyValue> pairs, Key resume)) {
-      noteRows(pairs);
+      pairs.forEach(pair -> noteRow(pair.key()));
       advance(part, resume, pairs.size(), pairs.size());
       return new ScanChunk.Pairs(pairs);
     }
-    if (answer instanceof Answer.Output(byte[] output, long rows, long visited, Key resume)) {
-      rangesAhead.learn(output.length);
-      advance(part, resume, rows, visited);
-      return new ScanChunk.Output(output, rows);
+    if (answer instanceof Answer.Output page) {
+      page.locked().forEach(this::noteRow);
+      rangesAhead.learn(page.output().length);
+      advance(part, page.resume(), page.rows(), page.visited());
+      return new ScanChunk.Output(page.output(), page.rows());
     }
     if (answer instanceof Answer.ProgramFailed(byte[] error)) {
       part.all().forEach(this::noteSpan); // that it failed is something that was read
@@ -287,10 +288,13 @@ final class RangeScanCursor implements ScanCursor {
     }
   }
 
-  /** Locked rows are guarded one by one; those behind a program by the writes that follow. */
-  private void noteRows(List<KeyValue> pairs) {
-    if (spec.lock() != LockStrength.NONE) {
-      pairs.forEach(pair -> state.noteRead(KeySpan.of(pair.key()), true));
+  /** Locked rows are guarded one by one (R12), unless their span is. */
+  private void noteRow(Key key) {
+    boolean spanIsGuarded =
+        state.isolation == IsolationLevel.SERIALIZABLE
+            && spec.waitPolicy() != WaitPolicy.SKIP_LOCKED;
+    if (spec.lock() != LockStrength.NONE && !spanIsGuarded && !state.readOnly) {
+      state.reads.addUnlessWritten(key, state.snapshot());
     }
   }
 

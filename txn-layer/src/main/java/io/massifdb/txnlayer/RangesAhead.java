@@ -120,7 +120,7 @@ final class RangesAhead {
 
   private static SendOutcome answered(
       ByteArrayOutputStream output, long rows, long visited, @Nullable Key resume) {
-    Answer answer = new Answer.Output(output.toByteArray(), rows, visited, resume);
+    Answer answer = new Answer.Output(output.toByteArray(), rows, visited, List.of(), resume);
     return new SendOutcome.Answered(List.of(answer), false, null);
   }
 

@@ -6,6 +6,7 @@ import static io.massifdb.txnlayer.World.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.WaitPolicy;
@@ -41,6 +42,45 @@ class IsolationScenariosTest implements InWorld.Inhabited {
     transaction.put(key("other"), bytes("5+1"), null);
     assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
     assertThat(world.read("other")).isNull();
+  }
+
+  /** Seed 800590 of the simulation: two workers took one job. */
+  @Test
+  void f31RowsThatAScanLockedBehindAProgramAreValidated() {
+    for (IsolationLevel level : IsolationLevel.values()) {
+      for (WaitPolicy waiting : WaitPolicy.values()) {
+        world.write("n", "open");
+        Transaction transaction = world.begin(level);
+        lockByScan(transaction, waiting);
+        world.write("n", "taken");
+        assertThat(world.read("other")).isNull(); // so the commit lies above the change
+        transaction.beginStatement();
+        transaction.put(key("other"), bytes("mine"), null);
+        assertThatThrownBy(transaction::commit, "%s %s", level, waiting)
+            .isInstanceOf(TransactionRetryException.class);
+        world.settle();
+      }
+    }
+  }
+
+  @Test
+  void f31ARowThatWasWrittenTwiceIsValidatedFromItsFirstRead() {
+    world.write("n", "5");
+    Transaction transaction = world.begin(IsolationLevel.READ_COMMITTED);
+    lockByScan(transaction, WaitPolicy.WAIT);
+    transaction.put(key("n"), bytes("5+1"), transaction.readTimestamp());
+    world.write("n", "6");
+    lockByScan(transaction, WaitPolicy.WAIT);
+    transaction.put(key("n"), bytes("5+2"), transaction.readTimestamp());
+    assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
+  }
+
+  private static void lockByScan(Transaction transaction, WaitPolicy waiting) {
+    transaction.beginStatement();
+    ScanSpec scan = ScanSpec.program(new KeySpan(key("n"), key("o")), new byte[] {10});
+    try (ScanCursor rows = transaction.scan(scan.withLock(LockStrength.EXCLUSIVE, waiting))) {
+      assertThat(rows.next(0)).isNotNull();
+    }
   }
 
   @Test

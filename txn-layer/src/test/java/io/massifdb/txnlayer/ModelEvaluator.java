@@ -255,7 +255,7 @@ final class ModelEvaluator {
   private static Answer count(List<Key> found, int pageRows) {
     int rows = Math.min(found.size(), pageRows);
     Key resume = rows < found.size() ? found.get(rows) : null;
-    return new Answer.Output(new byte[] {(byte) rows}, rows, rows, resume);
+    return new Answer.Output(new byte[] {(byte) rows}, rows, rows, found.subList(0, rows), resume);
   }
 
   /** What the transaction itself laid at the key, as its statement may see it. */

@@ -87,6 +87,7 @@ public final class AppendCommand implements AdditionalLoad {
     try (Connection connection = connect()) {
       Lists.create(connection, url.startsWith("jdbc:massif:"));
     }
+    System.out.println("running with " + connections + " connections");
     History history = new History();
     Successes successes = new Successes();
     load(history, successes);

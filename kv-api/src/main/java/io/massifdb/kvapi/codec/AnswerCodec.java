@@ -30,6 +30,7 @@ final class AnswerCodec {
                 .setOutput(PartsCodec.bytes(output.output()))
                 .setRows(output.rows())
                 .setVisited(output.visited());
+        output.locked().forEach(key -> out.addLocked(PartsCodec.bytes(key)));
         if (output.resume() != null) {
           out.setResume(PartsCodec.bytes(output.resume()));
         }
@@ -90,6 +91,7 @@ final class AnswerCodec {
             output.getOutput().toByteArray(),
             output.getRows(),
             output.getVisited(),
+            output.getLockedList().stream().map(PartsCodec::key).toList(),
             output.hasResume() ? PartsCodec.key(output.getResume()) : null);
       }
       case PROGRAM_FAILED -> new Answer.ProgramFailed(answer.getProgramFailed().toByteArray());

@@ -195,7 +195,9 @@ final class Samples {
     return switch (which) {
       case 0 -> new Answer.Value(maybeBytes(), timestamp());
       case 1 -> new Answer.Pairs(list(this::pair), resume);
-      case 2 -> new Answer.Output(bytes(), random.nextLong(999), random.nextLong(9999), resume);
+      case 2 ->
+          new Answer.Output(
+              bytes(), random.nextLong(999), random.nextLong(9999), List.of(key(), key()), resume);
       case 3 -> new Answer.ProgramFailed(bytes());
       case 4 -> new Answer.Placed(timestamp());
       case 5 -> new Answer.AlreadyCommitted(timestamp());

@@ -1,7 +1,6 @@
 package io.massifdb.planner.plan;
 
 import java.util.List;
-// is
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -9,7 +8,7 @@ import java.util.stream.IntStream;
 ///
 /// A branch tells what is known of the first key columns. Only its last entry may be a range; the
 /// entries before it are points or NULL, and its spans are all their combinations. An empty branch
-/// the whole index.
+/// is the whole index.
 public record SpanTemplate(List<List<ColumnSpan>> branches) {
   public static final SpanTemplate ALL = of(List.of());
 

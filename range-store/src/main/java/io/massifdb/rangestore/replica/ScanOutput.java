@@ -109,7 +109,7 @@ abstract sealed class ScanOutput implements MvccScan.Rows {
     @Override
     Answer answer(@Nullable Key resume) {
       byte[] output = evaluation.finish();
-      return new Answer.Output(output, evaluation.rows(), visited, resume);
+      return new Answer.Output(output, evaluation.rows(), visited, matchedKeys(), resume);
     }
   }
 }

@@ -28,14 +28,12 @@ final class RangeBorders implements RangeAdministration {
 
   @Override
   public void splitAt(Key key) {
-    require(sender.send(new Request.Split(key), BUDGET), "the range could not be split");
+    require(new Request.Split(key), "the range could not be split");
   }
 
   @Override
   public void unsplitAt(Key key) {
-    require(
-        sender.send(new Request.Upkeep.ReleaseBorder(key), BUDGET),
-        "the border could not be released");
+    require(new Request.Upkeep.ReleaseBorder(key), "the border could not be released");
   }
 
   @Override
@@ -63,7 +61,12 @@ final class RangeBorders implements RangeAdministration {
     return starts;
   }
 
-  private static void require(Answer answer, String otherwise) {
+  /** These requests do no harm twice, so one whose answer was lost is sent again. */
+  private void require(Request request, String otherwise) {
+    Answer answer = sender.send(request, BUDGET);
+    if (answer instanceof Answer.Unknown) {
+      answer = sender.send(request, BUDGET);
+    }
     if (!(answer instanceof Answer.Done)) {
       throw failure(otherwise, answer);
     }

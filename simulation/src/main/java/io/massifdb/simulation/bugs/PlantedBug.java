@@ -157,6 +157,8 @@ public enum PlantedBug {
   PARENT_NOT_LOOKED_FOR(
       "a commit that moves takes the rows that it refers to for present",
       yes("txnlayer.Refresher", "areStillPresent")),
+  SCANNED_ROWS_NOT_GUARDED(
+      "a commit trusts the locks that a scan took", no("txnlayer.RangeScanCursor", "noteRow")),
   SAVEPOINT_NOT_TRUNCATED(
       "rolling back to a savepoint keeps the writes", no("txnlayer.WriteBuffer", "truncate")),
   OWN_WRITES_INVISIBLE(
@@ -234,6 +236,7 @@ public enum PlantedBug {
     List<WorkloadKind> able =
         switch (this) {
           case EXPIRY_NOT_CHECKED, CHANGE_DOES_NOT_WAIT, OLD_DEFINITION_USED -> List.of(DDL);
+          case SCANNED_ROWS_NOT_GUARDED -> List.of(MONOTONIC);
           case PARENT_NOT_LOOKED_FOR -> List.of(WorkloadKind.REFERENCES);
           case PLAN_OF_OLD_TABLE -> List.of(DDL, DDL_COLUMNS, TRUNCATE);
           case SCAN_IGNORES_INTENTS -> List.of(RANGES, BANK_INDEX, SETS);

@@ -20,6 +20,13 @@ final class CounterWorkload implements Workload {
           "UPDATE counters c SET n = c.n + 1 FROM counters o WHERE o.id = c.id AND o.id = $1"
               + " RETURNING c.n");
 
+  /** By key, by a scan, and above a join. */
+  private static final List<String> LOCKING_READS =
+      List.of(
+          "SELECT n FROM counters WHERE id = $1 FOR UPDATE",
+          "SELECT n FROM counters WHERE abs(id) = $1 FOR UPDATE",
+          "SELECT c.n FROM counters c JOIN counters o USING (id) WHERE o.id = $1 FOR UPDATE OF c");
+
   private final Isolation isolation;
   private final int counters;
   private final List<Counter> all = new ArrayList<>();
@@ -82,7 +89,7 @@ final class CounterWorkload implements Workload {
               isolation.begin(),
               () -> {
                 // Below SERIALIZABLE's own check only a lock keeps what was read.
-                String read = "SELECT n FROM counters WHERE id = $1 FOR UPDATE";
+                String read = LOCKING_READS.get(actor.random().nextInt(LOCKING_READS.size()));
                 taken[0] = actor.column(read, id).getFirst() + 1;
                 actor.expectTag(
                     "UPDATE 1", "UPDATE counters SET n = $1 WHERE id = $2", taken[0], id);
