@@ -242,11 +242,7 @@ step "chaos"
 make_network
 make_disk
 for i in "${nodes[@]}"; do start_node "$i"; done
-deadline=$((SECONDS + 60))
-until "$massif" init --rpc "${rpc[1]}" >"$work/init.log" 2>&1; do
-  [ "$SECONDS" -lt "$deadline" ] || fail "init: $(cat "$work/init.log")"
-  sleep 1
-done
+initialise >/dev/null
 for i in "${nodes[@]}"; do wait_ready "$i"; done
 # The driver spreads the clients over the nodes: a node that hangs need not look like a cluster that does.
 url="$(jdbc_url)?socketTimeout=20&massif.connectionsTogether=1"

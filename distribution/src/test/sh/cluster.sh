@@ -74,6 +74,15 @@ start_node() { # NUMBER
   pid[$1]=$!
 }
 
+# A node that has just been started may not listen yet.
+initialise() { # OPTIONS
+  local deadline=$((SECONDS + 60))
+  until "$massif" init --rpc "${rpc[1]}" "$@" 2>"$work/init.log"; do
+    [ "$SECONDS" -lt "$deadline" ] || fail "init: $(cat "$work/init.log")"
+    sleep 1
+  done
+}
+
 wait_ready() { # NUMBER
   local log=$work/node$1.${runs[$1]}.log deadline=$((SECONDS + 90))
   until grep -q '^ready' "$log" 2>/dev/null; do

@@ -29,15 +29,6 @@ demo() {
   passed "answer printed, wrong SQL ends with 1, bad usage with 2"
 }
 
-# A node that has just been started may not listen yet.
-initialise() { # OPTIONS
-  local deadline=$((SECONDS + 60))
-  until "$massif" init --rpc "${rpc[1]}" "$@" 2>"$work/init.log"; do
-    [ "$SECONDS" -lt "$deadline" ] || fail "init: $(cat "$work/init.log")"
-    sleep 1
-  done
-}
-
 cluster() {
   step "three nodes"
   choose_ports

@@ -25,7 +25,6 @@ SELECT key, value FROM jsonb_each('{"a":{"c":[1]},"b":null}') ORDER BY key;
 SELECT * FROM jsonb_each_text('{"a":1,"b":null}') AS e(k, v) ORDER BY k;
 SELECT * FROM json_array_elements('[1,"x",null]');
 SELECT * FROM jsonb_array_elements_text('[1,"x",null]') WITH ORDINALITY;
--- differs: the keys of json come in jsonb's order
 SELECT * FROM json_object_keys('{"b":1,"a":2}');
 SELECT * FROM json_each('[1]');
 SELECT * FROM json_each('1');

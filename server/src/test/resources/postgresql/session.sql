@@ -157,7 +157,6 @@ SET extra_float_digits = 0;
 SELECT 0.1::float8 + 0.2::float8;
 RESET extra_float_digits;
 SET intervalstyle = 'iso_8601';
--- differs: not supported yet
 SELECT '1 year 2 days 3:04'::interval;
 RESET intervalstyle;
 SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ COMMITTED;

@@ -22,9 +22,7 @@ SELECT * FROM unnest(ARRAY[1,2], ARRAY['a','b','c']) WITH ORDINALITY AS t(x, y, 
 SELECT * FROM unnest(ARRAY[1,2], ARRAY['a','b','c']);
 SELECT id, unnest(tags) AS t, generate_subscripts(tags, 1) FROM p ORDER BY 1, 2;
 SELECT jsonb_each_text(to_jsonb(p)) FROM p WHERE id = 1;
--- differs: not supported yet
 SELECT (jsonb_each_text(to_jsonb(p))).key FROM p WHERE id = 1;
--- differs: not supported yet
 SELECT (jsonb_each_text(to_jsonb(p))).* FROM p WHERE id = 1;
 SELECT e.key, e.value FROM p, jsonb_each_text(to_jsonb(p)) e WHERE id = 1 ORDER BY 1;
 SELECT t.x, e->>'k' FROM (VALUES (1, '[{"k":5},{"k":6}]'::jsonb)) t(x, j), jsonb_array_elements(t.j) e;

@@ -4,6 +4,7 @@ import io.massifdb.expression.AdvisoryLocks;
 import io.massifdb.expression.Backends;
 import io.massifdb.expression.CatalogFunctions;
 import io.massifdb.expression.EvaluationContext;
+import io.massifdb.expression.IntervalStyle;
 import io.massifdb.expression.LargeObjects;
 import io.massifdb.expression.Notifications;
 import io.massifdb.expression.SequenceAccess;
@@ -41,6 +42,11 @@ final class ScopedEvaluation implements EvaluationContext {
   @Override
   public ZoneId timeZone() {
     return session.timeZone();
+  }
+
+  @Override
+  public IntervalStyle intervalStyle() {
+    return session.intervalStyle();
   }
 
   @Override

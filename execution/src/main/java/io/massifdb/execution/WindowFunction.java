@@ -34,6 +34,7 @@ final class WindowFunction {
       return values;
     }
     for (int row = 0; row < values.length; row++) {
+      context.checkCancelled();
       values[row] = value(row);
     }
     return values;
@@ -137,6 +138,7 @@ final class WindowFunction {
     accumulator.ensureGroups(1);
     int added = 0;
     for (int row = 0; row < values.length; row++) {
+      context.checkCancelled();
       int end = frames.end(row);
       if (growing) {
         // The frame only grows from row to row: one accumulator serves all.

@@ -51,6 +51,7 @@ class AccessPathsTest {
           130; SELECT * FROM t WHERE a = 3 OR d = 77 ORDER BY id
           130; SELECT * FROM t WHERE a = 7 AND b = 11 ORDER BY id
           30;  SELECT * FROM t WHERE c = 4 ORDER BY id
+          80;  SELECT * FROM t WHERE d > 2985 ORDER BY id LIMIT 1
           2;   SELECT min(a), max(a) FROM t
           1;   SELECT max(c) FROM t WHERE few = 2
           0;   SELECT max(c) FROM t WHERE few = 9

@@ -78,36 +78,15 @@ final class ArrayFunctions {
         });
   }
 
-  /// `array_get(a, i, ...)` is `a[i]...`, `array_slice(a, low, high)` is `a[low:high]`; a NULL
-  /// bound means the array's own.
+  /// `array_get(a, i, ...)` is `a[i]...`; see also [ArrayElements] and [ArraySlice].
   private static void registerAccess(FunctionRegistry registry) {
     registry.strict("array_get(anyarray,variadic int4) anyelement", (a, _) -> element(a));
     registry.lax(
         "array_set(anyarray,anyelement,variadic int4) anyarray",
         (a, site) -> ArrayElements.set(a, site.result().elementType()));
+    registry.strict("array_slice(anyarray,variadic int4) anyarray", (a, _) -> ArraySlice.get(a));
     registry.lax(
-        "array_slice(anyarray,int4,int4) anyarray",
-        (a, _) -> {
-          if (a[0] == null) {
-            return null;
-          }
-          ArrayValue value = array(a, 0);
-          if (value.dimensions().size() > 1) {
-            throw new SqlException(
-                SqlState.FEATURE_NOT_SUPPORTED,
-                "slices of multidimensional arrays are not supported");
-          }
-          if (value.isEmpty()) {
-            return value;
-          }
-          int low = value.lowerBounds().getFirst();
-          int from = a[1] == null ? low : Math.max(low, small(a, 1));
-          int to =
-              a[2] == null ? low + value.size() - 1 : Math.min(low + value.size() - 1, small(a, 2));
-          return ArrayValue.of(
-              value.element(),
-              from > to ? List.of() : value.values().subList(from - low, to - low + 1));
-        });
+        "array_set_slice(anyarray,anyarray,variadic int4) anyarray", (a, _) -> ArraySlice.set(a));
     registry.strict(
         "trim_array(anyarray,int4) anyarray",
         (a, _) -> {
@@ -230,7 +209,7 @@ final class ArrayFunctions {
     if (a.length > 2 && a[2] == null) {
       throw new SqlException(SqlState.NULL_VALUE_NOT_ALLOWED, "initial position must not be null");
     }
-    int start = a.length > 2 ? Math.max(0, small(a, 2) - low) : 0;
+    int start = a.length > 2 ? Math.clamp((long) small(a, 2) - low, 0, value.size()) : 0;
     for (int i = start; i < value.size(); i++) {
       if (same(value.values().get(i), a[1], value.element())) {
         return (long) i + low;
@@ -254,7 +233,13 @@ final class ArrayFunctions {
           name + "(anycompatible,anycompatiblearray) anycompatiblearray",
           (a, site) ->
               join(
-                  ArrayValue.of(site.result().elementType(), Collections.singletonList(a[0])),
+                  new ArrayValue(
+                      site.result().elementType(),
+                      Collections.singletonList(a[0]),
+                      List.of(1),
+                      a[1] instanceof ArrayValue rest && !rest.isEmpty()
+                          ? rest.lowerBounds()
+                          : List.of(1)),
                   flat(a[1]),
                   site));
     }
@@ -264,33 +249,8 @@ final class ArrayFunctions {
           (a, site) -> join(a[0], a[1], site));
     }
     registry.lax(
-        "array_fill(anyelement,int4[]) anyarray",
-        (a, site) -> {
-          if (a[1] == null) {
-            throw new SqlException(
-                SqlState.NULL_VALUE_NOT_ALLOWED,
-                "dimension array or low bound array cannot be null");
-          }
-          List<Integer> dimensions = new ArrayList<>();
-          long count = 1;
-          for (Object length : array(a, 1).values()) {
-            if (length == null) {
-              throw new SqlException(
-                  SqlState.NULL_VALUE_NOT_ALLOWED, "dimension values cannot be null");
-            }
-            dimensions.add(((Long) length).intValue());
-            count *= dimensions.getLast();
-          }
-          ArrayElements.requireSize(count);
-          List<@Nullable Object> values = Collections.nCopies((int) count, a[0]);
-          return count == 0
-              ? ArrayValue.of(site.result().elementType(), List.of())
-              : new ArrayValue(
-                  site.result().elementType(),
-                  values,
-                  dimensions,
-                  Collections.nCopies(dimensions.size(), 1));
-        });
+        "array_fill(anyelement,int4[],int4[]=) anyarray",
+        (a, site) -> ArrayElements.fill(a, site.result().elementType()));
   }
 
   /// The array to which one element is added.
@@ -357,6 +317,12 @@ final class ArrayFunctions {
     for (String signature : List.of("(text,text) text[]", "(text,text,text) text[]")) {
       registry.lax("string_to_array" + signature, (a, _) -> toArray(a));
     }
+    registry.laxRows(
+        "string_to_table(text,text,text=) text",
+        (a, _) ->
+            toArray(a) instanceof ArrayValue parts
+                ? parts.values().iterator()
+                : Collections.emptyIterator());
   }
 
   private static @Nullable Object toArray(@Nullable Object[] a) {

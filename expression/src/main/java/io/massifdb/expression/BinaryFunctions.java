@@ -30,10 +30,7 @@ final class BinaryFunctions {
     registerParts(registry);
     registry.strict("encode(bytea,text) text", (a, _) -> encode(bytes(a, 0), text(a, 1)));
     registry.strict("decode(text,text) bytea", (a, _) -> decode(text(a, 0), text(a, 1)));
-    registry.strict(
-        "convert_to(text,name) bytea", (a, _) -> text(a, 0).getBytes(StandardCharsets.UTF_8));
-    registry.strict(
-        "convert_from(bytea,name) text", (a, _) -> BinaryFormat.decodeUtf8(bytes(a, 0)));
+    Encodings.register(registry);
     for (String name : List.of("gen_random_uuid", "uuid_generate_v4")) {
       registry
           .strict(name + "() uuid", (_, site) -> randomUuid(site.context()))
@@ -135,7 +132,8 @@ final class BinaryFunctions {
                 .array());
     for (String name : List.of("substr", "substring")) {
       registry.strict(
-          name + "(bytea,int4) bytea", (a, _) -> part(bytes(a, 0), small(a, 1), Integer.MAX_VALUE));
+          name + "(bytea,int4) bytea",
+          (a, _) -> part(bytes(a, 0), Math.max(1, small(a, 1)), Integer.MAX_VALUE));
       registry.strict(
           name + "(bytea,int4,int4) bytea",
           (a, _) -> {

@@ -40,6 +40,7 @@ final class CallNode extends CompiledExpression {
     Vector result = rows.result(type());
     boolean strict = function.isStrict();
     for (int i = 0; i < rows.count(); i++) {
+      context.checkCancelled(); // one call may take long
       int row = rows.row(i);
       @Nullable Object[] values = new @Nullable Object[vectors.length];
       boolean sawNull = false;

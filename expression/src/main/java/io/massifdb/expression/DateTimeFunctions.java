@@ -177,7 +177,9 @@ final class DateTimeFunctions {
           if (real(a, 1) == 0) {
             throw ArithmeticFunctions.divisionByZero();
           }
-          return scale(interval(a, 0), BigDecimal.ONE, new BigDecimal(real(a, 1)));
+          return Double.isFinite(real(a, 1))
+              ? scale(interval(a, 0), BigDecimal.ONE, new BigDecimal(real(a, 1)))
+              : multiply(interval(a, 0), 1 / real(a, 1));
         });
     registry.strict("justify_hours(interval) interval", (a, _) -> justifyHours(interval(a, 0)));
     registry.strict("justify_days(interval) interval", (a, _) -> justifyDays(interval(a, 0)));
@@ -319,12 +321,14 @@ final class DateTimeFunctions {
             n[i] = integer(a, i);
           }
           double seconds = a.length > 6 ? real(a, 6) : 0;
-          return new Interval(
-              Math.toIntExact(n[0] * 12 + n[1]),
-              Math.toIntExact(n[2] * 7 + n[3]),
-              n[4] * DateTimes.MICROS_PER_HOUR
-                  + n[5] * DateTimes.MICROS_PER_MINUTE
-                  + Math.round(seconds * 1e6));
+          long months = n[0] * 12 + n[1];
+          long days = n[2] * 7 + n[3];
+          long micros = n[4] * DateTimes.MICROS_PER_HOUR + n[5] * DateTimes.MICROS_PER_MINUTE;
+          boolean fits = Math.abs((double) micros) + Math.abs(seconds * 1e6) < 0x1p63;
+          if (!fits || months != (int) months || days != (int) days) {
+            throw new SqlException(SqlState.DATETIME_FIELD_OVERFLOW, "interval out of range");
+          }
+          return new Interval((int) months, (int) days, micros + Math.round(seconds * 1e6));
         });
   }
 
@@ -479,6 +483,9 @@ final class DateTimeFunctions {
   }
 
   private static long bin(Interval stride, long micros, long origin) {
+    if (DateTimes.isInfinite(origin)) {
+      throw new SqlException(SqlState.DATETIME_FIELD_OVERFLOW, "origin out of range");
+    }
     if (stride.months() != 0) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,

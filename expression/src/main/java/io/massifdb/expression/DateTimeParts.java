@@ -9,6 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.time.temporal.IsoFields;
 import java.time.temporal.JulianFields;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The fields of `extract`, `date_part` and `date_trunc`.
@@ -82,10 +83,10 @@ final class DateTimeParts {
     };
   }
 
-  static Object ofDate(String field, long days, boolean exact) {
+  static @Nullable Object ofDate(String field, long days, boolean exact) {
     String part = canonical(field);
     if (DateTimes.isInfiniteDate(days)) {
-      return ofInfinity(days > 0, exact);
+      return ofInfinity(part, "date", days > 0, exact);
     }
     if (part.equals("epoch")) {
       return whole(days * 86_400, exact);
@@ -100,7 +101,16 @@ final class DateTimeParts {
     return value;
   }
 
-  private static Object ofInfinity(boolean positive, boolean exact) {
+  /// Fields that go round have no value there.
+  private static @Nullable Object ofInfinity(
+      String part, String type, boolean positive, boolean exact) {
+    if (!isKnown(part)) {
+      throw unknown(part, type, false);
+    }
+    if (!Set.of("year", "isoyear", "decade", "century", "millennium", "julian", "epoch")
+        .contains(part)) {
+      return null;
+    }
     if (exact) {
       return positive ? Numeric.INFINITY : Numeric.NEGATIVE_INFINITY;
     }
@@ -173,10 +183,11 @@ final class DateTimeParts {
   /// Field of a timestamp.
   ///
   /// @param zone null for timestamp without time zone
-  static Object ofTimestamp(String field, long micros, @Nullable ZoneId zone, boolean exact) {
+  static @Nullable Object ofTimestamp(
+      String field, long micros, @Nullable ZoneId zone, boolean exact) {
     String part = canonical(field);
     if (DateTimes.isInfinite(micros)) {
-      return ofInfinity(micros > 0, exact);
+      return ofInfinity(part, "timestamp", micros > 0, exact);
     }
     if (part.equals("epoch")) {
       return number(BigDecimal.valueOf(micros, 6), exact);

@@ -97,7 +97,7 @@ final class EntryBatch {
       count =
           stage
               .condition()
-              .filter(new Batch(rowCount, vectors, alive, count), alive, EvaluationContext.NONE);
+              .filter(new Batch(rowCount, vectors, alive, count), alive, ScanContext.INSTANCE);
       if (count == 0) {
         break;
       }
@@ -135,7 +135,7 @@ final class EntryBatch {
       count =
           stage
               .condition()
-              .filter(new Batch(rowCount, columns, alive, count), alive, EvaluationContext.NONE);
+              .filter(new Batch(rowCount, columns, alive, count), alive, ScanContext.INSTANCE);
       if (count == 0) {
         break;
       }

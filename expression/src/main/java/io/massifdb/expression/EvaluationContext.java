@@ -26,6 +26,10 @@ public interface EvaluationContext {
     return ZoneOffset.UTC;
   }
 
+  default IntervalStyle intervalStyle() {
+    return IntervalStyle.POSTGRES;
+  }
+
   /// `now()`: µs since 1970.
   default long transactionMicros() {
     return 0;

@@ -18,9 +18,11 @@ final class JsonFunctions {
 
   static void register(FunctionRegistry registry) {
     for (String type : List.of("json", "jsonb")) {
-      registerAccess(registry, type);
+
       registerMakers(registry, type);
     }
+    JsonAccess.register(registry);
+    JsonEdit.register(registry);
     registerContainment(registry);
     registry.strict(
         "||(jsonb,jsonb) jsonb",
@@ -28,125 +30,11 @@ final class JsonFunctions {
             JsonText.write(concatenate(JsonText.parse(text(a, 0)), JsonText.parse(text(a, 1)))));
     registry.strict("-(jsonb,text) jsonb", (a, _) -> remove(text(a, 0), text(a, 1)));
     registry.strict("-(jsonb,int4) jsonb", (a, _) -> remove(text(a, 0), small(a, 1)));
-    registry.strict(
-        "jsonb_insert(jsonb,text[],jsonb,bool=) jsonb",
-        (a, _) ->
-            JsonText.write(
-                JsonInsertion.insert(
-                    JsonText.parse(text(a, 0)),
-                    array(a, 1).values(),
-                    JsonText.parse(text(a, 2)),
-                    a.length > 3 && Arguments.truth(a, 3))));
+
     registry.strict("array_get(jsonb,variadic any) jsonb", (a, _) -> JsonSubscripts.get(a));
     registry.lax("array_set(jsonb,jsonb,variadic any) jsonb", (a, _) -> JsonSubscripts.set(a));
     registry.strict(
         "jsonb_pretty(jsonb) text", (a, _) -> JsonPretty.write(JsonText.parse(text(a, 0))));
-    registry.strict(
-        "jsonb_set(jsonb,text[],jsonb,bool=) jsonb",
-        (a, _) -> {
-          Object root = JsonText.parse(text(a, 0));
-          boolean create = a.length < 4 || Arguments.truth(a, 3);
-          return JsonText.write(
-              set(root, array(a, 1).values(), 0, JsonText.parse(text(a, 2)), create));
-        });
-  }
-
-  private static void registerAccess(FunctionRegistry registry, String type) {
-    registry.strict("->(" + type + ",text) " + type, (a, _) -> json(field(a)));
-    registry.strict("->>(" + type + ",text) text", (a, _) -> plain(field(a)));
-    registry.strict("->(" + type + ",int4) " + type, (a, site) -> json(element(a, site)));
-    registry.strict("->>(" + type + ",int4) text", (a, site) -> plain(element(a, site)));
-    registry.strict("#>(" + type + ",text[]) " + type, (a, _) -> json(path(a)));
-    registry.strict("#>>(" + type + ",text[]) text", (a, _) -> plain(path(a)));
-    registry.strict(
-        type + "_typeof(" + type + ") text", (a, _) -> typeName(JsonText.parse(text(a, 0))));
-    registry.strict(
-        type + "_array_length(" + type + ") int4",
-        (a, _) -> {
-          if (JsonText.parse(text(a, 0)) instanceof List<?> list) {
-            return (long) list.size();
-          }
-          throw new SqlException(
-              SqlState.INVALID_PARAMETER_VALUE, "cannot get array length of a non-array");
-        });
-    registry.rows(
-        type + "_array_elements(" + type + ") " + type,
-        (a, _) -> list(a).stream().map(JsonText::write).iterator());
-    registry.rows(
-        type + "_array_elements_text(" + type + ") text",
-        (a, _) -> {
-          List<@Nullable Object> texts = new ArrayList<>();
-          for (Object element : list(a)) {
-            texts.add(plain(element));
-          }
-          return texts.iterator();
-        });
-    registry.rows(
-        type + "_object_keys(" + type + ") text",
-        (a, _) -> {
-          if (JsonText.parse(text(a, 0)) instanceof Map<?, ?> object) {
-            return object.keySet().iterator();
-          }
-          throw new SqlException(
-              SqlState.INVALID_PARAMETER_VALUE, "cannot call " + type + "_object_keys on a scalar");
-        });
-  }
-
-  private static List<?> list(@Nullable Object[] a) {
-    if (JsonText.parse(text(a, 0)) instanceof List<?> list) {
-      return list;
-    }
-    throw new SqlException(
-        SqlState.INVALID_PARAMETER_VALUE, "cannot extract elements from an object");
-  }
-
-  private static @Nullable Object field(@Nullable Object[] a) {
-    return JsonText.parse(text(a, 0)) instanceof Map<?, ?> object ? object.get(text(a, 1)) : null;
-  }
-
-  /// A jsonb that is a scalar is kept as an array of one, and this operator lets it show.
-  private static @Nullable Object element(@Nullable Object[] a, CallSite site) {
-    Object document = JsonText.parse(text(a, 0));
-    if (document instanceof List<?> list) {
-      return at(list, small(a, 1));
-    }
-    boolean scalar = !(document instanceof Map<?, ?>);
-    return scalar && site.arguments().getFirst().kind() == TypeKind.JSONB
-        ? at(List.of(document), small(a, 1))
-        : null;
-  }
-
-  private static @Nullable Object at(List<?> list, int index) {
-    int place = index < 0 ? list.size() + index : index;
-    return place >= 0 && place < list.size() ? list.get(place) : null;
-  }
-
-  private static @Nullable Object path(@Nullable Object[] a) {
-    Object current = JsonText.parse(text(a, 0));
-    for (Object step : array(a, 1).values()) {
-      if (step == null) {
-        return null;
-      }
-      if (current instanceof Map<?, ?> object) {
-        current = object.get(step);
-      } else if (current instanceof List<?> list && ((String) step).matches("-?\\d{1,9}")) {
-        current = at(list, Integer.parseInt((String) step));
-      } else {
-        return null;
-      }
-    }
-    return current;
-  }
-
-  private static @Nullable String json(@Nullable Object value) {
-    return value == null ? null : JsonText.write(value);
-  }
-
-  private static @Nullable String plain(@Nullable Object value) {
-    if (value == null || value instanceof JsonText.Null) {
-      return null;
-    }
-    return value instanceof String string ? string : JsonText.write(value);
   }
 
   static String typeName(Object value) {
@@ -234,7 +122,7 @@ final class JsonFunctions {
     return "[" + String.join(structured ? ", \n " : ", ", texts) + "]";
   }
 
-  private static String elements(ArrayValue array, String separator, EvaluationContext context) {
+  static String elements(ArrayValue array, String separator, EvaluationContext context) {
     if (array.isEmpty()) {
       return "[]";
     }
@@ -245,7 +133,12 @@ final class JsonFunctions {
       int width = array.dimensions().get(i);
       List<String> rows = new ArrayList<>();
       for (int from = 0; from < texts.size(); from += width) {
-        rows.add("[" + String.join(separator, texts.subList(from, from + width)) + "]");
+        rows.add(
+            "["
+                + String.join(
+                    i == 0 || !separator.contains("\n") ? separator : ",",
+                    texts.subList(from, from + width))
+                + "]");
       }
       texts.clear();
       texts.addAll(rows);
@@ -374,7 +267,7 @@ final class JsonFunctions {
     return joined;
   }
 
-  private static Map<String, Object> copy(Map<?, ?> object) {
+  static Map<String, Object> copy(Map<?, ?> object) {
     Map<String, Object> copy = JsonText.newObject();
     for (Map.Entry<?, ?> entry : object.entrySet()) {
       copy.put((String) entry.getKey(), value(new Object[] {entry.getValue()}, 0));
@@ -402,40 +295,5 @@ final class JsonFunctions {
       return JsonText.write(copy);
     }
     throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "cannot delete from scalar");
-  }
-
-  private static Object set(
-      Object root, List<@Nullable Object> path, int depth, Object replacement, boolean create) {
-    if (depth == path.size()) {
-      return replacement;
-    }
-    Object step = path.get(depth);
-    if (step == null) {
-      throw new SqlException(
-          SqlState.NULL_VALUE_NOT_ALLOWED, "path element at position " + (depth + 1) + " is null");
-    }
-    boolean last = depth + 1 == path.size();
-    if (root instanceof Map<?, ?> object) {
-      Map<String, Object> copy = copy(object);
-      Object before = copy.get((String) step);
-      if (before != null) {
-        copy.put((String) step, set(before, path, depth + 1, replacement, create));
-      } else if (last && create) {
-        copy.put((String) step, replacement);
-      }
-      return copy;
-    }
-    if (root instanceof List<?> list && ((String) step).matches("-?\\d{1,9}")) {
-      List<Object> copy = new ArrayList<>(list);
-      int index = Integer.parseInt((String) step);
-      int place = index < 0 ? copy.size() + index : index;
-      if (place >= 0 && place < copy.size()) {
-        copy.set(place, set(copy.get(place), path, depth + 1, replacement, create));
-      } else if (last && create) {
-        copy.add(place < 0 ? 0 : copy.size(), replacement);
-      }
-      return copy;
-    }
-    return root;
   }
 }

@@ -10,10 +10,14 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.function.BinaryOperator;
 import java.util.function.DoubleUnaryOperator;
 
 /// Mathematical functions.
 final class MathFunctions {
+  /// Beside its square, 1 does not count.
+  private static final double HUGE = 0x1p28;
+
   private MathFunctions() {}
 
   static void register(FunctionRegistry registry) {
@@ -145,7 +149,7 @@ final class MathFunctions {
           SqlState.INVALID_ARGUMENT_FOR_POWER_FUNCTION,
           "zero raised to a negative power is undefined");
     }
-    if (base < 0 && !Double.isInfinite(exponent) && exponent != Math.rint(exponent)) {
+    if (base < 0 && Double.isFinite(exponent) && exponent != Math.rint(exponent)) {
       throw new SqlException(
           SqlState.INVALID_ARGUMENT_FOR_POWER_FUNCTION,
           "a negative number raised to a non-integer power yields a complex result");
@@ -180,7 +184,7 @@ final class MathFunctions {
           if (x < 1) {
             throw inputOutOfRange();
           }
-          return Math.log(x + Math.sqrt(x * x - 1));
+          return x > HUGE ? Math.log(x) + Math.log(2) : Math.log(x + Math.sqrt(x * x - 1));
         });
     function(
         registry,
@@ -189,14 +193,14 @@ final class MathFunctions {
           if (x < -1 || x > 1) {
             throw inputOutOfRange();
           }
-          return 0.5 * Math.log((1 + x) / (1 - x));
+          return Math.copySign(0.5 * Math.log1p(2 * Math.abs(x) / (1 - Math.abs(x))), x);
         });
     function(registry, "degrees", x -> checked(Math.toDegrees(x), x));
     function(registry, "radians", x -> x / 180 * Math.PI);
     function(registry, "sind", x -> degreeSine(finite(x)));
-    function(registry, "cosd", x -> degreeSine(finite(x) + 90));
-    function(registry, "tand", x -> degreeSine(finite(x)) / degreeSine(finite(x) + 90));
-    function(registry, "cotd", x -> degreeSine(finite(x) + 90) / degreeSine(finite(x)));
+    function(registry, "cosd", x -> degreeSine(finite(x) % 360 + 90));
+    function(registry, "tand", x -> degreeSine(finite(x)) / degreeSine(finite(x) % 360 + 90));
+    function(registry, "cotd", x -> degreeSine(finite(x) % 360 + 90) / degreeSine(finite(x)));
     function(registry, "asind", x -> degrees(Math.asin(unit(x))));
     function(registry, "acosd", x -> degrees(Math.acos(unit(x))));
     function(registry, "atand", x -> degrees(Math.atan(x)));
@@ -229,7 +233,12 @@ final class MathFunctions {
 
   private static double areaSine(double x) {
     double size = Math.abs(x);
-    return Math.copySign(Math.log(size + Math.sqrt(size * size + 1)), x);
+    double square = size * size;
+    return Math.copySign(
+        size > HUGE
+            ? Math.log(size) + Math.log(2)
+            : Math.log1p(size + square / (1 + Math.sqrt(1 + square))),
+        x);
   }
 
   /// Whole degrees come out whole.
@@ -241,7 +250,10 @@ final class MathFunctions {
 
   /// Exact at the multiples of 30 degrees where the sine is rational.
   private static double degreeSine(double degrees) {
-    double turn = ((degrees % 360) + 360) % 360;
+    if (degrees < 0) {
+      return 0 - degreeSine(-degrees);
+    }
+    double turn = degrees % 360;
     if (turn == 0 || turn == 180) {
       return 0;
     }
@@ -265,14 +277,14 @@ final class MathFunctions {
           (a, site) -> fit(big(integer(a, 0)).gcd(big(integer(a, 1))), site.result()));
       registry.strict(
           "lcm" + pair,
-          (a, site) -> {
-            BigInteger x = big(integer(a, 0));
-            BigInteger y = big(integer(a, 1));
-            return x.signum() == 0 || y.signum() == 0
-                ? 0L
-                : fit(x.divide(x.gcd(y)).multiply(y).abs(), site.result());
-          });
+          (a, site) -> fit(leastMultiple(big(integer(a, 0)), big(integer(a, 1))), site.result()));
     }
+    registry.strict(
+        "gcd(numeric,numeric) numeric",
+        (a, _) -> onDigits(numeric(a, 0), numeric(a, 1), BigInteger::gcd));
+    registry.strict(
+        "lcm(numeric,numeric) numeric",
+        (a, _) -> onDigits(numeric(a, 0), numeric(a, 1), MathFunctions::leastMultiple));
     registry.strict(
         "factorial(int8) numeric",
         (a, _) -> {
@@ -302,6 +314,22 @@ final class MathFunctions {
         });
   }
 
+  private static BigInteger leastMultiple(BigInteger x, BigInteger y) {
+    return x.signum() == 0 ? x : x.divide(x.gcd(y)).multiply(y).abs();
+  }
+
+  /// Takes both for whole multiples of the last place of the finer one.
+  private static Numeric onDigits(Numeric x, Numeric y, BinaryOperator<BigInteger> operation) {
+    if (!x.isFinite() || !y.isFinite()) {
+      return Numeric.NAN;
+    }
+    int scale = Math.max(x.scale(), y.scale());
+    BigInteger digits =
+        operation.apply(
+            x.value().setScale(scale).unscaledValue(), y.value().setScale(scale).unscaledValue());
+    return Numeric.of(new BigDecimal(digits, scale));
+  }
+
   private static BigInteger big(long value) {
     return BigInteger.valueOf(value);
   }
@@ -320,20 +348,15 @@ final class MathFunctions {
           double x = real(a, 0);
           double low = real(a, 1);
           double high = real(a, 2);
-          if (Double.isNaN(x) || Double.isNaN(low) || Double.isNaN(high)) {
-            throw badBucket("operand, lower bound, and upper bound cannot be NaN");
-          }
-          if (Double.isInfinite(low) || Double.isInfinite(high)) {
-            throw badBucket("lower and upper bounds must be finite");
-          }
+          requireBounds(
+              Double.isNaN(x) || Double.isNaN(low) || Double.isNaN(high),
+              Double.isFinite(low) && Double.isFinite(high));
           return bucket(
               new BigDecimal(clamp(x)), new BigDecimal(low), new BigDecimal(high), small(a, 3));
         });
     registry.strict(
         "width_bucket(numeric,numeric,numeric,int4) int4",
-        (a, _) ->
-            bucket(
-                numeric(a, 0).value(), numeric(a, 1).value(), numeric(a, 2).value(), small(a, 3)));
+        (a, _) -> numericBucket(numeric(a, 0), numeric(a, 1), numeric(a, 2), small(a, 3)));
     registry.strict(
         "width_bucket(anycompatible,anycompatiblearray) int4",
         (a, site) -> {
@@ -351,6 +374,22 @@ final class MathFunctions {
           }
           return place;
         });
+  }
+
+  private static Long numericBucket(Numeric x, Numeric low, Numeric high, int count) {
+    requireBounds(x.isNaN() || low.isNaN() || high.isNaN(), low.isFinite() && high.isFinite());
+    BigDecimal beyond = low.value().abs().add(high.value().abs()).add(BigDecimal.ONE);
+    BigDecimal place = x.isFinite() ? x.value() : beyond.multiply(BigDecimal.valueOf(x.signum()));
+    return bucket(place, low.value(), high.value(), count);
+  }
+
+  private static void requireBounds(boolean anyNaN, boolean finite) {
+    if (anyNaN) {
+      throw badBucket("operand, lower bound, and upper bound cannot be NaN");
+    }
+    if (!finite) {
+      throw badBucket("lower and upper bounds must be finite");
+    }
   }
 
   private static double clamp(double x) {

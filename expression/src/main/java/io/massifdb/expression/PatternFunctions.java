@@ -3,11 +3,11 @@ package io.massifdb.expression;
 import static io.massifdb.expression.Arguments.small;
 import static io.massifdb.expression.Arguments.text;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// LIKE (`~~`), ILIKE (`~~*`), SIMILAR TO, regular expressions (`~`) and the functions with them.
@@ -27,6 +27,12 @@ final class PatternFunctions {
         : LikeMatcher.matches(text, pattern);
   }
 
+  private static boolean bytesLike(@Nullable Object[] a) {
+    return LikeMatcher.matches(
+        new String(Arguments.bytes(a, 0), StandardCharsets.ISO_8859_1),
+        new String(Arguments.bytes(a, 1), StandardCharsets.ISO_8859_1));
+  }
+
   private static void registerOperators(FunctionRegistry registry) {
     for (String type : List.of("text", "bpchar", "name")) {
       String signature = "(" + type + ",text) bool";
@@ -34,18 +40,21 @@ final class PatternFunctions {
       registry.strict("!~~" + signature, (a, _) -> !like(text(a, 0), text(a, 1), false));
       registry.strict("~~*" + signature, (a, _) -> like(text(a, 0), text(a, 1), true));
       registry.strict("!~~*" + signature, (a, _) -> !like(text(a, 0), text(a, 1), true));
-      registry.strict("~" + signature, (a, _) -> find(text(a, 0), text(a, 1), ""));
-      registry.strict("!~" + signature, (a, _) -> !find(text(a, 0), text(a, 1), ""));
-      registry.strict("~*" + signature, (a, _) -> find(text(a, 0), text(a, 1), "i"));
-      registry.strict("!~*" + signature, (a, _) -> !find(text(a, 0), text(a, 1), "i"));
+      registry.strict("~" + signature, (a, site) -> find(text(a, 0), text(a, 1), "", site));
+      registry.strict("!~" + signature, (a, site) -> !find(text(a, 0), text(a, 1), "", site));
+      registry.strict("~*" + signature, (a, site) -> find(text(a, 0), text(a, 1), "i", site));
+      registry.strict("!~*" + signature, (a, site) -> !find(text(a, 0), text(a, 1), "i", site));
     }
+    registry.strict("~~(bytea,bytea) bool", (a, _) -> bytesLike(a));
+    registry.strict("!~~(bytea,bytea) bool", (a, _) -> !bytesLike(a));
     registry.strict("like(text,text) bool", (a, _) -> like(text(a, 0), text(a, 1), false));
     registry.strict(
         "like_escape(text,text) text", (a, _) -> LikeMatcher.withEscape(text(a, 0), text(a, 1)));
   }
 
-  private static boolean find(String text, String expression, String options) {
-    return RegularExpressions.compile(expression, options).matcher(text).find();
+  private static boolean find(
+      String text, String expression, String options, Function.CallSite site) {
+    return matcher(text, expression, options, site).find();
   }
 
   private static void registerSimilar(FunctionRegistry registry) {
@@ -56,10 +65,33 @@ final class PatternFunctions {
         (a, _) -> SimilarPattern.translate(text(a, 0), text(a, 1)));
     registry.strict(
         "similar_to(text,text) bool",
-        (a, _) -> find(text(a, 0), SimilarPattern.translate(text(a, 1), "\\"), ""));
+        (a, site) -> find(text(a, 0), SimilarPattern.translate(text(a, 1), "\\"), "", site));
+  }
+
+  private static Matcher matcher(
+      String text, String expression, String options, Function.CallSite site) {
+    return RegularExpressions.compile(expression, options)
+        .matcher(new SearchedText(text, site.context()));
+  }
+
+  private static long count(Matcher matcher, int start) {
+    long count = 0;
+    for (boolean found = matcher.find(start); found; found = matcher.find()) {
+      count++;
+    }
+    return count;
   }
 
   private static String options(@Nullable Object[] a, int index) {
+    String options = optionsWithGlobal(a, index);
+    if (options.contains("g")) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE, "this function does not support the \"global\" option");
+    }
+    return options;
+  }
+
+  private static String optionsWithGlobal(@Nullable Object[] a, int index) {
     return a.length > index ? text(a, index) : "";
   }
 
@@ -77,52 +109,51 @@ final class PatternFunctions {
   private static void registerMatching(FunctionRegistry registry) {
     registry.strict(
         "substring(text,text) text",
-        (a, _) -> {
-          Matcher matcher = RegularExpressions.compile(text(a, 1), "").matcher(text(a, 0));
+        (a, site) -> {
+          Matcher matcher = matcher(text(a, 0), text(a, 1), "", site);
           return matcher.find() ? matcher.group(matcher.groupCount() > 0 ? 1 : 0) : null;
         });
     registry.strict(
         "substring(text,text,text) text",
-        (a, _) -> {
+        (a, site) -> {
           String expression = SimilarPattern.translateParts(text(a, 1), text(a, 2));
-          Matcher matcher = RegularExpressions.compile(expression, "").matcher(text(a, 0));
+          Matcher matcher = matcher(text(a, 0), expression, "", site);
           return matcher.find() ? matcher.group(1) : null;
         });
     registry.strict(
         "regexp_match(text,text,text=) text[]",
-        (a, _) -> {
-          Matcher matcher =
-              RegularExpressions.compile(text(a, 1), options(a, 2)).matcher(text(a, 0));
+        (a, site) -> {
+          Matcher matcher = matcher(text(a, 0), text(a, 1), options(a, 2), site);
           return matcher.find() ? groups(matcher) : null;
         });
     registry.rows(
         "regexp_matches(text,text,text=) text[]",
-        (a, _) -> {
-          Matcher matcher =
-              RegularExpressions.compile(text(a, 1), options(a, 2)).matcher(text(a, 0));
-          long limit = options(a, 2).contains("g") ? Long.MAX_VALUE : 1;
+        (a, site) -> {
+          Matcher matcher = matcher(text(a, 0), text(a, 1), optionsWithGlobal(a, 2), site);
+          long limit = optionsWithGlobal(a, 2).contains("g") ? Long.MAX_VALUE : 1;
           return matcher.results().limit(limit).map(PatternFunctions::groups).iterator();
         });
     registry.strict(
-        "regexp_like(text,text,text=) bool", (a, _) -> find(text(a, 0), text(a, 1), options(a, 2)));
+        "regexp_like(text,text,text=) bool",
+        (a, site) -> find(text(a, 0), text(a, 1), options(a, 2), site));
     registry.strict(
         "regexp_count(text,text,int4=,text=) int4",
-        (a, _) -> {
+        (a, site) -> {
           int start = start(a, 2);
-          Pattern pattern = RegularExpressions.compile(text(a, 1), options(a, 3));
-          return start < 0 ? 0L : pattern.matcher(text(a, 0).substring(start)).results().count();
+          Matcher matcher = matcher(text(a, 0), text(a, 1), options(a, 3), site);
+          return start < 0 ? 0L : count(matcher, start);
         });
     registry.strict(
         "regexp_substr(text,text,int4=,int4=,text=,int4=) text",
-        (a, _) -> {
-          MatchResult match = nth(a, 4);
+        (a, site) -> {
+          MatchResult match = nth(a, 4, site);
           int group = number(a, 5, "subexpr", 0, 0);
           return match == null || group > match.groupCount() ? null : match.group(group);
         });
     registry.strict(
         "regexp_instr(text,text,int4=,int4=,int4=,text=,int4=) int4",
-        (a, _) -> {
-          MatchResult match = nth(a, 5);
+        (a, site) -> {
+          MatchResult match = nth(a, 5, site);
           int group = number(a, 6, "subexpr", 0, 0);
           int endOption = number(a, 4, "endoption", 0, 0);
           if (endOption > 1) {
@@ -136,10 +167,11 @@ final class PatternFunctions {
         });
     registry.strict(
         "regexp_split_to_array(text,text,text=) text[]",
-        (a, _) -> ArrayValue.of(SqlType.TEXT, split(text(a, 0), text(a, 1), options(a, 2))));
+        (a, site) ->
+            ArrayValue.of(SqlType.TEXT, split(text(a, 0), text(a, 1), options(a, 2), site)));
     registry.rows(
         "regexp_split_to_table(text,text,text=) text",
-        (a, _) -> split(text(a, 0), text(a, 1), options(a, 2)).iterator());
+        (a, site) -> split(text(a, 0), text(a, 1), options(a, 2), site).iterator());
   }
 
   /// Where the character of this number, the `start` of a search, stands in the text; -1 behind its
@@ -169,10 +201,11 @@ final class PatternFunctions {
   }
 
   /// The match that `(text, pattern, start, n, ..., flags)` asks for; null when there is none.
-  private static @Nullable MatchResult nth(@Nullable Object[] a, int flags) {
+  private static @Nullable MatchResult nth(
+      @Nullable Object[] a, int flags, Function.CallSite site) {
     int start = start(a, 2);
     int n = number(a, 3, "n", 1, 1);
-    Matcher matcher = RegularExpressions.compile(text(a, 1), options(a, flags)).matcher(text(a, 0));
+    Matcher matcher = matcher(text(a, 0), text(a, 1), options(a, flags), site);
     boolean found = start >= 0 && matcher.find(start);
     for (int i = 1; i < n && found; i++) {
       found = matcher.find();
@@ -180,16 +213,15 @@ final class PatternFunctions {
     return found ? matcher.toMatchResult() : null;
   }
 
-  private static List<String> split(String text, String expression, String options) {
-    Matcher matcher = RegularExpressions.compile(expression, options).matcher(text);
+  private static List<String> split(
+      String text, String expression, String options, Function.CallSite site) {
+    Matcher matcher = matcher(text, expression, options, site);
     List<String> parts = new ArrayList<>();
     int from = 0;
     while (matcher.find()) {
       if (matcher.end() == matcher.start()
           && (matcher.start() == from || matcher.start() == text.length())) {
-        if (matcher.start() == 0 || matcher.start() == text.length()) {
-          continue;
-        }
+        continue;
       }
       parts.add(text.substring(from, matcher.start()));
       from = matcher.end();
@@ -201,26 +233,26 @@ final class PatternFunctions {
   private static void registerReplacing(FunctionRegistry registry) {
     registry.strict(
         "regexp_replace(text,text,text,text=) text",
-        (a, _) -> {
-          String options = options(a, 3);
-          Pattern pattern = RegularExpressions.compile(text(a, 1), options);
-          return replace(text(a, 0), pattern, text(a, 2), 0, options.contains("g") ? 0 : 1);
+        (a, site) -> {
+          String options = optionsWithGlobal(a, 3);
+          Matcher matcher = matcher(text(a, 0), text(a, 1), options, site);
+          return replace(text(a, 0), matcher, text(a, 2), 0, options.contains("g") ? 0 : 1);
         });
     registry.strict(
         "regexp_replace(text,text,text,int4,int4=,text=) text",
-        (a, _) -> {
+        (a, site) -> {
           int start = start(a, 3);
           int n = number(a, 4, "n", 0, 1);
-          Pattern pattern = RegularExpressions.compile(text(a, 1), options(a, 5));
-          return start < 0 ? text(a, 0) : replace(text(a, 0), pattern, text(a, 2), start, n);
+          Matcher matcher = matcher(text(a, 0), text(a, 1), optionsWithGlobal(a, 5), site);
+          return start < 0 ? text(a, 0) : replace(text(a, 0), matcher, text(a, 2), start, n);
         });
   }
 
   /// @param start where to look for the first match
   /// @param n which match to replace; 0 for all
   private static String replace(
-      String text, Pattern pattern, String replacement, int start, int n) {
-    Matcher matcher = pattern.matcher(text);
+      String text, Matcher matcher, String replacement, int start, int n) {
+
     StringBuilder out = new StringBuilder();
     int from = 0;
     boolean found = matcher.find(start);

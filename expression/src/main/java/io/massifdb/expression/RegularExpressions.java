@@ -1,5 +1,6 @@
 package io.massifdb.expression;
 
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -8,11 +9,20 @@ import java.util.regex.PatternSyntaxException;
 /// boundaries have other letters. Java prefers the first alternative that matches, PostgreSQL the
 /// longest: an alternation such as `a|ab` may match less here.
 final class RegularExpressions {
+  private record Compiled(String source, String options, Pattern pattern) {}
+
+  /// By hash, the last one wins: most expressions are asked for with every row.
+  private static final AtomicReferenceArray<Compiled> RECENT = new AtomicReferenceArray<>(256);
+
+  private static final int RECENT_LENGTH_MAX = 4096;
+
   private final String source;
+  private final boolean byLines;
   private final StringBuilder out = new StringBuilder();
   private int at;
 
-  private RegularExpressions(String source) {
+  private RegularExpressions(String source, boolean byLines) {
+    this.byLines = byLines;
     this.source = source;
   }
 
@@ -20,7 +30,20 @@ final class RegularExpressions {
   ///
   /// @param options letters of the third argument of the regexp functions
   static Pattern compile(String source, String options) {
-    int flags = Pattern.DOTALL;
+    int slot = Math.floorMod(source.hashCode() + options.hashCode(), RECENT.length());
+    Compiled known = RECENT.get(slot);
+    if (known != null && known.source().equals(source) && known.options().equals(options)) {
+      return known.pattern();
+    }
+    Pattern pattern = compileAnew(source, options);
+    if (source.length() <= RECENT_LENGTH_MAX) {
+      RECENT.set(slot, new Compiled(source, options, pattern));
+    }
+    return pattern;
+  }
+
+  private static Pattern compileAnew(String source, String options) {
+    int flags = Pattern.DOTALL | Pattern.UNIX_LINES | Pattern.UNICODE_CHARACTER_CLASS;
     String expression = source;
     String letters = options;
     if (expression.startsWith("***=")) {
@@ -57,7 +80,8 @@ final class RegularExpressions {
       if (quoted) {
         return Pattern.compile(expression, flags | Pattern.LITERAL);
       }
-      String translated = new RegularExpressions(expression).translate();
+      String translated =
+          new RegularExpressions(expression, (flags & Pattern.MULTILINE) != 0).translate();
       return Pattern.compile(translated, expanded ? flags | Pattern.COMMENTS : flags);
     } catch (PatternSyntaxException exception) {
       throw invalid(exception.getDescription());
@@ -74,6 +98,8 @@ final class RegularExpressions {
       char c = source.charAt(at++);
       switch (c) {
         case '[' -> bracket();
+        // Java's matches before a last line break, too.
+        case '$' -> out.append(byLines ? "$" : "\\z");
         case '\\' -> escape();
         case '{' -> {
           boolean bound = at < source.length() && Character.isDigit(source.charAt(at));
@@ -97,15 +123,20 @@ final class RegularExpressions {
       case 'Y' -> out.append("\\B");
       case 'A' -> out.append("\\A");
       case 'Z' -> out.append("\\z");
-      case 'v' -> out.append("\\x0B");
-      default -> {
-        if (Character.isLetterOrDigit(c)) {
-          out.append('\\').append(c);
-        } else {
-          out.append(Pattern.quote(Character.toString(c)));
-        }
-      }
+      default -> out.append(escaped(c));
     }
+  }
+
+  /// What means the same within brackets and outside.
+  private static String escaped(char c) {
+    return switch (c) {
+      case 'b' -> "\\x08";
+      case 'B' -> "\\\\";
+      case 'v' -> "\\x0B";
+      case 'd' -> "[0-9]";
+      case 'D' -> "[^0-9]";
+      default -> "\\" + c;
+    };
   }
 
   private void bracket() {
@@ -153,8 +184,7 @@ final class RegularExpressions {
       if (at >= source.length()) {
         throw invalid("invalid escape \\ sequence");
       }
-      char escaped = source.charAt(at++);
-      out.append('\\').append(escaped);
+      out.append(escaped(source.charAt(at++)));
     } else if (c == '[' || c == '&' || c == '~' || c == ']') {
       out.append('\\').append(c);
     } else {
@@ -165,17 +195,17 @@ final class RegularExpressions {
   private static String characterClass(String name) {
     return switch (name) {
       case "alpha" -> "\\p{IsAlphabetic}";
-      case "digit" -> "\\p{Digit}";
-      case "alnum" -> "\\p{IsAlphabetic}\\p{Digit}";
+      case "digit" -> "0-9";
+      case "alnum" -> "\\p{IsAlphabetic}0-9";
       case "upper" -> "\\p{Lu}";
       case "lower" -> "\\p{Ll}";
       case "space" -> "\\s";
-      case "punct" -> "\\p{Punct}";
+      case "punct" -> "\\p{P}\\p{S}";
       case "blank" -> " \\t";
       case "cntrl" -> "\\p{Cntrl}";
       case "graph" -> "\\p{Graph}";
       case "print" -> "\\p{Print}";
-      case "xdigit" -> "\\p{XDigit}";
+      case "xdigit" -> "0-9A-Fa-f";
       case "word" -> "\\w";
       default -> throw invalid("invalid character class");
     };

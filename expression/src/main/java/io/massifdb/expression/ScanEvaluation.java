@@ -70,7 +70,7 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
         vector.resize(1);
       }
       reader.read(key, value, row, 0);
-      return condition.filter(new Batch(1, row), selection, EvaluationContext.NONE) == 1;
+      return condition.filter(new Batch(1, row), selection, ScanContext.INSTANCE) == 1;
     }
   }
 
@@ -144,7 +144,7 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
     }
     Vector[] projected = new Vector[projections.length];
     for (int i = 0; i < projected.length; i++) {
-      projected[i] = projections[i].evaluate(passed, EvaluationContext.NONE);
+      projected[i] = projections[i].evaluate(passed, ScanContext.INSTANCE);
     }
     return new Batch(passed.rowCount(), projected, passed.selection(), passed.size());
   }

@@ -262,7 +262,10 @@ final class StringFunctions {
               StringBuilder out = new StringBuilder();
               for (int i = 0; i < a.length; i++) {
                 Object next = a[i];
-                out.append(next == null ? "" : display(next, site.arguments().get(i), site));
+                out.append(
+                    next == null
+                        ? ""
+                        : TextFormat.format(next, site.arguments().get(i), site.context()));
               }
               return out.toString();
             })
@@ -278,7 +281,7 @@ final class StringFunctions {
               for (int i = 1; i < a.length; i++) {
                 Object next = a[i];
                 if (next != null) {
-                  parts.add(display(next, site.arguments().get(i), site));
+                  parts.add(TextFormat.format(next, site.arguments().get(i), site.context()));
                 }
               }
               return String.join(text(a, 0), parts);
@@ -292,20 +295,6 @@ final class StringFunctions {
   /// to text does it, where `concat` takes what the client would see.
   private static String asText(Object value, SqlType type, CallSite site) {
     return String.valueOf(Casts.cast(value, type, SqlType.TEXT, true, site.context()));
-  }
-
-  private static String display(Object value, SqlType type, CallSite site) {
-    return type.kind() == TypeKind.CHAR
-        ? Casts.stripBlanks((String) value)
-        : type.kind() == TypeKind.BOOLEAN && site.result().kind() == TypeKind.TEXT
-            ? booleanText((Boolean) value, site)
-            : TextFormat.format(value, type, site.context());
-  }
-
-  private static String booleanText(boolean value, CallSite site) {
-    // `||` converts by a cast (true), concat and format by the output function (t).
-    boolean operator = site.arguments().size() == 2 && site.arguments().contains(SqlType.TEXT);
-    return operator ? Boolean.toString(value) : value ? "t" : "f";
   }
 
   private static @Nullable Object format(@Nullable Object[] a, CallSite site) {
@@ -349,8 +338,6 @@ final class StringFunctions {
     for (String name : List.of("starts_with", "^@")) {
       registry.strict(name + "(text,text) bool", (a, _) -> text(a, 0).startsWith(text(a, 1)));
     }
-    registry.rows(
-        "string_to_table(text,text) text", (a, _) -> split(text(a, 0), text(a, 1)).iterator());
   }
 
   private static void registerCodes(FunctionRegistry registry) {

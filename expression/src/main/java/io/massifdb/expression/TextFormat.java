@@ -27,7 +27,7 @@ public final class TextFormat {
       case TIMETZ -> formatTimeTz((Long) value);
       case TIMESTAMP -> formatTimestamp((Long) value);
       case TIMESTAMPTZ -> formatTimestampTz((Long) value, context);
-      case INTERVAL -> formatInterval((Interval) value);
+      case INTERVAL -> context.intervalStyle().format((Interval) value);
       case REGPROC, REGPROCEDURE, REGCLASS, REGTYPE, REGROLE, REGNAMESPACE ->
           formatRegistered((Long) value, type.kind(), context);
       case ARRAY -> formatArray((ArrayValue) value, context);

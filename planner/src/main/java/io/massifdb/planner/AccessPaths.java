@@ -136,7 +136,7 @@ final class AccessPaths {
   ///
   /// @param rows of which the first are wanted, were everything read
   @Nullable PhysicalPlan inOrder(Read read, FirstRows first, double rows, double costMax) {
-    double share = Math.min(1, CAUTION * first.count() / rows);
+
     PhysicalPlan best = null;
     double bestCost = costMax;
     for (Path path : paths(read)) {
@@ -146,12 +146,29 @@ final class AccessPaths {
               path.spans().template(),
               first.sortKeys(),
               ordinal -> read.table().columns().get(ordinal).nullable());
+      double share = Math.min(1, CAUTION * first.count() / rows + passedOver(read, path, rows));
       if (order != IndexOrder.OTHER && path.cost(read, share) <= bestCost) {
         best = TableReads.by(read, path.index(), path.spans(), order == IndexOrder.BACKWARD);
         bestCost = path.cost(read, share);
       }
     }
     return best;
+  }
+
+  /// The share of a path's entries before the first that passes. A condition on a column that grows
+  /// with the index, as times do with serial numbers, keeps rows that lie together: on average
+  /// behind half of the others.
+  private double passedOver(Read read, Path path, double rows) {
+    double ofCondition =
+        read.conjuncts().stream()
+            .filter(conjunct -> !path.spans().used().contains(conjunct))
+            .flatMap(conjunct -> ExpressionTree.columns(conjunct).stream())
+            .mapToDouble(ordinal -> estimator.correlation(read.table(), ordinal))
+            .max()
+            .orElse(0);
+    double together =
+        ofCondition * estimator.correlation(read.table(), path.index().keyOrdinals().getFirst());
+    return together * together * Math.max(0, 1 - rows / path.entries()) / 2;
   }
 
   /// The primary index comes first.

@@ -150,6 +150,13 @@ final class CardinalityEstimator {
             statistics.table(table.primary().tableId()).column(table.columns().get(ordinal).id()));
   }
 
+  /// How closely a column follows the primary key, up or down: 0 to 1.
+  double correlation(TableLayout table, int ordinal) {
+    ColumnStatistics column =
+        statistics.table(table.primary().tableId()).column(table.columns().get(ordinal).id());
+    return column == null ? 0 : Math.abs(column.correlation());
+  }
+
   private static double pointCount(SpanTemplate spans) {
     return spans.branches().stream()
         .mapToDouble(

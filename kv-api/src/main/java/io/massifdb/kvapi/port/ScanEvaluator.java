@@ -33,7 +33,10 @@ public interface ScanEvaluator {
     public static final RowChange NONE = new RowChange(false, null, new byte[0]);
   }
 
-  /** The state of one scan; confined to one thread. */
+  /**
+   * The state of one scan; confined to one thread, whose interrupt may end it with a {@link
+   * java.util.concurrent.CancellationException}.
+   */
   interface Evaluation {
     /**
      * Offers the next visible row in scan order; true when it passed the filter, or may pass it.

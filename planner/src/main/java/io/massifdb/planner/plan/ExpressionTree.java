@@ -175,7 +175,8 @@ public final class ExpressionTree {
     return switch (node) {
       case Call call -> !call.function().isStable() && !call.function().isGatewayOnly();
       case Cast cast -> isSessionFree(cast.operand().type(), cast.type());
-      case Quantified quantified -> !quantified.operator().isGatewayOnly();
+      case Quantified quantified ->
+          !quantified.operator().isStable() && !quantified.operator().isGatewayOnly();
       default -> true;
     };
   }

@@ -8,11 +8,16 @@ import java.util.List;
 ///
 /// @param nullFraction share of rows that are NULL
 /// @param distinct number of different values, NULL aside
+/// @param correlation of the values with the order of the primary key, -1 to 1
 /// @param common the most common values, most frequent first; all values when they are few
 /// @param bounds ascending bounds of buckets that hold equally many of the other values; empty when
 ///   there are none
 public record ColumnStatistics(
-    double nullFraction, double distinct, List<CommonValue> common, List<byte[]> bounds) {
+    double nullFraction,
+    double distinct,
+    double correlation,
+    List<CommonValue> common,
+    List<byte[]> bounds) {
   /// @param fraction share of all rows
   public record CommonValue(byte[] key, double fraction) {}
 

@@ -11,12 +11,12 @@ import java.util.TreeMap;
 ///
 /// ```
 /// version(1) rows(8, IEEE) columns(4) then for each column:
-///   id(4) null fraction(8) distinct(8)
+///   id(4) null fraction(8) distinct(8) correlation(8; since version 2)
 ///   common values(4) then for each: fraction(8) length(2) key
 ///   bounds(4) then for each: length(2) key
 /// ```
 public final class StatisticsCodec {
-  private static final byte VERSION = 1;
+  private static final byte VERSION = 2;
 
   private StatisticsCodec() {}
 
@@ -26,7 +26,10 @@ public final class StatisticsCodec {
     statistics
         .columns()
         .forEach((id, column) -> {
-          out.putInt(id).putDouble(column.nullFraction()).putDouble(column.distinct());
+          out.putInt(id)
+              .putDouble(column.nullFraction())
+              .putDouble(column.distinct())
+              .putDouble(column.correlation());
           out.putInt(column.common().size());
           for (CommonValue value : column.common()) {
             out.putDouble(value.fraction());
@@ -41,7 +44,7 @@ public final class StatisticsCodec {
   private static int size(TableStatistics statistics) {
     int size = 13;
     for (ColumnStatistics column : statistics.columns().values()) {
-      size += 28;
+      size += 36;
       for (CommonValue value : column.common()) {
         size += 10 + value.key().length;
       }
@@ -59,7 +62,8 @@ public final class StatisticsCodec {
   /// Statistics of an unknown version count as none.
   public static TableStatistics decode(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
-    if (in.get() != VERSION) {
+    byte version = in.get();
+    if (version < 1 || version > VERSION) {
       return TableStatistics.UNKNOWN;
     }
     double rows = in.getDouble();
@@ -68,6 +72,7 @@ public final class StatisticsCodec {
       int id = in.getInt();
       double nullFraction = in.getDouble();
       double distinct = in.getDouble();
+      double correlation = version == 1 ? 0 : in.getDouble();
       List<CommonValue> common = new ArrayList<>();
       for (int values = in.getInt(); values > 0; values--) {
         double fraction = in.getDouble();
@@ -77,7 +82,7 @@ public final class StatisticsCodec {
       for (int values = in.getInt(); values > 0; values--) {
         bounds.add(key(in));
       }
-      columns.put(id, new ColumnStatistics(nullFraction, distinct, common, bounds));
+      columns.put(id, new ColumnStatistics(nullFraction, distinct, correlation, common, bounds));
     }
     return new TableStatistics(rows, columns);
   }

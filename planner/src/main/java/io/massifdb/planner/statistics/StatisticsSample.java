@@ -3,11 +3,14 @@ package io.massifdb.planner.statistics;
 import io.massifdb.expression.SqlType;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.planner.statistics.ColumnStatistics.CommonValue;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -50,11 +53,11 @@ public final class StatisticsSample {
       Object value = values[i];
       keys[i] = value == null ? null : ValueKey.of(value, types.get(i));
     }
-    if (sample.size() < ROWS_MAX) {
-      sample.add(keys);
-    } else {
-      sample.set(random.nextInt(ROWS_MAX), keys);
+    // The sample stays in the order of the table.
+    if (sample.size() == ROWS_MAX) {
+      sample.remove(random.nextInt(ROWS_MAX));
     }
+    sample.add(keys);
   }
 
   public TableStatistics statistics() {
@@ -79,8 +82,9 @@ public final class StatisticsSample {
       }
     }
     if (sample.isEmpty() || keys.isEmpty()) {
-      return new ColumnStatistics(sample.isEmpty() ? 0 : 1, 0, List.of(), List.of());
+      return new ColumnStatistics(sample.isEmpty() ? 0 : 1, 0, 0, List.of(), List.of());
     }
+    List<byte[]> asStored = List.copyOf(keys);
     keys.sort(Arrays::compareUnsigned);
     List<Counted> values = counted(keys);
     double distinct = distinct(values, keys.size());
@@ -89,8 +93,32 @@ public final class StatisticsSample {
     return new ColumnStatistics(
         1 - keys.size() / sampled,
         distinct,
+        correlation(asStored, values),
         common.stream().map(it -> new CommonValue(it.key(), it.count() / sampled)).toList(),
         bounds(values, common));
+  }
+
+  /// Spearman's, of places and ranks, both counted from the middle; equal values share their mean
+  /// rank.
+  private static double correlation(List<byte[]> asStored, List<Counted> values) {
+    double first = -(asStored.size() - 1) / 2.0;
+    Map<ByteBuffer, Double> ranks = new HashMap<>();
+    double next = first;
+    for (Counted value : values) {
+      ranks.put(ByteBuffer.wrap(value.key()), next + (value.count() - 1) / 2.0);
+      next += value.count();
+    }
+    double products = 0;
+    double rankSquares = 0;
+    double placeSquares = 0;
+    for (int i = 0; i < asStored.size(); i++) {
+      double rank = Objects.requireNonNull(ranks.get(ByteBuffer.wrap(asStored.get(i))));
+      double place = first + i;
+      products += rank * place;
+      rankSquares += rank * rank;
+      placeSquares += place * place;
+    }
+    return rankSquares == 0 ? 0 : products / Math.sqrt(rankSquares * placeSquares);
   }
 
   private static List<Counted> counted(List<byte[]> sorted) {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -110,7 +111,7 @@ final class BatchExecution {
       }
     } catch (TimestampUnavailableException unavailable) {
       return new BatchResult.Unavailable("no timestamp: " + unavailable.getMessage());
-    } catch (InterruptedException cancelled) {
+    } catch (InterruptedException | CancellationException cancelled) {
       // A cancelled wait is a definite answer (F3), unless a command is on its way.
       Thread.currentThread().interrupt();
       return inDoubt

@@ -86,7 +86,8 @@ final class SplitExecution {
       return new BatchResult.Unavailable("the range is being merged");
     }
     if (at.equals(span.start())) {
-      return refused(Answer.Reason.INVALID, "the range starts at the split key already");
+      // As after a first request whose answer was lost.
+      return new BatchResult.Answers(List.of(new Answer.Done()));
     }
     return replica.reader().isInsideRow(at)
         ? refused(Answer.Reason.INVALID, "the split key lies between versions of a row")

@@ -2,6 +2,7 @@ package io.massifdb.server.session;
 
 import io.massifdb.expression.CatalogFunctions;
 import io.massifdb.expression.EvaluationContext;
+import io.massifdb.expression.IntervalStyle;
 import io.massifdb.expression.SequenceAccess;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -11,6 +12,7 @@ import io.massifdb.sqlfrontend.catalog.CatalogNames;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** What one execution of a statement may see: its parameters, its time, its session. */
@@ -43,6 +45,11 @@ final class SessionEvaluation implements EvaluationContext {
   }
 
   /** Asked for with each value: the zone is looked up again only when the setting has changed. */
+  @Override
+  public IntervalStyle intervalStyle() {
+    return IntervalStyle.valueOf(session.settings().get("IntervalStyle").toUpperCase(Locale.ROOT));
+  }
+
   @Override
   public ZoneId timeZone() {
     String name = session.settings().get("TimeZone");

@@ -1,10 +1,12 @@
 package io.massifdb.server.session;
 
+import io.massifdb.expression.IntervalStyle;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.Zones;
 import java.time.DateTimeException;
 import java.time.ZoneId;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +39,7 @@ record SettingDefinition(
     ENCODING("string"),
     TIME_ZONE("string"),
     DATE_STYLE("string"),
+    INTERVAL_STYLE("enum"),
     ISOLATION("enum"),
     /** Known, shown, not changeable. */
     FIXED("string");
@@ -78,7 +81,7 @@ record SettingDefinition(
     fixed("ssl", "off", false, "Whether TLS is on");
     define("client_encoding", Kind.ENCODING, "UTF8", true, null, "Encoding of the client");
     define("DateStyle", Kind.DATE_STYLE, "ISO, MDY", true, null, "Form of dates");
-    define("IntervalStyle", Kind.TEXT, "postgres", true, null, "Form of intervals");
+    define("IntervalStyle", Kind.INTERVAL_STYLE, "postgres", true, null, "Form of intervals");
     define("TimeZone", Kind.TIME_ZONE, "UTC", true, null, "Time zone of the session");
     define("application_name", Kind.TEXT, "", true, null, "Name the client gives itself");
     define("standard_conforming_strings", Kind.BOOLEAN, "on", true, null, "Always on");
@@ -245,6 +248,7 @@ record SettingDefinition(
       case ENCODING -> encoding(value);
       case TIME_ZONE -> timeZone(value);
       case DATE_STYLE -> dateStyle(value);
+      case INTERVAL_STYLE -> intervalStyle(value);
       case ISOLATION -> isolation(value);
       case FIXED ->
           throw new SqlException(
@@ -303,6 +307,14 @@ record SettingDefinition(
       factors.put("GB", 1024L * 1024);
     }
     return factors;
+  }
+
+  private String intervalStyle(String value) {
+    if (Arrays.stream(IntervalStyle.values())
+        .noneMatch(style -> style.name().equalsIgnoreCase(value))) {
+      throw invalid(value);
+    }
+    return value.toLowerCase(Locale.ROOT);
   }
 
   private String real(String value) {

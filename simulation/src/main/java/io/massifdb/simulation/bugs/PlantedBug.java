@@ -236,7 +236,7 @@ public enum PlantedBug {
     List<WorkloadKind> able =
         switch (this) {
           case EXPIRY_NOT_CHECKED, CHANGE_DOES_NOT_WAIT, OLD_DEFINITION_USED -> List.of(DDL);
-          case SCANNED_ROWS_NOT_GUARDED -> List.of(MONOTONIC);
+          case SCANNED_ROWS_NOT_GUARDED -> List.of(WorkloadKind.QUEUE);
           case PARENT_NOT_LOOKED_FOR -> List.of(WorkloadKind.REFERENCES);
           case PLAN_OF_OLD_TABLE -> List.of(DDL, DDL_COLUMNS, TRUNCATE);
           case SCAN_IGNORES_INTENTS -> List.of(RANGES, BANK_INDEX, SETS);
@@ -263,6 +263,8 @@ public enum PlantedBug {
           Focus.on(Fault.OUT_OF_CONSENSUS, Fault.ORACLE_PAUSE);
       case LEASE_KEPT, NO_LOW_WATER_MARK, COMMAND_OF_OLD_TERM, LOCKS_NOT_CLEARED ->
           Focus.on(Fault.TRANSFER, Fault.OUT_OF_CONSENSUS).withSlowClients();
+      case SCANNED_ROWS_NOT_GUARDED ->
+          Focus.on(Fault.CRASH, Fault.OUT_OF_CONSENSUS).withSlowClients();
       case TERM_KEPT -> Focus.on(Fault.TRANSFER, Fault.SLOW_LINK, Fault.BRIDGE);
       case VOTE_WITHIN_PROMISE -> Focus.on(Fault.CRASH, Fault.OUT_OF_CONSENSUS, Fault.BRIDGE);
       case NO_CHECK_QUORUM -> Focus.on(Fault.DEAF, Fault.OUT_OF_CONSENSUS);
@@ -296,6 +298,8 @@ public enum PlantedBug {
     String loops = "rangestore.loop.RaftLoopTest#";
     String schemaLeases = "server.catalog.LeaseBookTest#";
     return switch (this) {
+      case SCANNED_ROWS_NOT_GUARDED ->
+          "txnlayer.IsolationScenariosTest#f31RowsThatAScanLockedBehindAProgramAreValidated";
       case VOTE_FOR_SHORTER_LOG -> "raft.PaperTest#noVoteForAShorterOrOlderLog";
       case NO_CHECK_QUORUM -> "raft.ChecklistTest#item4ALeaderWithoutQuorumStepsDown";
       case NEW_VOTERS_ALONE -> "raft.ThesisTest#aJointConfigurationNeedsBothMajorities";

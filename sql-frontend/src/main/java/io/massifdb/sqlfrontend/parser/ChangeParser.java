@@ -150,7 +150,7 @@ final class ChangeParser {
         continue;
       }
       SqlIdentifier column = in.SimpleIdentifier();
-      if (in.at(LBRACKET)) {
+      if (in.accept(LBRACKET)) {
         assignPart(row, column, assignments, parts);
         continue;
       }
@@ -168,24 +168,14 @@ final class ChangeParser {
   private void assignPart(
       String row, SqlIdentifier column, List<Assignment> assignments, Map<String, Integer> parts)
       throws ParseException {
-    List<SqlNode> arguments = new ArrayList<>();
-    while (in.accept(LBRACKET)) {
-      arguments.add(in.Expression());
-      if (in.at(COLON)) {
-        throw in.unsupported("assignment to a slice of an array", in.peek(1));
-      }
-      in.expect(RBRACKET);
-    }
+    Subscripts part = Subscripts.parse(in, column.getParserPosition());
     in.expect(EQ);
-    arguments.addFirst(in.Expression());
     Integer before = parts.get(column.getSimple());
-    arguments.addFirst(
+    SqlNode old =
         before == null
             ? new SqlIdentifier(List.of(row, column.getSimple()), column.getParserPosition())
-            : assignments.get(before).value());
-    Assignment whole =
-        new Assignment(
-            List.of(column), SyntaxNodes.call("array_set", arguments, column.getParserPosition()));
+            : assignments.get(before).value();
+    Assignment whole = new Assignment(List.of(column), part.set(old, in.Expression()));
     if (before == null) {
       parts.put(column.getSimple(), assignments.size());
       assignments.add(whole);

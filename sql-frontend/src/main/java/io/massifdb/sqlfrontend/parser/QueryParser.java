@@ -390,14 +390,15 @@ class QueryParser extends MassifGrammar {
   }
 
   @Override
-  protected SqlNode quantified(Token operator, boolean all, SqlNode left, SqlNode right) {
+  protected SqlNode quantified(
+      Token operator, boolean negated, boolean all, SqlNode left, SqlNode right) {
     String symbol =
         switch (((SqlToken) operator).value) {
           case "like" -> "~~";
           case "ilike" -> "~~*";
           case String other -> other;
         };
-    return SyntaxNodes.quantified(symbol, all, left, right, pos(operator));
+    return SyntaxNodes.quantified(negated ? "!" + symbol : symbol, all, left, right, pos(operator));
   }
 
   @Override
@@ -461,16 +462,13 @@ class QueryParser extends MassifGrammar {
   }
 
   @Override
-  protected SqlNode item(SqlNode operand, SqlNode index, SqlParserPos pos) {
-    return SyntaxNodes.subscript(operand, index, pos);
+  protected SqlNode subscripted(SqlNode operand, SqlParserPos pos) throws ParseException {
+    return Subscripts.parse(this, pos).of(operand);
   }
 
   @Override
-  protected SqlNode slice(
-      SqlNode operand, @Nullable SqlNode lower, @Nullable SqlNode upper, SqlParserPos pos) {
-    SqlNode from = lower == null ? SqlLiteral.createNull(pos) : lower;
-    SqlNode until = upper == null ? SqlLiteral.createNull(pos) : upper;
-    return SyntaxNodes.call("array_slice", List.of(operand, from, until), pos);
+  protected SqlNode allFields(SqlNode operand, SqlParserPos pos) {
+    return SyntaxNodes.field(operand, SyntaxNodes.ALL_FIELDS, pos);
   }
 
   @Override

@@ -62,6 +62,9 @@ public final class SyntaxNodes {
   /// Stands behind the name of a function in FROM with WITH ORDINALITY.
   public static final String WITH_ORDINALITY = "?ordinality?";
 
+  /// The field that `(row).*` names.
+  public static final String ALL_FIELDS = "*";
+
   private static final Map<String, SqlOperator> QUANTIFIED = new ConcurrentHashMap<>();
 
   static final SqlParserPos ZERO = SqlParserPos.ZERO;
@@ -269,18 +272,6 @@ public final class SyntaxNodes {
     return call(name, set.getOperandList(), set.getParserPosition());
   }
 
-  /// `a[i]`, and `a[i][j]` as one call.
-  static SqlNode subscript(SqlNode operand, SqlNode index, SqlParserPos pos) {
-    List<SqlNode> arguments = new ArrayList<>();
-    if (isFunction(operand, "array_get")) {
-      arguments.addAll(((SqlCall) operand).getOperandList());
-    } else {
-      arguments.add(operand);
-    }
-    arguments.add(index);
-    return call("array_get", arguments, pos);
-  }
-
   /// Whether it is a call of that function, which is not resolved yet.
   public static boolean isFunction(SqlNode node, String name) {
     return node instanceof SqlCall call
@@ -385,6 +376,8 @@ public final class SyntaxNodes {
         SqlOperator operator = all ? SqlStdOperatorTable.all(kind) : SqlStdOperatorTable.some(kind);
         return operator.createCall(pos, left, right);
       }
+      return quantifiedOperator(symbol, all)
+          .createCall(pos, left, SqlStdOperatorTable.ARRAY_QUERY.createCall(pos, right));
     }
     return quantifiedOperator(symbol, all).createCall(pos, left, right);
   }

@@ -151,6 +151,9 @@ final class QueryRewrites extends SqlShuttle {
     if (nullTest && call.operand(0).getKind() == SqlKind.ROW) {
       present = (SqlCall) ofEachField(call, call.operand(0));
     }
+    if (RowDistinction.applies(call)) {
+      return RowDistinction.ofEachField(call).accept(this);
+    }
     if (TRUTH_TESTS.contains(call.getOperator())) {
       call.setOperand(0, condition(call.operand(0)));
     }

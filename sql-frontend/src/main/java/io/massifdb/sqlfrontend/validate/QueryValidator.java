@@ -223,6 +223,9 @@ final class QueryValidator extends SqlValidatorImpl {
       nameWholeRows(select);
     }
     super.validateSelect(select, targetRowType);
+    if (selects.size() > 1) {
+      OuterAggregates.refuse(select, this::isOfOuterQuery);
+    }
     deriveCount(select.getFetch());
     deriveCount(select.getOffset());
     selects.pop();

@@ -2,8 +2,10 @@ package io.massifdb.sqlfrontend.validate;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TypeKind;
+import io.massifdb.expression.UserType;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
@@ -58,10 +60,21 @@ public final class ScalarType extends AbstractSqlType {
 
   @Override
   protected void generateTypeString(StringBuilder sb, boolean withDetail) {
-    sb.append(sqlType.sqlName());
-    if (sqlType.user() != null) {
-      // Names are not unique, and a type may change between two statements.
-      sb.append('#').append(sqlType.user().hashCode());
+    describe(sb, sqlType);
+  }
+
+  /// Calcite keeps one instance for each text, in the whole process. Names are not enough: they are
+  /// not unique, and a type may change between two statements.
+  private static void describe(StringBuilder text, SqlType type) {
+    text.append(type.sqlName());
+    UserType user = type.user() == null && type.isArray() ? type.elementType().user() : type.user();
+    if (user != null) {
+      text.append('#').append(user.hashCode());
+    }
+    if (user instanceof RowType row) {
+      row.fields()
+          .forEach(
+              field -> describe(text.append(' ').append(field.name()).append(':'), field.type()));
     }
   }
 

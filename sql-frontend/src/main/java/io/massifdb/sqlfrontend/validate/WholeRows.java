@@ -1,6 +1,11 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.expression.RowType;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
+import io.massifdb.sqlfrontend.parser.TreeCopy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +19,7 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -40,6 +46,11 @@ final class WholeRows extends SqlShuttle {
   static void rewrite(SqlSelect select, QueryValidator validator, SqlValidatorScope scope) {
     WholeRows rows = new WholeRows(validator, scope);
     SqlNodeList items = select.getSelectList();
+    List<SqlNode> expanded = items.stream().flatMap(item -> rows.fields(item).stream()).toList();
+    if (!expanded.equals(List.copyOf(items))) {
+      items.clear();
+      items.addAll(expanded);
+    }
     Set<String> names = new TreeSet<>();
     for (int i = 0; i < items.size(); i++) {
       SqlNode item = items.get(i);
@@ -82,6 +93,34 @@ final class WholeRows extends SqlShuttle {
     return result == null ? node : result;
   }
 
+  /// An item for each field of `(row).*`; any other as it is.
+  private List<SqlNode> fields(SqlNode item) {
+    if (!(SqlUtil.stripAs(item) instanceof SqlCall call
+        && call.getOperator() instanceof SyntaxNodes.FieldOperator all
+        && all.field().equals(SyntaxNodes.ALL_FIELDS))) {
+      return List.of(item);
+    }
+    SqlNode row = call.operand(0);
+    SqlType type = TypeFactory.sqlType(validator.deriveType(scope, changed(copy(row))));
+    RowType composite = type.row();
+    if (composite == null) {
+      throw Errors.at(
+          new SqlException(
+              SqlState.WRONG_OBJECT_TYPE, "type " + type.displayName() + " is not composite"),
+          row);
+    }
+    return composite.fields().stream()
+        .<SqlNode>map(field ->
+            QueryTrees.named(
+                SyntaxNodes.field(copy(row), field.name(), call.getParserPosition()), field.name()))
+        .toList();
+  }
+
+  /// The validator knows the sub-queries by now, and would not know their copies.
+  private static SqlNode copy(SqlNode node) {
+    return QueryTrees.hasQuery(node) ? node : TreeCopy.of(node);
+  }
+
   private SqlNode item(SqlNode item) {
     if (!(item instanceof SqlIdentifier name)) {
       return changed(item);
@@ -107,6 +146,9 @@ final class WholeRows extends SqlShuttle {
       return call;
     }
     SqlNode visited = super.visit(call);
+    if (visited instanceof SqlCall test && RowDistinction.applies(test)) {
+      return RowDistinction.ofEachField(test);
+    }
     if (!(visited instanceof SqlCall changed) || changed.operandCount() != 1) {
       return visited;
     }

@@ -11,7 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * The graph of waits. Edges are soft: they expire unless reported again, so that a lost release
@@ -23,8 +22,8 @@ final class DeadlockDetector {
   private static final int SWEEPS_PER_LIFETIME = 8;
 
   private final long edgeNanos;
-  private final TreeMap<TransactionId, Map<TransactionId, Long>> waitsFor = new TreeMap<>();
-  private final TreeMap<TransactionId, Long> victims = new TreeMap<>();
+  private final Map<TransactionId, Map<TransactionId, Long>> waitsFor = new LinkedHashMap<>();
+  private final Map<TransactionId, Long> victims = new LinkedHashMap<>();
   private long sweptNanos;
 
   DeadlockDetector(long edgeNanos) {

@@ -1,0 +1,71 @@
+package io.massifdb.expression;
+
+import static io.massifdb.expression.Arguments.bytes;
+import static io.massifdb.expression.Arguments.text;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/// `convert` and its kin: text as bytes of an encoding that is called as in PostgreSQL.
+final class Encodings {
+  private Encodings() {}
+
+  static void register(FunctionRegistry registry) {
+    registry.strict("convert_to(text,name) bytea", (a, _) -> encode(text(a, 0), text(a, 1)));
+    registry.strict("convert_from(bytea,name) text", (a, _) -> decode(bytes(a, 0), text(a, 1)));
+    registry.strict(
+        "convert(bytea,name,name) bytea",
+        (a, _) -> encode(decode(bytes(a, 0), text(a, 1)), text(a, 2)));
+    registry.strict(
+        "length(bytea,name) int4", (a, _) -> decode(bytes(a, 0), text(a, 1)).codePoints().count());
+  }
+
+  private static byte[] encode(String text, String encoding) {
+    Charset charset = charset(encoding);
+    if (!charset.canEncode() || !charset.newEncoder().canEncode(text)) {
+      throw new SqlException(
+          SqlState.UNTRANSLATABLE_CHARACTER,
+          "a character has no equivalent in encoding \"" + encoding + "\"");
+    }
+    return text.getBytes(charset);
+  }
+
+  private static String decode(byte[] bytes, String encoding) {
+    String text;
+    try {
+      text = charset(encoding).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (CharacterCodingException _) {
+      throw invalidBytes(encoding);
+    }
+    if (text.indexOf(0) >= 0) {
+      throw invalidBytes(encoding);
+    }
+    return text;
+  }
+
+  private static SqlException invalidBytes(String encoding) {
+    return new SqlException(
+        SqlState.CHARACTER_NOT_IN_REPERTOIRE,
+        "invalid byte sequence for encoding \"" + encoding + "\"");
+  }
+
+  private static Charset charset(String encoding) {
+    String name = encoding.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "");
+    try {
+      return switch (name) {
+        case "UTF8", "UNICODE", "SQLASCII" -> StandardCharsets.UTF_8;
+        default ->
+            Charset.forName(
+                name.replaceFirst("^WIN(DOWS)?", "cp")
+                    .replaceFirst("^ISO8859", "ISO-8859-")
+                    .replaceFirst("^(KOI8|EUC)(?=.)", "$1-"));
+      };
+    } catch (IllegalArgumentException _) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE, "invalid encoding name \"" + encoding + "\"");
+    }
+  }
+}
