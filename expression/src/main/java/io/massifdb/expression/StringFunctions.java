@@ -39,16 +39,24 @@ final class StringFunctions {
     return from >= to ? "" : new String(points, from, to - from);
   }
 
+  private static long length(String text) {
+    return text.codePointCount(0, text.length());
+  }
+
+  /// The code points from `from` to before `to`, counted from 0, as far as there are such.
+  private static String between(String text, long from, long to) {
+    int length = (int) length(text);
+    int first = Math.clamp(from, 0, length);
+    int end = Math.clamp(to, first, length);
+    return length == text.length()
+        ? text.substring(first, end)
+        : text.substring(text.offsetByCodePoints(0, first), text.offsetByCodePoints(0, end));
+  }
+
   private static void registerMeasures(FunctionRegistry registry) {
     for (String name : List.of("length", "char_length", "character_length")) {
-      registry.strict(
-          name + "(text) int4", (a, _) -> (long) text(a, 0).codePointCount(0, text(a, 0).length()));
-      registry.strict(
-          name + "(bpchar) int4",
-          (a, _) -> {
-            String stripped = Casts.stripBlanks(text(a, 0));
-            return (long) stripped.codePointCount(0, stripped.length());
-          });
+      registry.strict(name + "(text) int4", (a, _) -> length(text(a, 0)));
+      registry.strict(name + "(bpchar) int4", (a, _) -> length(Casts.stripBlanks(text(a, 0))));
     }
     for (String name : List.of("octet_length", "bit_length")) {
       long factor = name.startsWith("bit") ? 8 : 1;
@@ -63,30 +71,21 @@ final class StringFunctions {
     for (String name : List.of("substr", "substring")) {
       registry.strict(
           name + "(text,int4) text",
-          (a, _) -> {
-            int[] points = points(text(a, 0));
-            return part(points, Math.max(0, small(a, 1) - 1), points.length);
-          });
+          (a, _) -> between(text(a, 0), small(a, 1) - 1L, Long.MAX_VALUE));
       registry.strict(
           name + "(text,int4,int4) text",
           (a, _) -> substring(text(a, 0), small(a, 1), small(a, 2)));
     }
     registry.strict(
         "left(text,int4) text",
-        (a, _) -> {
-          int[] points = points(text(a, 0));
-          int count = small(a, 1);
-          long end = count >= 0 ? Math.min(count, points.length) : (long) points.length + count;
-          return part(points, 0, (int) Math.max(0, end));
-        });
+        (a, _) -> between(text(a, 0), 0, (small(a, 1) < 0 ? length(text(a, 0)) : 0) + small(a, 1)));
     registry.strict(
         "right(text,int4) text",
-        (a, _) -> {
-          int[] points = points(text(a, 0));
-          int count = small(a, 1);
-          long start = count >= 0 ? Math.max(0L, (long) points.length - count) : -(long) count;
-          return part(points, (int) Math.min(start, points.length), points.length);
-        });
+        (a, _) ->
+            between(
+                text(a, 0),
+                (small(a, 1) < 0 ? 0 : length(text(a, 0))) - small(a, 1),
+                Long.MAX_VALUE));
     registry.strict(
         "split_part(text,text,int4) text",
         (a, _) -> splitPart(text(a, 0), text(a, 1), small(a, 2)));
@@ -112,9 +111,7 @@ final class StringFunctions {
     if (count < 0) {
       throw new SqlException(SqlState.SUBSTRING_ERROR, "negative substring length not allowed");
     }
-    int[] points = points(text);
-    long end = Math.min((long) start + count - 1, points.length);
-    return part(points, Math.max(0, start - 1), (int) Math.max(0, end));
+    return between(text, start - 1L, start - 1L + count);
   }
 
   private static String splitPart(String text, String delimiter, int field) {
@@ -147,10 +144,9 @@ final class StringFunctions {
     if (start <= 0) {
       throw new SqlException(SqlState.SUBSTRING_ERROR, "negative substring length not allowed");
     }
-    int[] points = points(text);
-    String head = part(points, 0, Math.min(start - 1, points.length));
-    long tail = Math.max(0, (long) start - 1 + count);
-    return head + replacement + part(points, (int) Math.min(tail, points.length), points.length);
+    return between(text, 0, start - 1L)
+        + replacement
+        + between(text, start - 1L + count, Long.MAX_VALUE);
   }
 
   private static SqlException tooLong() {

@@ -2,7 +2,9 @@ package io.massifdb.server;
 
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.MvccSettings;
+import io.massifdb.rangestore.engine.EngineFailure;
 import io.massifdb.rangestore.engine.RocksEngine;
 import io.massifdb.rangestore.engine.RocksSettings;
 import io.massifdb.rangestore.log.FileDisk;
@@ -291,8 +293,17 @@ public final class NodeProcess implements AutoCloseable {
     }
     transport.close();
     if (engine != null) {
-      engine.close();
+      close(engine);
     }
     clock.close();
+  }
+
+  /** A full disk, say: what was not flushed is in the Raft log. */
+  private static void close(Engine engine) {
+    try {
+      engine.close();
+    } catch (EngineFailure e) {
+      LOG.warn("{}", e.getMessage());
+    }
   }
 }

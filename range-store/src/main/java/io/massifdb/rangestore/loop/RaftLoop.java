@@ -187,7 +187,8 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   Group add(Group group) {
     groups.put(group.range(), group);
     post(() -> {
-      if (present(group.range()) == group) {
+      // A message that was waiting in the mailbox may have put it to sleep already.
+      if (present(group.range()) == group && !group.sleep().isAsleep()) {
         awake.put(group.range(), group);
         group.start();
       }

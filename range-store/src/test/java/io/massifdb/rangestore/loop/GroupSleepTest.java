@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.testkit.SimulatedNetwork.Link;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -373,5 +375,24 @@ class GroupSleepTest {
 
   private static boolean isAsleepSomewhere(TestCluster cluster) {
     return cluster.stores.stream().anyMatch(s -> s.isUp() && s.loop().sleepers() > 0);
+  }
+
+  /** Found on real processes: the group fell asleep before it had started, and was ticked. */
+  @Test
+  void aRequestToSleepThatWaitedWhileTheStoreOpenedDoesNoHarm() {
+    TestCluster cluster = asleep(1, 1);
+    TestStore leader = cluster.leaseholder(RANGE);
+    TestStore follower = follower(cluster, leader);
+    byte[] request = Objects.requireNonNull(leader.transport().lastAboutSleep.get(follower.id));
+    follower.engine.flush();
+    follower.crash();
+    follower.startAfter(() -> {
+      leader.transport().send(follower.id, Transport.Channel.RAFT, request);
+      cluster.timeline.runFor(Duration.ofMillis(20));
+    });
+    cluster.timeline.runFor(ELECTION);
+    cluster.check();
+    cluster.put(RANGE, "00001", "v");
+    assertThat(cluster.agreed(1, 2, 3)).containsEntry("00001", "v");
   }
 }

@@ -5,7 +5,9 @@ import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.TransportException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -15,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class ObservedTransport implements Transport {
   private final Transport real;
   final List<RaftMessageCodec.Frame> sent = new ArrayList<>();
+
+  /** For each node the last frame that asked for sleep or consented to it. */
+  final Map<NodeId, byte[]> lastAboutSleep = new HashMap<>();
 
   /** The parts of snapshots that were sent, lost ones included. */
   final List<SnapshotPart> snapshotParts = new ArrayList<>();
@@ -68,6 +73,9 @@ final class ObservedTransport implements Transport {
   public void send(NodeId to, Channel channel, byte[] payload) {
     if (channel == Channel.RAFT) {
       sent.add(RaftMessageCodec.decode(payload));
+      if (sent.getLast().envelopes().stream().anyMatch(it -> it.sleep() != 0)) {
+        lastAboutSleep.put(to, payload);
+      }
     }
     real.send(to, channel, payload);
   }

@@ -71,6 +71,11 @@ final class TestStore implements ReplicaFactory {
   }
 
   void start() {
+    startAfter(() -> {});
+  }
+
+  /** What happens first finds the store on the network, and its groups not yet open. */
+  void startAfter(Runnable first) {
     scheduler = new SimulatedScheduler(cluster.timeline, id.toString());
     double rate = 0.96 + 0.08 * random.nextDouble();
     clock = new VirtualClock(cluster.timeline, scheduler, rate);
@@ -90,6 +95,7 @@ final class TestStore implements ReplicaFactory {
           new LoopSeams(clock, random.split("life" + lives++), scheduler, observed, disk);
       RaftLoop started = new RaftLoop(cluster.settings, seams, engine, log, this, this::failed);
       loop = started;
+      first.run();
       started.start();
     } catch (IOException e) {
       throw new AssertionError(e);
