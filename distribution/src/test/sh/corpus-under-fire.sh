@@ -26,12 +26,16 @@ split_tables() {
   done
 }
 
+# Of the two youngest ranges, a replica that is not on the node moves to where there is none; the node gets the lease.
 give_ranges_to() { # NODE
-  local range has from
-  while read -r range has from; do
-    if [ "$has" = f ] && administer move "$range" --from "$from" --to "$1"; then moves=$((moves + 1)); fi
+  local place range from to
+  for place in 0 1; do
+    read -r range from to < <(ask "SELECT range_id, (array_remove(replicas, $1))[1], n
+      FROM massif_internal.massif_ranges, generate_series(1, 4) n
+      WHERE n <> ALL (replicas) ORDER BY 1 DESC LIMIT 1 OFFSET $place") || continue
+    if administer move "$range" --from "$from" --to "$to"; then moves=$((moves + 1)); fi
     if administer transfer-lease "$range" --to "$1"; then transfers=$((transfers + 1)); fi
-  done < <(ask "SELECT range_id, $1 = ANY (replicas), replicas[1] FROM massif_internal.massif_ranges ORDER BY 1 DESC LIMIT 2")
+  done
 }
 
 command -v psql >/dev/null || { echo "SKIPPED: the corpus under fire needs psql"; exit 0; }
@@ -46,7 +50,8 @@ for i in "${nodes[@]}"; do wait_ready "$i"; done
 run_scripts &
 load=$!
 while kill -0 "$load" 2>/dev/null && [ "$kills" -lt "${FIRE_KILLS:-3}" ]; do
-  sleep 5
+  sleep 2
+  ask "SELECT count(*) FROM tab4" >/dev/null || continue
   victim=$((4 - kills % 3))
   split_tables
   give_ranges_to "$(sed -n 's/^ready node=\([0-9]*\).*/\1/p' "$work/node$victim.1.log")"

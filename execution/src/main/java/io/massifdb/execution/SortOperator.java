@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Sorts all rows, on disk when they are many; rows with equal keys keep their order.
 final class SortOperator implements Operator {
+  /// On average.
+  private static final int COMPARISONS_PER_CHECK = 1024;
+
   private final Sort plan;
   private final Operator input;
   private final ExecutionContext context;
@@ -39,7 +42,14 @@ final class SortOperator implements Operator {
     context.memory().reserve(bytes);
     int[] numbers = new int[rows.size()];
     Arrays.setAll(numbers, i -> i);
-    IntSort.sort(numbers, (a, b) -> rowOrder.compare(rows.columns(), a, rows.columns(), b));
+    IntSort.sort(
+        numbers,
+        (a, b) -> {
+          if ((a + b) % COMPARISONS_PER_CHECK == 0) {
+            context.evaluation().checkCancelled();
+          }
+          return rowOrder.compare(rows.columns(), a, rows.columns(), b);
+        });
     context.memory().release(bytes);
     return numbers;
   }

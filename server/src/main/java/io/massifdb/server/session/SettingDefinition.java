@@ -157,7 +157,8 @@ record SettingDefinition(
         "65536",
         false,
         "kB",
-        "Memory of one sort or hash table before it goes to disk");
+        "Memory of one sort or hash table before it goes to disk; at most a quarter of"
+            + " query_memory_limit");
     define(
         "query_memory_limit",
         Kind.INTEGER,

@@ -486,10 +486,10 @@ final class StatementRunner {
 
   private MemoryBudget memoryBudget() {
     SessionSettings settings = session.settings();
-    return new MemoryBudget(
-        Long.parseLong(settings.get("work_mem")) << 10,
-        Long.parseLong(settings.get("query_memory_limit")) << 10,
-        services.memory());
+    long query = Long.parseLong(settings.get("query_memory_limit")) << 10;
+    long operator = Long.parseLong(settings.get("work_mem")) << 10;
+    // An operator has to go to disk before it, or a few of its kind, reach the query's limit.
+    return new MemoryBudget(Math.min(operator, query / 4), query, services.memory());
   }
 
   EvaluationContext evaluation(List<@Nullable Object> parameters) {

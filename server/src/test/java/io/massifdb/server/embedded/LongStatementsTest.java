@@ -83,4 +83,22 @@ class LongStatementsTest {
       }
     }
   }
+
+  /** Rows of a kilobyte: {@code -Dmassif.sort.rows=2100000} sorts 2 GiB. */
+  @Test
+  @Timeout(600)
+  void aSortOfMoreThanTheQueryMayHoldGoesToDisk() throws SQLException {
+    int rows = Integer.getInteger("massif.sort.rows", 100_000);
+    try (Connection connection = CLUSTER.connect(0);
+        Statement statement = connection.createStatement()) {
+      run(connection, "SET query_memory_limit = '64MB'");
+      try (ResultSet last =
+          statement.executeQuery(
+              "SELECT i, repeat(lpad(i::text, 8, '0'), 128) FROM generate_series(1, %d) i ORDER BY 2 DESC OFFSET %d"
+                  .formatted(rows, rows - 1))) {
+        assertThat(last.next()).isTrue();
+        assertThat(last.getInt(1)).isOne();
+      }
+    }
+  }
 }
