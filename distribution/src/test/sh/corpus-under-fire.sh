@@ -64,5 +64,5 @@ touch "$work/end"
 wait "$load" || fail "$(tail -30 "$work/slt.log")"
 load=
 [ $((splits * moves * transfers)) -gt 0 ] || fail "$splits splits, $moves moves, $transfers transfers: $(tail "$work/fire.log")"
-records=$(sed -n 's/^total.* \([0-9]*\) passed,.*/\1/p' "$work/slt.log" | awk '{ sum += $1 } END { print sum }')
+records=$(sed -n 's/^ok  *total.* \([0-9]*\) passed,.*/\1/p' "$work/slt.log" | awk '{ sum += $1 } END { print sum }')
 passed "$records records right under $kills kills, $splits splits, $moves moves of replicas and $transfers of leases"
