@@ -134,24 +134,19 @@ final class AccessScope {
     if (table == null) {
       return;
     }
-    boolean excluded =
-        changed.contains(table.id())
-            && name.names.size() > 1
-            && name.names.get(name.names.size() - 2).equals("excluded");
-    if (!excluded) {
-      String column = name.names.getLast();
-      table
-          .column(column)
-          .ifPresent(found -> {
-            add(table, SELECT, found.id());
-            if (places != null) {
-              places.note(table.id(), found.id(), name);
-            }
-          });
-      if (column.equals(TableOid.NAME) && table.column(column).isEmpty()) {
-        // Nobody can be granted a system column alone.
-        add(table, SELECT, 0);
-      }
+
+    String column = name.names.getLast();
+    table
+        .column(column)
+        .ifPresent(found -> {
+          add(table, SELECT, found.id());
+          if (places != null) {
+            places.note(table.id(), found.id(), name);
+          }
+        });
+    if (column.equals(TableOid.NAME) && table.column(column).isEmpty()) {
+      // Nobody can be granted a system column alone.
+      add(table, SELECT, 0);
     }
   }
 
