@@ -13,7 +13,7 @@ import java.time.Duration;
  * a block (its output is held until the commit) and the first one of a block.
  */
 final class Attempts {
-  private static final int ATTEMPTS_MAX = 100;
+  static final int ATTEMPTS_MAX = 100;
 
   private final SqlServices services;
   private final MessageWriter writer;
@@ -22,6 +22,8 @@ final class Attempts {
   private final Interruption interruption;
   private final Runnable commit;
   private boolean alone;
+  private boolean conflict;
+  private boolean exhausted;
 
   /**
    * @param commit ends what is open outside of a block
@@ -63,10 +65,10 @@ final class Attempts {
       boolean inBlock = transaction.inBlock();
       boolean first = inBlock && transaction.canRestart();
       boolean mayRepeat = (single && !inBlock) || first;
-      if (tryOnce(attempt > 1, single, mayRepeat && attempt < ATTEMPTS_MAX, body)) {
+      exhausted = attempt == ATTEMPTS_MAX;
+      if (tryOnce(attempt > 1, single, mayRepeat && !exhausted, body)) {
         return;
       }
-      services.metrics().restart();
       pause(attempt);
     }
   }
@@ -115,13 +117,22 @@ final class Attempts {
   /** The error that the client is told. */
   RuntimeException translated(RuntimeException failure) {
     SqlException reason = interruption.reason();
+    conflict = reason == null && !exhausted && StatementErrors.isRetryable(failure);
     if (reason != null) {
       return reason;
     }
     return StatementErrors.sql(failure, services.catalog().latest(), EvaluationContext.NONE);
   }
 
-  private void pause(int attempt) {
+  /** Whether the last error was a conflict that another attempt may get over; told once. */
+  boolean takeConflict() {
+    boolean met = conflict;
+    conflict = false;
+    return met;
+  }
+
+  void pause(int attempt) {
+    services.metrics().restart();
     long millis = Math.min(1L << Math.min(attempt, 6), 50);
     try {
       services.clock().sleep(Duration.ofMillis(services.random().nextInt((int) millis) + 1));

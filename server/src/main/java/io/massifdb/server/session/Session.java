@@ -70,12 +70,12 @@ public final class Session implements SessionPort {
 
   private final Map<String, PreparedStatement> statements = new LinkedHashMap<>();
   private final Portals portals = new Portals();
+  private final RoundUndo round = new RoundUndo(statements);
   private final Timeouts timeouts;
   private final TransactionTokens tokens;
   private final SearchPath searchPath;
   private final Interruption interruption;
   private final Attempts attempts;
-  private long transactionMicros;
 
   /**
    * @param parameters {@code user}, {@code database} and settings of the start-up message
@@ -221,6 +221,7 @@ public final class Session implements SessionPort {
   }
 
   SessionLocks advisoryLocks() {
+    round.giveUp();
     return locks;
   }
 
@@ -284,10 +285,7 @@ public final class Session implements SessionPort {
 
   /** {@code now()} of the open transaction. */
   long transactionMicros(long statementMicros) {
-    if (transactionMicros == 0) {
-      transactionMicros = statementMicros;
-    }
-    return transactionMicros;
+    return transaction.beganMicros(statementMicros);
   }
 
   private void settingChanged(String name, String value) {
@@ -327,7 +325,7 @@ public final class Session implements SessionPort {
     for (ParsedStatement statement : parsed) {
       left--;
       parsedNotices(statement);
-      checkAllowed(statement.statement());
+      admit(statement.statement());
       if (statement.statement() instanceof Statement.Copy from && from.from()) {
         if (left > 0) {
           throw new SqlException(
@@ -346,7 +344,7 @@ public final class Session implements SessionPort {
             runner.runSimple(new PreparedStatement(fresh.sql(), fresh, List.of(), List.of()));
           });
     }
-    finishImplicit();
+    finishRound();
   }
 
   /** The text without its constants; null when it is not one statement over rows, or has none. */
@@ -380,6 +378,9 @@ public final class Session implements SessionPort {
       attempts.run(alone, body);
       failed = false;
       tokens.report();
+      if (transaction.inBlock()) {
+        var _ = transaction.beganMicros(nowMicros());
+      }
     } finally {
       timeout.cancel();
       services.metrics().statement(failed, services.clock().monotonicNanos() - started);
@@ -396,7 +397,7 @@ public final class Session implements SessionPort {
     interruption.begin(sql);
     activity.begins(sql);
     if (transaction.status() == SessionTransaction.Status.IDLE) {
-      transactionMicros = 0;
+
       timeouts.transactionBegins(services.clock().monotonicNanos());
     }
   }
@@ -424,7 +425,8 @@ public final class Session implements SessionPort {
     }
   }
 
-  private void checkAllowed(Statement statement) {
+  private void admit(Statement statement) {
+    round.aboutToRun(statement);
     if (transaction.status() != SessionTransaction.Status.FAILED) {
       return;
     }
@@ -451,7 +453,7 @@ public final class Session implements SessionPort {
     CalledFunction function = CalledFunction.of(call.function());
     String sql = function.query();
     ParsedStatement parsed = SqlParser.parseOne(sql);
-    checkAllowed(parsed.statement());
+    admit(parsed.statement());
     List<SqlType> types = function.arguments();
     if (call.arguments().size() != types.size()) {
       throw new SqlException(
@@ -502,6 +504,7 @@ public final class Session implements SessionPort {
           SqlState.DUPLICATE_PREPARED_STATEMENT,
           "prepared statement \"" + message.name() + "\" already exists");
     }
+    round.aboutToReplace(message.name());
     statements.put(message.name(), prepare(message.sql(), message.parameterOids()));
     notePrepared(message.name(), message.sql(), false);
   }
@@ -531,7 +534,7 @@ public final class Session implements SessionPort {
           SqlState.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");
     }
     ParsedStatement statement = parsed.getFirst();
-    checkAllowed(statement.statement());
+    admit(statement.statement());
     parsedNotices(statement);
     return runner.prepare(statement, given);
   }
@@ -609,13 +612,16 @@ public final class Session implements SessionPort {
       writer.emptyQueryResponse();
       return;
     }
+    if (portal.heldColumns() != null) {
+      round.giveUp();
+    }
     int maxRows = givesRows(parsed.statement()) ? message.maxRows() : 0;
     boolean alone =
         lastBeforeSync
             && maxRows == 0
             && portal.cursor() == null
             && transaction.status() == SessionTransaction.Status.IDLE;
-    checkAllowed(parsed.statement());
+    admit(parsed.statement());
     if (parsed.statement() instanceof Statement.Copy from && from.from()) {
       beginCopy(parsed, from);
       copyOfPortal = true;
@@ -641,6 +647,7 @@ public final class Session implements SessionPort {
 
   @Override
   public void closeStatement(String name) {
+    round.aboutToReplace(name);
     statements.remove(name);
   }
 
@@ -651,11 +658,7 @@ public final class Session implements SessionPort {
 
   @Override
   public void sync() {
-    try {
-      finishImplicit();
-    } catch (RuntimeException e) {
-      throw attempts.translated(e);
-    }
+    finishRound();
     if (!transaction.inBlock()) {
       portals.closeUnheld();
     }
@@ -678,6 +681,44 @@ public final class Session implements SessionPort {
     activity.rests(transaction.protocolStatus());
   }
 
+  // ---- rounds
+
+  @Override
+  public void beginRound() {
+    var _ = attempts.takeConflict();
+    round.begin(transaction.status() == SessionTransaction.Status.IDLE);
+  }
+
+  @Override
+  public boolean mayRepeatRound() {
+    return attempts.takeConflict() && round.isPossible();
+  }
+
+  @Override
+  public void undoRound() {
+    portals.closeUnheld();
+    transaction.rollback();
+    interruption.begin("ROLLBACK");
+    try {
+      attempts.pause(round.undo());
+    } finally {
+      interruption.end();
+    }
+  }
+
+  /** What has been committed is not done a second time. */
+  void committed() {
+    round.giveUp();
+  }
+
+  private void finishRound() {
+    try {
+      finishImplicit();
+    } catch (RuntimeException e) {
+      throw attempts.translated(e);
+    }
+  }
+
   // ---- copy
 
   @Override
@@ -688,7 +729,7 @@ public final class Session implements SessionPort {
   private void beginCopy(ParsedStatement statement, Statement.Copy from) {
     begin(statement.sql());
     try {
-      checkAllowed(statement.statement());
+      admit(statement.statement());
       copy = runner.copyIn(from);
     } catch (RuntimeException e) {
       throw attempts.translated(e);

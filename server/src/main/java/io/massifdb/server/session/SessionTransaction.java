@@ -54,6 +54,7 @@ final class SessionTransaction {
   private IsolationLevel isolation = IsolationLevel.SERIALIZABLE;
   private boolean readOnly;
   private boolean clientHasSeen;
+  private long beganMicros;
   private final DeferredReferences deferredReferences = new DeferredReferences();
 
   private final NotificationRequests notifications = new NotificationRequests();
@@ -119,6 +120,17 @@ final class SessionTransaction {
     if (open != null) {
       open.setLockTimeout(Duration.ofMillis(Long.parseLong(settings.get("lock_timeout"))));
     }
+  }
+
+  /** {@code now()}: the time of the first statement that asks, or that leaves a block open. */
+  long beganMicros(long statementMicros) {
+    if (status == Status.IDLE) {
+      return statementMicros;
+    }
+    if (beganMicros == 0) {
+      beganMicros = statementMicros;
+    }
+    return beganMicros;
   }
 
   /** Opens an implicit transaction unless something is open. */
@@ -472,6 +484,7 @@ final class SessionTransaction {
   private void end(boolean committed) {
     forget();
     status = Status.IDLE;
+    beganMicros = 0;
     readOnly = false;
     past = null;
     pastClause = null;

@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,13 +99,23 @@ final class StatementRunner {
     if (!isPlanned(parsed.statement())) {
       return new PreparedStatement(parsed.sql(), parsed, given, List.of());
     }
+    PlannedStatement plan =
+        withoutBeginning(() -> {
+          begin(parsed);
+          return plans.of(parsed, given);
+        });
+    return new PreparedStatement(
+        parsed.sql(), parsed, given, plan.parameterTypes(), plan.columns());
+  }
+
+  /**
+   * A look at the catalog takes a transaction. Left open, it would make the statement that follows
+   * the second of its transaction, which is not run again after a conflict.
+   */
+  private <T> T withoutBeginning(Supplier<T> look) {
     boolean opened = transaction.status() == SessionTransaction.Status.IDLE;
-    begin(parsed);
     try {
-      PlannedStatement plan = plans.of(parsed, given);
-      // The tree is used up: each execution that cannot use the cached plan parses the text again.
-      return new PreparedStatement(
-          parsed.sql(), parsed, given, plan.parameterTypes(), plan.columns());
+      return look.get();
     } finally {
       if (opened && transaction.status() == SessionTransaction.Status.IMPLICIT) {
         transaction.rollback();
@@ -139,7 +150,7 @@ final class StatementRunner {
 
   /** RowDescription or NoData of a prepared statement. */
   void describe(PreparedStatement statement, short[] formats) {
-    List<Column> columns = columns(statement);
+    List<Column> columns = withoutBeginning(() -> columns(statement));
     if (columns.isEmpty()) {
       writer.noData();
     } else {
@@ -592,6 +603,7 @@ final class StatementRunner {
       throw e;
     }
     SessionTransaction.Committed committed = transaction.commit();
+    session.committed();
     if (committed.catalog() != null) {
       schema.afterCommit(committed);
     }

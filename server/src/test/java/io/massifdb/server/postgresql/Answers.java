@@ -14,8 +14,23 @@ final class Answers {
 
   private Answers() {}
 
+  /// How statements are sent.
+  enum Protocol {
+    SIMPLE,
+    EXTENDED;
+
+    /// Only a simple query holds several statements.
+    WireClient.Answer ask(WireClient client, Script.Step step) throws IOException {
+      boolean several = step.sql().strip().matches("(?s).*;.+");
+      return this == SIMPLE || several
+          ? client.query(step.sql(), step.copyLines())
+          : client.execute(step.sql(), step.copyLines());
+    }
+  }
+
   /// One answer per step, in a new database of the server.
-  static List<String> run(Script script, String host, int port, String user, String admin)
+  static List<String> run(
+      Script script, Protocol protocol, String host, int port, String user, String admin)
       throws IOException {
     String database = "corpus_" + script.name().replace('-', '_').toLowerCase(Locale.ROOT);
     try (WireClient client = new WireClient(host, port, user, admin)) {
@@ -28,7 +43,7 @@ final class Answers {
     List<String> answers = new ArrayList<>();
     try (WireClient client = new WireClient(host, port, user, database)) {
       for (Script.Step step : script.steps()) {
-        answers.add(client.query(step.sql(), step.copyLines()).text());
+        answers.add(protocol.ask(client, step).text());
       }
     }
     try (WireClient client = new WireClient(host, port, user, admin)) {

@@ -16,22 +16,19 @@ final class CopyProtocolTest {
         WireClient client = new WireClient("127.0.0.1", cluster.sqlPort(0), "massif", "massif")) {
       client.query("CREATE TABLE copied (id int PRIMARY KEY, v text)", List.of());
       assertEquals(
-          "-- COPY 2",
-          client.copyByExecute("COPY copied FROM STDIN", List.of("1\ta", "2\tb")).text());
+          "-- COPY 2", client.execute("COPY copied FROM STDIN", List.of("1\ta", "2\tb")).text());
       assertEquals(
           "# count:bigint\n= 2\n-- SELECT 1",
           client.query("SELECT count(*) FROM copied", List.of()).text());
 
-      String refused =
-          client.copyByExecute("COPY copied FROM STDIN", List.of("3\tc", "2\td")).text();
+      String refused = client.execute("COPY copied FROM STDIN", List.of("3\tc", "2\td")).text();
       assertTrue(refused.contains("ERROR 23505"), refused);
       assertEquals(
           "# count:bigint\n= 2\n-- SELECT 1",
           client.query("SELECT count(*) FROM copied", List.of()).text());
 
       client.query("BEGIN", List.of());
-      assertEquals(
-          "-- COPY 1", client.copyByExecute("COPY copied FROM STDIN", List.of("4\td")).text());
+      assertEquals("-- COPY 1", client.execute("COPY copied FROM STDIN", List.of("4\td")).text());
       client.query("ROLLBACK", List.of());
       assertEquals(
           "# count:bigint\n= 2\n-- SELECT 1",

@@ -20,7 +20,12 @@ public final class RecordAnswers {
             folder.resolve(script.name() + ".answers"),
             script,
             Answers.run(
-                script, arguments[1], Integer.parseInt(arguments[2]), arguments[3], "postgres"));
+                script,
+                Answers.Protocol.SIMPLE,
+                arguments[1],
+                Integer.parseInt(arguments[2]),
+                arguments[3],
+                "postgres"));
       }
     }
   }

@@ -8,7 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Replays PostgreSQL's recorded answers on an embedded cluster of one node and writes the table of
 /// what is covered.
@@ -18,15 +19,16 @@ import org.junit.jupiter.api.Test;
 final class RecordedCorpusTest {
   private static final Path FOLDER = Path.of("src/test/resources/postgresql");
 
-  @Test
-  void answersAreThoseOfPostgresql() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void answersAreThoseOfPostgresql(Answers.Protocol protocol) throws IOException {
     String only = System.getProperty("massif.corpus", "");
     List<String> wrong = new ArrayList<>();
     Coverage coverage = new Coverage();
     try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
       for (Script script : Script.all(FOLDER)) {
         if (only.isEmpty() || only.equals(script.name())) {
-          replay(script, cluster.sqlPort(0), coverage, wrong);
+          replay(script, protocol, cluster.sqlPort(0), coverage, wrong);
         }
       }
     }
@@ -36,10 +38,11 @@ final class RecordedCorpusTest {
     assertTrue(wrong.isEmpty(), () -> wrong.size() + " differences\n" + String.join("\n\n", wrong));
   }
 
-  private static void replay(Script script, int port, Coverage coverage, List<String> wrong)
+  private static void replay(
+      Script script, Answers.Protocol protocol, int port, Coverage coverage, List<String> wrong)
       throws IOException {
     List<String> recorded = Answers.read(FOLDER.resolve(script.name() + ".answers"), script);
-    List<String> given = Answers.run(script, "127.0.0.1", port, "massif", "massif");
+    List<String> given = Answers.run(script, protocol, "127.0.0.1", port, "massif", "massif");
     for (int i = 0; i < given.size(); i++) {
       Script.Step step = script.steps().get(i);
       boolean same =

@@ -3,6 +3,7 @@ package io.massifdb.server.postgresql;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.expression.SqlType;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -13,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The simple query protocol and nothing else, so that what a test compares is what the server sent
-/// and not what a driver made of it. Logs in by trust.
+/// The bare protocol and nothing else, so that what a test compares is what the server sent and not
+/// what a driver made of it. Logs in by trust.
 final class WireClient implements AutoCloseable {
   private static final int FIRST_USER_OID = 16384;
   private static final int READ_MILLIS_MAX = 120_000;
@@ -31,7 +32,7 @@ final class WireClient implements AutoCloseable {
     socket.setTcpNoDelay(true);
     socket.setSoTimeout(READ_MILLIS_MAX);
     this.in = new DataInputStream(socket.getInputStream());
-    this.out = new DataOutputStream(socket.getOutputStream());
+    this.out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     DataOutputStream startup = new DataOutputStream(body);
     startup.writeInt(3 << 16);
@@ -60,7 +61,6 @@ final class WireClient implements AutoCloseable {
   /// @param copyLines what COPY FROM STDIN gets
   Answer query(String sql, List<String> copyLines) throws IOException {
     send(sql);
-    out.flush();
     return read(copyLines);
   }
 
@@ -72,6 +72,7 @@ final class WireClient implements AutoCloseable {
           body.write(sql.getBytes(UTF_8));
           body.writeByte(0);
         });
+    out.flush();
   }
 
   /// Parse and Describe of the unnamed statement.
@@ -93,9 +94,9 @@ final class WireClient implements AutoCloseable {
     return read(List.of());
   }
 
-  /// COPY FROM STDIN by Parse, Bind, Describe and Execute, all sent with a Sync as libpq does; the
-  /// data and another Sync behind them.
-  Answer copyByExecute(String sql, List<String> copyLines) throws IOException {
+  /// Parse, Bind, Describe and Execute, all sent with a Sync as libpq does; the data of a COPY and
+  /// another Sync behind them.
+  Answer execute(String sql, List<String> copyLines) throws IOException {
     message(
         'P',
         body -> {

@@ -38,6 +38,7 @@ public final class PgConnection {
   private State state = State.STARTUP;
   private Map<String, String> parameters = Map.of();
   private @Nullable ScramExchange exchange;
+  private @Nullable Round round;
 
   /** Whether the COPY FROM STDIN under way was begun by an Execute, so that Sync ends it. */
   private boolean copyOfExecute;
@@ -268,7 +269,10 @@ public final class PgConnection {
       return Next.CONTINUE;
     }
     try {
-      converse(message, open);
+      if (round == null) {
+        round = new Round(open, writer);
+      }
+      round.serve(message, each -> converse(each, open));
     } catch (SqlException e) {
       if (open.mustEnd()) {
         return fatal(e);
@@ -317,6 +321,7 @@ public final class PgConnection {
   }
 
   private void ready(SessionPort open) {
+    round = null;
     state = State.READY;
     if (open.transactionStatus() == 'I') {
       open.deliverNotifications();

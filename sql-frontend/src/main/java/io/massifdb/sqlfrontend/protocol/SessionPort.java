@@ -49,6 +49,18 @@ public interface SessionPort extends AutoCloseable {
   /** Ends the implicit transaction, if one is open. */
   void sync();
 
+  /** The first message after ReadyForQuery is about to be served. */
+  void beginRound();
+
+  /**
+   * Whether the error just thrown is a conflict, and all that was done since {@link #beginRound}
+   * can be undone.
+   */
+  boolean mayRepeatRound();
+
+  /** Returns to the state of {@link #beginRound}, after a pause. */
+  void undoRound();
+
   /** Writes notifications that have come; called while the client waits between statements. */
   void deliverNotifications();
 
