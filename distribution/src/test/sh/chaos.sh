@@ -8,7 +8,7 @@
 #
 # CHAOS_NODES: processes (3). CHAOS_FAULTS: which ones. Without root everything runs on loopback, and the faults of network
 # and disk are skipped. Delays take netem, or the packages vde-switch and vde-wirefilter.
-# MASSIF names another massif script.
+# MASSIF names another massif script. MASSIF_KEEP_LOGS=1 keeps the logs of a run that passed.
 set -euo pipefail
 # shellcheck source=distribution/src/test/sh/cluster.sh
 . "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"

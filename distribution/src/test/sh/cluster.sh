@@ -24,6 +24,8 @@ cleanup() {
       [ -f "$log" ] && { echo "--- $(basename "$log"), its end:"; tail -15 "$log"; }
     done
     echo "FAILED in step '$step_name'; the logs are in $work"
+  elif [ -n "${MASSIF_KEEP_LOGS:-}" ]; then
+    echo "the logs are in $work"
   else
     rm -rf "$work"
   fi

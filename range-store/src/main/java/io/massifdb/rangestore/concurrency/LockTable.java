@@ -264,15 +264,26 @@ final class LockTable {
       }
     }
     if (own == null) {
-      for (Waiter earlier : queue.waiters.subList(0, position)) {
-        Claim other = earlier.claim;
-        if (!other.transaction().equals(claim.transaction())
-            && conflict(other.strength(), claim.strength())) {
-          blockers.add(new Holder(other.transaction(), other.strength(), other.holding(), null));
+      addEarlier(queue.waiters.subList(0, position), claim, blockers);
+    }
+    return blockers;
+  }
+
+  /**
+   * Back to the nearest that wants the key alone: he waits for all before him, so that a queue of n
+   * has n edges between its waiters and not n².
+   */
+  private static void addEarlier(List<Waiter> earlier, Claim claim, List<Holder> blockers) {
+    for (Waiter waiter : earlier.reversed()) {
+      Claim other = waiter.claim;
+      if (!other.transaction().equals(claim.transaction())
+          && conflict(other.strength(), claim.strength())) {
+        blockers.add(new Holder(other.transaction(), other.strength(), other.holding(), null));
+        if (other.strength() == LockStrength.EXCLUSIVE) {
+          return;
         }
       }
     }
-    return blockers;
   }
 
   private static boolean conflict(LockStrength left, LockStrength right) {
