@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Chooses the node for each part of an expression.
 final class Compiler {
-  /// Longer lists are searched row by row.
+  /// Longer lists are hashed.
   private static final int KERNELS_MAX = 16;
 
   CompiledExpression compile(Expression expression) {
@@ -47,8 +47,7 @@ final class Compiler {
       case Cast cast -> OnceNode.wrap(cast, compileCast(cast));
       case In in -> compileIn(in);
       case Quantified quantified ->
-          new ListNodes.QuantifiedNode(
-              compile(quantified.operand()), compile(quantified.array()), quantified);
+          MembershipNode.of(quantified, compile(quantified.operand()), compile(quantified.array()));
       case ArrayConstructor array -> new ListNodes.ArrayNode(all(array.elements()), array.type());
       case RowConstructor row -> new ListNodes.RowNode(all(row.fields()), row.type());
     };
@@ -85,13 +84,13 @@ final class Compiler {
     CompiledExpression operand = compile(in.operand());
     CompiledExpression[] list = all(in.list());
     if (!(in.operand() instanceof Column) || list.length == 0 || list.length > KERNELS_MAX) {
-      return new ListNodes.InNode(operand, list);
+      return MembershipNode.of(in, operand, list);
     }
     CompiledExpression[] tests = new CompiledExpression[list.length];
     for (int i = 0; i < list.length; i++) {
       CompiledExpression test = ComparisonKernel.equality(operand, list[i]);
       if (test == null) {
-        return new ListNodes.InNode(operand, list);
+        return MembershipNode.of(in, operand, list);
       }
       tests[i] = test;
     }

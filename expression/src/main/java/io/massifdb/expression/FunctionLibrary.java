@@ -101,7 +101,7 @@ public final class FunctionLibrary {
 
   /// Chooses the entry for a call. Null when none fits; an ambiguous call throws 42725.
   public static @Nullable ResolvedFunction resolve(String name, List<SqlType> arguments) {
-    return FunctionResolver.resolve(functions(name), arguments);
+    return Resolutions.of(name, arguments);
   }
 
   /// As [#resolve], but throws PostgreSQL's 42883 when none fits.

@@ -14,7 +14,7 @@ final class OnceNode extends CompiledExpression {
     return isSteady(source) ? new OnceNode(node) : node;
   }
 
-  private static boolean isSteady(Expression source) {
+  static boolean isSteady(Expression source) {
     return switch (source) {
       case Expression.Column _ -> false;
       case Expression.Call call when call.function().isVolatile() -> false;

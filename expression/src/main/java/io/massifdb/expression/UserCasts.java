@@ -43,4 +43,8 @@ public record UserCasts(List<UserCast> casts) {
     UserCast cast = CURRENT.orElse(NONE).find(from, to);
     return cast == null ? null : cast.context();
   }
+
+  static boolean areInForce() {
+    return CURRENT.isBound();
+  }
 }

@@ -1,6 +1,8 @@
 package io.massifdb.planner;
 
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.calcite.plan.RelOptPredicateList;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -31,10 +33,19 @@ final class Metadata {
                   new GroupCounts(), BuiltInMetadata.MaxRowCount.Handler.class),
               DefaultRelMetadataProvider.INSTANCE));
 
+  /// Calcite asks for thirty handlers whenever a tree has changed. They have no state.
+  private static final Map<Class<?>, MetadataHandler<?>> HANDLERS = new ConcurrentHashMap<>();
+
   private Metadata() {}
 
   static RelMetadataQuery query() {
-    return new RelMetadataQuery(new ProxyingMetadataHandlerProvider(PROVIDER));
+    return new RelMetadataQuery(Metadata::handler);
+  }
+
+  private static <H extends MetadataHandler<?>> H handler(Class<H> kind) {
+    return kind.cast(
+        HANDLERS.computeIfAbsent(
+            kind, _ -> new ProxyingMetadataHandlerProvider(PROVIDER).handler(kind)));
   }
 
   /// Called by reflection, hence public.

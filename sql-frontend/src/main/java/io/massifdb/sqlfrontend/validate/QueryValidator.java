@@ -384,12 +384,16 @@ final class QueryValidator extends SqlValidatorImpl {
   /// Calcite after 1.42 knows that by itself (`AggChecker.isOuterReference`); then this can go.
   @Override
   public @Nullable SqlCall makeNullaryCall(SqlIdentifier id) {
+    // The parser has made calls of `current_date` and its kin, and a look at the stack is dear.
+    if (selects.size() < 2 || id.names.size() != 2) {
+      return null;
+    }
     boolean grouping =
         STACK.walk(frames -> frames.skip(1).findFirst()).stream()
             .anyMatch(frame -> frame.getClassName().endsWith(".AggChecker"));
     return grouping && isOfOuterQuery(id)
         ? SqlStdOperatorTable.ROW.createCall(id.getParserPosition())
-        : super.makeNullaryCall(id);
+        : null;
   }
 
   @SuppressWarnings("ReferenceEquality") // a scope is known by its identity

@@ -8,6 +8,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rel.type.RelDataTypeSystem;
@@ -20,6 +22,11 @@ import org.jspecify.annotations.Nullable;
 /// Makes {@link ScalarType} of our types, and of the types that Calcite asks for by itself. One
 /// factory per statement, since types of one query are compared by identity after interning.
 public final class TypeFactory extends SqlTypeFactoryImpl {
+  /// Most types are nothing but their kind, and interning one takes its text and a lock.
+  private static final Map<Plain, RelDataType> PLAIN = new ConcurrentHashMap<>();
+
+  private record Plain(SqlType type, boolean nullable) {}
+
   public TypeFactory() {
     super(new TypeSystem());
   }
@@ -29,6 +36,13 @@ public final class TypeFactory extends SqlTypeFactoryImpl {
   }
 
   public RelDataType type(SqlType type, boolean nullable) {
+    boolean plain = type.user() == null && !type.isArray() && type.precision() < 0;
+    return plain
+        ? PLAIN.computeIfAbsent(new Plain(type, nullable), _ -> interned(type, nullable))
+        : interned(type, nullable);
+  }
+
+  private RelDataType interned(SqlType type, boolean nullable) {
     SqlType elementType = type.element();
     ScalarType element = elementType == null ? null : (ScalarType) type(elementType, true);
     return canonize(new ScalarType(type, nullable, element));
