@@ -35,9 +35,7 @@ INSERT INTO t VALUES (1, 1), (77, 1) ON CONFLICT DO NOTHING RETURNING id;
 INSERT INTO t VALUES (1, 1);
 INSERT INTO t VALUES (200, 1), (200, 2) ON CONFLICT (id) DO UPDATE SET a = 5;
 INSERT INTO t VALUES (1, 5) ON CONFLICT ON CONSTRAINT t_pkey DO UPDATE SET (a, b) = (excluded.a, DEFAULT) RETURNING *;
--- differs: not supported yet
 INSERT INTO t VALUES (1, 5) ON CONFLICT (id) DO UPDATE SET (a, b) = (SELECT 7, 'sub') RETURNING *;
--- differs: not supported yet
 INSERT INTO t (id, a) VALUES (300, (SELECT max(a) FROM t)) RETURNING a;
 INSERT INTO t (id, a, b) VALUES (301, 1, 'v') RETURNING (SELECT count(*) FROM t) > 0 AS more;
 INSERT INTO t (id, nosuch) VALUES (1, 1);
@@ -45,7 +43,6 @@ INSERT INTO t VALUES (400, 1, 'x', 'y');
 INSERT INTO t (id, a) VALUES (400);
 INSERT INTO t VALUES ('x');
 INSERT INTO t DEFAULT VALUES;
--- differs: not supported yet
 TABLE t ORDER BY id LIMIT 2;
 -- section: update and delete
 UPDATE t SET a = s.q FROM (VALUES (1, 111), (2, 222)) s(i, q) WHERE t.id = s.i RETURNING t.id, t.a, s.q;
@@ -60,7 +57,6 @@ UPDATE t SET id = 2 WHERE id = 1;
 DELETE FROM t USING (VALUES (11), (12)) d(i) WHERE t.id = d.i RETURNING t.id, d.i;
 DELETE FROM t WHERE id IN (SELECT id FROM t WHERE id > 100) RETURNING id;
 DELETE FROM t x WHERE EXISTS (SELECT 1 FROM t y WHERE y.id = x.id AND y.id = 77);
--- differs: not supported yet
 SELECT * FROM t ORDER BY id;
 DELETE FROM ONLY t WHERE id = 13;
 TRUNCATE TABLE t;

@@ -77,12 +77,9 @@ CREATE VIEW v2 (a, b) AS SELECT id, v FROM v1;
 DROP VIEW v1;
 DROP VIEW v1 CASCADE;
 SELECT * FROM v2;
--- differs: not supported yet
 CREATE RECURSIVE VIEW nums (n) AS VALUES (1) UNION ALL SELECT n + 1 FROM nums WHERE n < 5;
--- differs: not supported yet
 SELECT sum(n) FROM nums;
 CREATE VIEW v3 AS SELECT * FROM t WITH CHECK OPTION;
--- differs: not supported yet
 SELECT table_name, view_definition IS NOT NULL FROM information_schema.views WHERE table_schema = 'public' ORDER BY 1;
 -- section: comments
 COMMENT ON TABLE t IS 'the table';

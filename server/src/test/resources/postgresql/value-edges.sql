@@ -79,3 +79,17 @@ select (select sum(t.id + l.id) from lists l), (select sum(t.id) filter (where l
 select (select sum(t.id)) from pairs t;
 select json_agg(q), to_json(array_agg(q)) from (select 1 as "Aa") q;
 select json_agg(q), to_json(array_agg(q)) from (select 1 as "BB") q;
+-- section: values that are equal and written differently
+create table documents(j jsonb);
+insert into documents values ('1'), ('1.0'), ('10'), ('{"a": [1.50, "1.0"]}'), ('{"a": [1.5, "1.0"]}'), ('{"a": [1.5, "1"]}'), ('"\"1.0"'), ('"\"1"'), ('1.05');
+select count(distinct j), count(distinct array[j]), count(distinct (j, 1)) from documents;
+select count(*) from documents group by j order by 1;
+select count(*) from documents a join documents b on a.j = b.j;
+select count(*) from (select j from documents except select '1.00') q;
+select count(distinct x) from (values (array['a'::char(2)]), (array['a'::char(3)])) v(x);
+-- section: membership of many rows
+create table members(id int, n numeric, f float8, c char(3), i interval);
+insert into members values (1, 1.0, 'NaN', 'a', '1 day'), (2, 2.50, '-0', 'b ', '24 hours'), (3, null, null, null, null), (4, 1e30, 1, '', '1 mon'), (5, 0, 2, 'ab', '1 sec');
+select id, n + 0 in (1, 2.5, 1e30), n + 0 not in (1, null), f * 1 in ('NaN', 0), c = any ('{"a  ",b}'), i * 1 in ('1 day', '30 days') from members order by 1;
+select id, n = any ('{}'), n = any (null), n = any ('{{1,null},{0,7}}'), id + 0 = any ('{1,5000000000}'::int8[]) from members order by 1;
+select id, (select count(*) from members m where m.id % 3 in (o.id, o.id - 1)) from members o order by 1;

@@ -1,20 +1,14 @@
 package io.massifdb.execution;
 
 import io.massifdb.expression.Batch;
-import io.massifdb.expression.CompiledExpression;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.Vector;
 import io.massifdb.kvapi.Key;
 import io.massifdb.planner.layout.IndexLayout;
-import io.massifdb.planner.layout.TableColumn;
 import io.massifdb.planner.layout.TableLayout;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -25,24 +19,26 @@ import org.jspecify.annotations.Nullable;
 /// its reads do not show them.
 final class ConflictResolver {
   private final TableLayout table;
-  private final Conflict conflict;
+
   private final ExecutionContext context;
   private final RowWriter writer;
   private final RowConstraints constraints;
   private final List<IndexLayout> arbiters;
-  private final @Nullable Expressions assignments;
-  private final @Nullable CompiledExpression condition;
-  private final List<SqlType> pairTypes;
+  private final @Nullable ConflictUpdate update;
   private final ReferenceWatch references;
   private final GeneratedColumns generated;
   private final Map<Key, @Nullable Object[]> written = new TreeMap<>();
 
   ConflictResolver(
-      Insert plan, Conflict conflict, ReferenceWatch references, ExecutionContext context) {
+      Insert plan,
+      Conflict conflict,
+      @Nullable ConflictUpdate update,
+      ReferenceWatch references,
+      ExecutionContext context) {
     this.references = references;
     this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
     this.table = plan.table();
-    this.conflict = conflict;
+
     this.context = context;
     this.writer = new RowWriter(table, context.data(), context.evaluation());
     this.constraints = new RowConstraints(table, plan.checks(), context.evaluation());
@@ -52,13 +48,7 @@ final class ConflictResolver {
             .filter(index ->
                 conflict.arbiters().isEmpty() || conflict.arbiters().contains(index.indexId()))
             .toList();
-    List<Expression> set = conflict.assignments();
-    this.assignments = set == null ? null : new Expressions(set);
-    this.condition = Expressions.compile(conflict.condition());
-    this.pairTypes = new ArrayList<>();
-    for (int i = 0; i < 2; i++) {
-      table.columns().stream().map(TableColumn::type).forEach(pairTypes::add);
-    }
+    this.update = update;
   }
 
   /// Writes the row or handles its conflict.
@@ -69,7 +59,7 @@ final class ConflictResolver {
       if (index.mayConflict(row)) {
         @Nullable Object[] present = present(index, row);
         if (present != null) {
-          return conflict.assignments() == null ? null : update(present, row);
+          return update == null ? null : update(update, present, row);
         }
       }
     }
@@ -92,7 +82,7 @@ final class ConflictResolver {
     Key key = index.key(row);
     @Nullable Object[] own = written.get(key);
     if (own != null) {
-      if (conflict.assignments() != null) {
+      if (update != null) {
         throw new SqlException(
                 SqlState.CARDINALITY_VIOLATION,
                 "ON CONFLICT DO UPDATE command cannot affect row a second time")
@@ -121,21 +111,14 @@ final class ConflictResolver {
   }
 
   private @Nullable Object @Nullable [] update(
-      @Nullable Object[] present, @Nullable Object[] excluded) {
-    Expressions set = assignments;
-    if (set == null) {
-      throw new AssertionError("DO NOTHING updates nothing");
-    }
+      ConflictUpdate action, @Nullable Object[] present, @Nullable Object[] excluded) {
     @Nullable Object[] pair = Arrays.copyOf(present, present.length + excluded.length);
     System.arraycopy(excluded, 0, pair, present.length, excluded.length);
-    BatchBuilder builder = new BatchBuilder(pairTypes);
-    builder.appendDatums(pair);
-    Batch input = builder.take();
-    if (condition != null && condition.filter(input, new int[1], context.evaluation()) == 0) {
+    Batch assigned = action.newRow(pair);
+    if (assigned == null) {
       return null;
     }
-    Vector[] values = set.evaluate(input, context.evaluation());
-    Batch changed = generated.fill(new Batch(1, values));
+    Batch changed = generated.fill(assigned);
     constraints.test(changed);
     @Nullable Object[] row = new RowWrites(changed).row(0);
     writer.removeOld(present, row);

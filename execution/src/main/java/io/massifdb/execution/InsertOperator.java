@@ -14,10 +14,13 @@ final class InsertOperator extends WritingOperator {
   private final RowConstraints constraints;
   private final RowWriter writer;
   private final ReferenceWatch references;
+  private final @Nullable ConflictUpdate update;
 
-  InsertOperator(Insert plan, Operator input, ExecutionContext context) {
+  InsertOperator(
+      Insert plan, Operator input, @Nullable ConflictUpdate update, ExecutionContext context) {
     super(plan.table(), input, plan.input().types(), plan.returning(), context);
     this.plan = plan;
+    this.update = update;
     this.row = new Expressions(plan.row());
     this.constraints = new RowConstraints(table, plan.checks(), context.evaluation());
     this.writer = new RowWriter(table, context.data(), context.evaluation());
@@ -29,7 +32,7 @@ final class InsertOperator extends WritingOperator {
     Batch batch = newRows(rows);
     constraints.test(batch);
     if (plan.conflict() != null) {
-      write(batch, new ConflictResolver(plan, plan.conflict(), references, context));
+      write(batch, new ConflictResolver(plan, plan.conflict(), update, references, context));
       return;
     }
     RowWrites written = new RowWrites(batch);

@@ -1,6 +1,7 @@
 package io.massifdb.execution;
 
 import io.massifdb.expression.EvaluationContext;
+import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
 import io.massifdb.planner.plan.PhysicalPlan.Apply;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Turns plan nodes into operators, for one run.
 final class OperatorFactory {
@@ -102,9 +104,24 @@ final class OperatorFactory {
       case WithSteps steps -> steps(steps);
       case StoredScan scan -> new WorkingTableOperator(working(stored(scan.name())));
       case WorkingTable working -> new WorkingTableOperator(working(working.name()));
-      case Insert insert -> new InsertOperator(insert, create(insert.input()), context);
+      case Insert insert ->
+          new InsertOperator(insert, create(insert.input()), onConflict(insert), context);
       case Update update -> new UpdateOperator(update, create(update.input()), context);
       case Delete delete -> new DeleteOperator(delete, create(delete.input()), context);
+    };
+  }
+
+  private @Nullable ConflictUpdate onConflict(Insert insert) {
+    Conflict conflict = insert.conflict();
+    if (conflict == null) {
+      return null;
+    }
+    return switch (conflict.action()) {
+      case Conflict.Nothing _ -> null;
+      case Conflict.Assignments assignments ->
+          ConflictUpdate.of(assignments, insert.table(), evaluation);
+      case Conflict.Query(PhysicalPlan query) ->
+          ConflictUpdate.of(create(query), query.types(), evaluation);
     };
   }
 

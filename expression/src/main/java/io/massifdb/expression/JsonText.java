@@ -329,4 +329,27 @@ final class JsonText {
     }
     out.append('"');
   }
+
+  /// The same text for all canonical texts of equal documents: `1.50` becomes `1.5`, `1.0` `1`.
+  static String withoutTrailingZeros(String canonical) {
+    StringBuilder text = new StringBuilder(canonical.length());
+    boolean quoted = false;
+    int at = 0;
+    while (at < canonical.length()) {
+      char c = canonical.charAt(at);
+      int end = at + (c == '\\' ? 2 : 1);
+      int kept = end;
+      if (c == '.' && !quoted) {
+        kept = at;
+        while (end < canonical.length() && Character.isDigit(canonical.charAt(end))) {
+          kept = canonical.charAt(end) == '0' ? kept : end + 1;
+          end++;
+        }
+      }
+      quoted ^= c == '"';
+      text.append(canonical, at, kept);
+      at = end;
+    }
+    return text.toString();
+  }
 }

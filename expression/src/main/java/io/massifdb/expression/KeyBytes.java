@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Normal form of a list of values as bytes: two lists have the same bytes exactly when PostgreSQL
@@ -50,6 +51,8 @@ public final class KeyBytes {
     switch (vector) {
       case LongVector longs -> putLong(longs.getLong(row));
       case DoubleVector doubles -> putDouble(doubles.getDouble(row));
+      case BytesVector json when json.type().kind() == TypeKind.JSONB ->
+          putObject(json.get(row), json.type());
       case BytesVector text -> {
         int end = text.type().kind() == TypeKind.CHAR ? text.unpaddedEnd(row) : text.end(row);
         putBytes(text.data(), text.start(row), end);
@@ -61,7 +64,7 @@ public final class KeyBytes {
           putNumeric(numbers.getNumeric(row));
         }
       }
-      case ObjectVector objects -> putObject(objects.get(row));
+      case ObjectVector objects -> putObject(objects.get(row), objects.type());
     }
   }
 
@@ -70,7 +73,7 @@ public final class KeyBytes {
     putLong(number);
   }
 
-  private void putObject(@Nullable Object value) {
+  private void putObject(@Nullable Object value, SqlType type) {
     switch (value) {
       case null -> putByte(0);
       case Numeric numeric -> putNumeric(numeric);
@@ -78,13 +81,19 @@ public final class KeyBytes {
       case ArrayValue array -> {
         putInts(array.dimensions());
         putInts(array.lowerBounds());
-        putObjects(array.values());
+        putObjects(array.values(), _ -> array.element());
       }
-      case RecordValue row -> putObjects(row.values());
+      case RecordValue row -> putObjects(row.values(), row.types()::get);
       case Boolean truth -> putByte(truth ? 2 : 1);
       case Double number -> putDouble(number);
       case Long number -> putLong(number);
-      case String text -> putText(text);
+      case String text ->
+          putText(
+              switch (type.kind()) {
+                case JSONB -> JsonText.withoutTrailingZeros(text);
+                case CHAR -> Casts.stripBlanks(text);
+                default -> text;
+              });
       case byte[] data -> putBytes(data, 0, data.length);
       case UUID uuid -> {
         putLong(uuid.getMostSignificantBits());
@@ -94,12 +103,13 @@ public final class KeyBytes {
     }
   }
 
-  private void putObjects(List<? extends @Nullable Object> values) {
+  private void putObjects(List<? extends @Nullable Object> values, IntFunction<SqlType> types) {
     putLong(values.size());
-    for (Object value : values) {
+    for (int i = 0; i < values.size(); i++) {
+      Object value = values.get(i);
       putByte(value == null ? 0 : 1);
       if (value != null) {
-        putObject(value);
+        putObject(value, types.apply(i));
       }
     }
   }

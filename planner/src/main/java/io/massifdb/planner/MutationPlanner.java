@@ -212,7 +212,10 @@ final class MutationPlanner {
   }
 
   private List<Expression> rowExpressions(RowExpressions expressions, IntUnaryOperator columns) {
-    RelNode node = queries.toRel(expressions.query());
+    return rowExpressions(queries.toRel(expressions.query()), columns);
+  }
+
+  private List<Expression> rowExpressions(RelNode node, IntUnaryOperator columns) {
     if (!(node instanceof Project project)) {
       throw new AssertionError("row expressions are a projection: " + node);
     }
@@ -310,26 +313,33 @@ final class MutationPlanner {
     }
     List<Integer> arbiters = clause.arbiter() == null ? List.of() : List.of(clause.arbiter().id());
     ConflictUpdate update = clause.update();
-    if (update == null) {
-      return new Conflict(arbiters, null, null);
-    }
+    return new Conflict(
+        arbiters, update == null ? new Conflict.Nothing() : action(update, descriptor, table));
+  }
+
+  private Conflict.Action action(
+      ConflictUpdate update, TableDescriptor descriptor, TableLayout table) {
     int width = table.columns().size();
     int publicWidth = descriptor.publicColumns().size();
     IntUnaryOperator existing = publicToLayout(descriptor, table, 0);
     IntUnaryOperator excluded = publicToLayout(descriptor, table, width);
-    List<Expression> values =
-        rowExpressions(
-            update.values(),
-            column ->
-                column < publicWidth
-                    ? existing.applyAsInt(column)
-                    : excluded.applyAsInt(column - publicWidth));
+    IntUnaryOperator places =
+        column ->
+            column < publicWidth
+                ? existing.applyAsInt(column)
+                : excluded.applyAsInt(column - publicWidth);
+    RelNode node = queries.toRel(update.values().query());
+    if (node instanceof Project project && RexUtil.SubQueryFinder.containsSubQuery(project)) {
+      Project overRow = (Project) ConflictRow.beneath(project, places);
+      return new Conflict.Query(ConflictQuery.of(update, overRow, table, queries));
+    }
+    List<Expression> values = rowExpressions(node, places);
     List<Expression> row = new ArrayList<>();
     for (int i = 0; i < width; i++) {
       TableColumn column = table.columns().get(i);
       int assigned = update.assignedColumnIds().indexOf(column.id());
       row.add(assigned < 0 ? new Column(i, column.type()) : values.get(assigned));
     }
-    return new Conflict(arbiters, row, update.condition() ? values.getLast() : null);
+    return new Conflict.Assignments(row, update.condition() ? values.getLast() : null);
   }
 }

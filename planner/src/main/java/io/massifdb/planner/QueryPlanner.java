@@ -44,6 +44,12 @@ final class QueryPlanner {
         .root(LogicalRewrites.rewrite(node, settings.decorrelation()), names);
   }
 
+  /// Sub-queries of a single row gain nothing from becoming joins.
+  PhysicalPlan planForOneRow(RelNode node) {
+    return new RelTranslator(rex, leaves, estimator, settings)
+        .root(LogicalRewrites.rewrite(node, false), node.getRowType().getFieldNames());
+  }
+
   /// The query's algebra; its columns are those of the result, in order.
   RelNode toRel(ValidatedQuery query) {
     return RelConversion.toRel(query, cluster).project(true);

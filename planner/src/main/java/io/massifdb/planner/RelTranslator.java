@@ -117,6 +117,7 @@ final class RelTranslator {
               conditions);
       case org.apache.calcite.rel.core.Sort sort -> sort(sort, needed, conditions);
       case Values values -> filtered(values(values), conditions);
+      case ConflictRow row -> filtered(row.piece(), conditions);
       case SetOp operation -> setOperation(operation, needed, conditions);
       case Correlate correlate -> joins.correlate(correlate, conditions);
       case TableFunctionScan scan -> filtered(leaves.function(scan, rex), conditions);

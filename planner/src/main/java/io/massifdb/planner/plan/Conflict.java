@@ -7,14 +7,29 @@ import org.jspecify.annotations.Nullable;
 /// `ON CONFLICT`: what an INSERT does about a row whose unique key exists.
 ///
 /// @param arbiters indexes (by id) whose conflicts are handled; empty = all of them
-/// @param assignments for DO UPDATE the new table row over `old table row ++ excluded table row`;
-///   null = DO NOTHING
-/// @param condition DO UPDATE ... WHERE, over the same input; null = always
-public record Conflict(
-    List<Integer> arbiters,
-    @Nullable List<Expression> assignments,
-    @Nullable Expression condition) {
+public record Conflict(List<Integer> arbiters, Action action) {
+  /// The correlation by which a [Query] sees `old table row ++ excluded table row`.
+  public static final int ROW = -1;
+
   public Conflict {
     arbiters = List.copyOf(arbiters);
   }
+
+  /// What follows DO.
+  public sealed interface Action {}
+
+  /// DO NOTHING.
+  public record Nothing() implements Action {}
+
+  /// DO UPDATE.
+  ///
+  /// @param row the new table row over `old table row ++ excluded table row`
+  /// @param condition its WHERE, over the same input; null = always
+  public record Assignments(List<Expression> row, @Nullable Expression condition)
+      implements Action {}
+
+  /// DO UPDATE with sub-queries.
+  ///
+  /// @param plan delivers the new table row, or none when the old one is to stay
+  public record Query(PhysicalPlan plan) implements Action {}
 }

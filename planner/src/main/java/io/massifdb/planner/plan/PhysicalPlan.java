@@ -452,6 +452,13 @@ public sealed interface PhysicalPlan {
       references = List.copyOf(references);
       referenced = List.copyOf(referenced);
     }
+
+    @Override
+    public List<PhysicalPlan> children() {
+      return conflict != null && conflict.action() instanceof Conflict.Query(PhysicalPlan query)
+          ? List.of(input, query)
+          : List.of(input);
+    }
   }
 
   /// Changes rows. The input starts with the old table row, in the order of [TableLayout#columns];

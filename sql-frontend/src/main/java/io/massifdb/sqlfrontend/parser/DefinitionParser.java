@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
+import io.massifdb.expression.Quoting;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.catalog.TableProperties;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
@@ -66,7 +68,7 @@ final class DefinitionParser {
     return switch (kind.value) {
       case "table" -> new TableParser(statements).createTable(temporary);
       case "unique", "index" -> createIndex();
-      case "view" -> createView(orReplace, temporary);
+      case "view", "recursive" -> createView(orReplace, temporary);
       case "materialized" -> new TableParser(statements).createMaterializedView();
       case "schema" -> createSchema();
       case "database" -> createDatabase();
@@ -77,8 +79,7 @@ final class DefinitionParser {
       case "cast" -> new TypeParser(statements).createCast();
       case "trigger" -> throw trigger(kind);
       case "extension" -> createExtension();
-      case "recursive",
-          "function",
+      case "function",
           "procedure",
           "rule",
           "aggregate",
@@ -216,16 +217,34 @@ final class DefinitionParser {
   }
 
   private Statement createView(boolean orReplace, boolean temporary) throws ParseException {
+    boolean recursive = in.accept("recursive");
     in.expect("view");
     SqlIdentifier name = statements.name();
     List<SqlIdentifier> columns = statements.optionalColumnList();
+    if (recursive && columns.isEmpty()) {
+      throw in.syntaxError(in.peek(1));
+    }
     Map<String, String> options = in.accept(WITH) ? options() : Map.of();
     in.expect(AS);
     SqlToken first = in.peek(1);
     Query query = statements.query();
     String text = in.textSince(first);
+    if (recursive) {
+      text = recursion(name, columns, text);
+      query = (Query) SqlParser.parseOne(text).statement();
+    }
     return new Statement.CreateView(
         name, temporary, orReplace, columns, query, text, checkOption(options));
+  }
+
+  /// What a recursive view is short for.
+  private static String recursion(SqlIdentifier view, List<SqlIdentifier> columns, String query) {
+    String names =
+        columns.stream()
+            .map(column -> Quoting.identifier(column.getSimple()))
+            .collect(Collectors.joining(", "));
+    return "WITH RECURSIVE %1$s (%2$s) AS (%3$s) SELECT %2$s FROM %1$s"
+        .formatted(Quoting.identifier(view.names.getLast()), names, query);
   }
 
   private TableProperties.CheckOption checkOption(Map<String, String> options) {

@@ -315,7 +315,7 @@ public final class SyntaxNodes {
         .withPosition(call.getParserPosition().getColumnNum());
   }
 
-  static SqlNode binary(String symbol, SqlNode left, SqlNode right, SqlParserPos pos) {
+  public static SqlNode binary(String symbol, SqlNode left, SqlNode right, SqlParserPos pos) {
     SqlOperator operator =
         switch (symbol) {
           case "=" -> SqlStdOperatorTable.EQUALS;

@@ -7,6 +7,7 @@ import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.parser.Statement.OnConflict;
+import io.massifdb.sqlfrontend.parser.TreeCopy;
 import io.massifdb.sqlfrontend.validate.BoundStatement.ConflictClause;
 import io.massifdb.sqlfrontend.validate.BoundStatement.ConflictUpdate;
 import io.massifdb.sqlfrontend.validate.BoundStatement.RowExpressions;
@@ -50,10 +51,12 @@ final class InsertBinder {
   BoundStatement.Insert bind() {
     List<ColumnDescriptor> written = written(table);
     noteInsert();
-    SqlNode query = QueryTrees.with(insert.with(), source(written));
+    SqlNodeList with = insert.with();
+    SqlNodeList withAgain = with == null ? null : (SqlNodeList) TreeCopy.of(with);
+    SqlNode query = QueryTrees.with(with, source(written));
     ValidatedQuery source = Validator.validate(query, context, parameters);
     OnConflict conflict = insert.onConflict();
-    ConflictClause clause = conflict == null ? null : conflict(conflict);
+    ConflictClause clause = conflict == null ? null : conflict(conflict, withAgain);
     RowExpressions returning =
         insert.returning().isEmpty()
             ? null
@@ -164,8 +167,7 @@ final class InsertBinder {
       checkCount(select.getSelectList().size(), named, source);
       return select.getSelectList().size();
     }
-    SqlNode copy =
-        io.massifdb.sqlfrontend.parser.TreeCopy.of(QueryTrees.with(insert.with(), source));
+    SqlNode copy = TreeCopy.of(QueryTrees.with(insert.with(), source));
     int width =
         Validator.validate(copy, context, new Parameters(context.parameterTypes()))
             .columns()
@@ -253,10 +255,11 @@ final class InsertBinder {
 
   // ---- ON CONFLICT
 
-  private ConflictClause conflict(OnConflict conflict) {
+  private ConflictClause conflict(OnConflict conflict, @Nullable SqlNodeList with) {
     IndexDescriptor arbiter = arbiter(conflict);
     List<Statement.Assignment> update = conflict.update();
-    return new ConflictClause(arbiter, update == null ? null : update(update, conflict.where()));
+    return new ConflictClause(
+        arbiter, update == null ? null : update(update, conflict.where(), with));
   }
 
   private @Nullable IndexDescriptor arbiter(OnConflict conflict) {
@@ -339,7 +342,8 @@ final class InsertBinder {
     return normal.toString();
   }
 
-  private ConflictUpdate update(List<Statement.Assignment> assignments, @Nullable SqlNode where) {
+  private ConflictUpdate update(
+      List<Statement.Assignment> assignments, @Nullable SqlNode where, @Nullable SqlNodeList with) {
     List<ColumnDescriptor> columns = new ArrayList<>();
     List<SqlNode> values = new ArrayList<>();
     Assignments.flatten(table, assignments, columns, values);
@@ -349,7 +353,12 @@ final class InsertBinder {
       items.add(QueryTrees.named(QueryTrees.assigned(values.get(i), columns.get(i)), "v" + i));
     }
     if (where != null) {
-      items.add(QueryTrees.named(where, "condition"));
+      // As a mere item of a list it might be of any type.
+      SqlNode truth = SqlLiteral.createBoolean(true, SqlParserPos.ZERO);
+      items.add(
+          QueryTrees.named(
+              SqlStdOperatorTable.AND.createCall(where.getParserPosition(), where, truth),
+              "condition"));
     }
     SqlParserPos pos = SqlParserPos.ZERO;
     SqlNode from =
@@ -361,8 +370,10 @@ final class InsertBinder {
             QueryTrees.table(table, new SqlIdentifier("excluded", pos), context),
             JoinConditionType.NONE.symbol(pos),
             null);
+    SqlNode select = QueryTrees.select(items, from, null);
+    boolean queries = items.stream().anyMatch(QueryTrees::hasQuery);
     ValidatedQuery query =
-        Validator.validate(QueryTrees.select(items, from, null), context, parameters);
+        Validator.validate(queries ? QueryTrees.with(with, select) : select, context, parameters);
     return new ConflictUpdate(
         columns.stream().map(ColumnDescriptor::id).toList(),
         new RowExpressions(query),

@@ -31,7 +31,7 @@ final class OrderedSets {
         withinGroup.getParserPosition(), extended, order);
   }
 
-  private static SqlNode expression(SqlNode key) {
+  static SqlNode expression(SqlNode key) {
     return switch (key.getKind()) {
       case DESCENDING, NULLS_FIRST, NULLS_LAST -> expression(((SqlCall) key).operand(0));
       default -> key;

@@ -102,6 +102,9 @@ final class QueryRewrites extends SqlShuttle {
 
   @Override
   public @Nullable SqlNode visit(SqlCall call) {
+    if (HypotheticalSets.applies(call)) {
+      return HypotheticalSets.asCounts(call).accept(this);
+    }
     completeGroups(call);
     SqlCall present = withoutResults(call);
     SqlNode ties = call instanceof SqlOrderBy order ? WithTies.count(order.fetch) : null;

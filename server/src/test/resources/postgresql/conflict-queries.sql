@@ -1,0 +1,36 @@
+-- section: sub-queries in ON CONFLICT DO UPDATE
+create table t(id int primary key, gone int, a int check (a < 1000), tags text[], twice int generated always as (a * 2) stored);
+alter table t drop column gone;
+create table u(id int, b int);
+insert into t values (1, 10, '{a,b}'), (2, 20, '{c}'), (3, 30, null);
+insert into u values (1, 100), (2, 200), (2, 201);
+insert into t values (1, 0, '{b,z}'), (4, 40, '{n}'), (3, 0, '{q}') on conflict (id) do update set tags = array(select distinct x from unnest(t.tags || excluded.tags) x order by 1) returning *;
+insert into t values (1, 1), (2, 2), (3, 3) on conflict (id) do update set a = (select max(b) + excluded.a from u where u.id = t.id) returning *;
+insert into t as old values (1, 1), (3, 3) on conflict (id) do update set a = excluded.a where exists (select from u where u.id = old.id) returning *;
+insert into t values (1, 5), (3, 6) on conflict (id) do update set a = excluded.a where excluded.id not in (select id from u) returning *;
+insert into t values (1), (2) on conflict (id) do update set a = (select b from u where u.id = t.id);
+insert into t values (1), (2) on conflict (id) do update set a = (select b from u where u.id = t.id) where t.id <> 2 returning *;
+insert into t values (1), (2), (9) on conflict (id) do update set a = (select sum(a) from t) returning *;
+with w as (select 7 as n) insert into t select 1, n from w on conflict (id) do update set a = excluded.a + (select n from w) returning *;
+with w as (delete from u where id = 2 returning b) insert into t values (2) on conflict (id) do update set a = (select sum(b) from w) returning *;
+insert into t values (1) on conflict (id) do update set (a, tags) = (select b, array[t.a::text] from u) returning *;
+insert into t values (1) on conflict (id) do update set a = (select 5000);
+insert into t values (1), (1) on conflict (id) do update set a = (select 5);
+insert into t values (1) on conflict (id) do update set a = (select 5) where (select 1);
+insert into t values (1) on conflict (id) do update set a = 5 where t.a;
+insert into t values (1) on conflict (id) do update set a = (select 5) where null;
+prepare p(int) as insert into t values ($1) on conflict (id) do update set a = (select (select b + $1 + t.id) from u) returning a;
+execute p(3);
+execute p(4);
+select * from t order by id;
+-- section: privileges of the excluded row
+create role conflict_writer;
+grant insert, update, select (id) on t to conflict_writer;
+set role conflict_writer;
+insert into t values (1) on conflict (id) do update set a = (select b from u);
+insert into t values (1, 8) on conflict (id) do update set a = excluded.a;
+update t as excluded set tags = null returning excluded.a;
+insert into t(id) select excluded.a from t as excluded where excluded.id = 1 returning id;
+reset role;
+drop owned by conflict_writer;
+drop role conflict_writer;
