@@ -77,3 +77,15 @@ COPY tg (a) FROM STDIN WHERE a > 5;
 \.
 -- differs: not supported yet
 SELECT a FROM tg ORDER BY a;
+-- section: COPY: NULL in quotes, headers that must match
+CREATE TABLE forced (a text, b text, c text);
+COPY forced FROM STDIN (FORMAT csv, HEADER match, FORCE_NULL (a), FORCE_NOT_NULL (b));
+a,b,c
+"","",""
+,,
+\.
+COPY forced FROM STDIN (FORMAT csv, HEADER match);
+b,a,c
+1,2,3
+\.
+SELECT * FROM forced ORDER BY c;

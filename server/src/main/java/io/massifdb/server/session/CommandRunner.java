@@ -30,6 +30,8 @@ final class CommandRunner {
   /** Whether the running command describes its rows itself: only in a simple query. */
   private boolean describeRows;
 
+  private Arguments arguments = Arguments.NONE;
+
   CommandRunner(
       Session session,
       SqlServices services,
@@ -44,7 +46,8 @@ final class CommandRunner {
   }
 
   /** {@code describeRows}: no Describe message goes before, the answer tells its columns itself. */
-  void run(ParsedStatement parsed, boolean describeRows) {
+  void run(ParsedStatement parsed, Arguments arguments, boolean describeRows) {
+    this.arguments = arguments;
     this.describeRows = describeRows;
     run(parsed);
   }
@@ -109,7 +112,10 @@ final class CommandRunner {
           writer.commandComplete("DEALLOCATE");
         }
       }
-      case Statement.DeclareCursor cursor -> declare(cursor);
+      case Statement.DeclareCursor cursor -> {
+        arguments.requireFor(parsed);
+        declare(cursor);
+      }
       case Statement.Fetch fetch -> fetch(fetch);
       case Statement.CloseCursor(String name) -> {
         if (name == null) {
@@ -394,7 +400,7 @@ final class CommandRunner {
             parsed.offset(),
             parsed.parameterCount(),
             List.of());
-    List<String> lines = explainer.explain(inner);
+    List<String> lines = explainer.explain(inner, arguments);
     describe(columns(explain));
     lines.forEach(this::row);
     writer.commandComplete("EXPLAIN");
@@ -439,7 +445,7 @@ final class CommandRunner {
       run(SqlParser.parseOne(prepared.sql()));
       return;
     }
-    Portal portal = new Portal(prepared, values, new short[0]);
+    Portal portal = new Portal(prepared, values, arguments.formats());
     describe(statements.columns(prepared));
     statements.runPortal(portal, parsed, 0);
   }
@@ -466,10 +472,11 @@ final class CommandRunner {
       throw new SqlException(
           SqlState.DUPLICATE_CURSOR, "cursor \"" + cursor.name() + "\" already exists");
     }
-    PreparedStatement prepared = session.prepare(cursor.querySql(), new int[0]);
+    PreparedStatement prepared =
+        statements.prepare(SqlParser.parseOne(cursor.querySql()), arguments.types());
     transaction.ensure();
     Portal portal =
-        new Portal(prepared, List.of(), new short[0])
+        new Portal(prepared, arguments.values(), cursor.binary() ? new short[] {1} : new short[0])
             .declared(cursor.scroll(), cursor.hold())
             .createdAt(services.clock().wallMillis() * 1000);
     portal.keep(statements.cursorRows(portal, cursor.scroll()));
@@ -483,7 +490,7 @@ final class CommandRunner {
       throw noCursor(fetch.cursor());
     }
     transaction.ensure();
-    statements.fetch(portal, fetch, describeRows);
+    statements.fetch(portal, fetch, arguments, describeRows);
   }
 
   private static SqlException noCursor(String name) {

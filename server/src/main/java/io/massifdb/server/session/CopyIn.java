@@ -26,9 +26,9 @@ final class CopyIn {
   private final StatementRunner statements;
   private final PhysicalPlan.Insert plan;
   private final List<ColumnDescriptor> columns;
-  private final CopyOptions options;
+
   private final EvaluationContext evaluation;
-  private final CopyRecords records;
+  private final CopyReader records;
   private final List<OutputColumn> outputs;
   private final List<Expression> template;
   private final List<List<Expression>> rows = new ArrayList<>();
@@ -45,9 +45,14 @@ final class CopyIn {
     this.statements = statements;
     this.plan = plan;
     this.columns = columns;
-    this.options = options;
+
     this.evaluation = statements.evaluation(List.of());
-    this.records = new CopyRecords(options, this::row);
+    this.records =
+        options.binary()
+            ? new BinaryCopy(
+                columns.stream().map(it -> it.type().withoutModifiers()).toList(), this::add)
+            : new CopyRecords(
+                options, columns.stream().map(ColumnDescriptor::name).toList(), this::row);
     this.outputs = plan.input().columns();
     this.template = template(plan.input());
   }
@@ -95,6 +100,10 @@ final class CopyIn {
     for (int i = 0; i < columns.size(); i++) {
       values.add(value(record.get(i), columns.get(i)));
     }
+    add(values);
+  }
+
+  private void add(List<@Nullable Object> values) {
     List<Expression> row = new ArrayList<>();
     for (Expression each : template) {
       row.add(
@@ -112,12 +121,7 @@ final class CopyIn {
   }
 
   private @Nullable Object value(@Nullable String text, ColumnDescriptor column) {
-    if (text == null) {
-      return options.forceNotNull().contains(column.name())
-          ? TextParser.parse(options.nullString(), column.type().asRead(), evaluation)
-          : null;
-    }
-    return TextParser.parse(text, column.type().asRead(), evaluation);
+    return text == null ? null : TextParser.parse(text, column.type().asRead(), evaluation);
   }
 
   private void flush() {

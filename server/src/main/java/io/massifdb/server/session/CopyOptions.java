@@ -11,30 +11,42 @@ import java.util.Map;
  *
  * @param forceQuote columns that are always quoted; {@code *} for all
  * @param forceNotNull columns of which the null string is a string like others
+ * @param forceNull columns of which it is NULL even in quotes
  */
 record CopyOptions(
+    boolean binary,
     boolean csv,
     char delimiter,
     String nullString,
     boolean header,
+    boolean matchHeader,
     char quote,
     char escape,
     List<String> forceQuote,
-    List<String> forceNotNull) {
+    List<String> forceNotNull,
+    List<String> forceNull) {
 
   static CopyOptions of(Map<String, String> given) {
     String format = given.getOrDefault("format", "text");
     switch (format) {
       case "text", "csv" -> {}
-      case "binary" ->
+      case "binary" -> {
+        if (given.containsKey("delimiter") || given.containsKey("null")) {
           throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED, "COPY in binary format is not supported");
+              SqlState.SYNTAX_ERROR, "cannot specify DELIMITER or NULL in BINARY mode");
+        }
+      }
       default -> throw invalid("COPY format \"" + format + "\" not recognized");
     }
     boolean csv = format.equals("csv");
     for (String name : given.keySet()) {
       switch (name) {
-        case "format", "freeze", "delimiter", "null", "header", "encoding" -> {}
+        case "format", "freeze", "delimiter", "null", "header" -> {}
+        case "encoding" -> {
+          if (!given.getOrDefault(name, "").matches("(?i)utf.?8|unicode|sql_ascii")) {
+            throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "COPY speaks UTF8 only");
+          }
+        }
         case "quote", "escape", "force_quote", "force_not_null", "force_null" -> {
           if (!csv) {
             throw new SqlException(
@@ -49,14 +61,22 @@ record CopyOptions(
     char delimiter = one(given.getOrDefault("delimiter", csv ? "," : "\t"), "delimiter");
     char quote = one(given.getOrDefault("quote", "\""), "quote");
     return new CopyOptions(
+        format.equals("binary"),
         csv,
         delimiter,
         given.getOrDefault("null", csv ? "" : "\\N"),
         isTrue(given.getOrDefault("header", "false")),
+        "match".equals(given.get("header")),
         quote,
         one(given.getOrDefault("escape", String.valueOf(quote)), "escape"),
         list(given.get("force_quote")),
-        list(given.get("force_not_null")));
+        list(given.get("force_not_null")),
+        list(given.get("force_null")));
+  }
+
+  /** As the protocol tells it. */
+  short formatCode() {
+    return (short) (binary ? 1 : 0);
   }
 
   private static List<String> list(@org.jspecify.annotations.Nullable String names) {

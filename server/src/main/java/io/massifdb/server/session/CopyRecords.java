@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Takes the bytes of COPY FROM STDIN, in whatever pieces they come, and hands out records: one text
  * per column, null where the null string stood.
  */
-final class CopyRecords {
+final class CopyRecords implements CopyReader {
+  private final List<String> columns;
   private final CopyOptions options;
   private final Consumer<List<@Nullable String>> sink;
   private final ByteArrayOutputStream record = new ByteArrayOutputStream();
@@ -23,12 +24,14 @@ final class CopyRecords {
   private boolean ended;
   private boolean headerSeen;
 
-  CopyRecords(CopyOptions options, Consumer<List<@Nullable String>> sink) {
+  CopyRecords(CopyOptions options, List<String> columns, Consumer<List<@Nullable String>> sink) {
     this.options = options;
     this.sink = sink;
+    this.columns = columns;
   }
 
-  void feed(byte[] bytes) {
+  @Override
+  public void feed(byte[] bytes) {
     for (byte each : bytes) {
       if (each == '\n' && !quoted && !escaped) {
         line();
@@ -52,7 +55,8 @@ final class CopyRecords {
     }
   }
 
-  void finish() {
+  @Override
+  public void finish() {
     if (quoted) {
       throw new SqlException(SqlState.BAD_COPY_FILE_FORMAT, "unterminated CSV quoted field");
     }
@@ -74,11 +78,15 @@ final class CopyRecords {
       ended = true;
       return;
     }
-    if (options.header() && !headerSeen) {
-      headerSeen = true;
-      return;
+    List<@Nullable String> values = options.csv() ? csv(line) : text(line);
+    if (!options.header() || headerSeen) {
+      sink.accept(values);
+    } else if (options.matchHeader() && !values.equals(columns)) {
+      throw new SqlException(
+          SqlState.BAD_COPY_FILE_FORMAT,
+          "column name mismatch in header line: got %s, expected %s".formatted(values, columns));
     }
-    sink.accept(options.csv() ? csv(line) : text(line));
+    headerSeen = true;
   }
 
   // ---- text
@@ -172,7 +180,8 @@ final class CopyRecords {
         wasQuoted = true;
       } else if (c == options.delimiter()) {
         String text = value.toString();
-        values.add(!wasQuoted && text.equals(options.nullString()) ? null : text);
+        values.add(
+            text.equals(options.nullString()) && meansNull(values.size(), wasQuoted) ? null : text);
         value.setLength(0);
         wasQuoted = false;
       } else {
@@ -180,5 +189,10 @@ final class CopyRecords {
       }
     }
     return values;
+  }
+
+  private boolean meansNull(int column, boolean wasQuoted) {
+    String name = column < columns.size() ? columns.get(column) : "";
+    return wasQuoted ? options.forceNull().contains(name) : !options.forceNotNull().contains(name);
   }
 }

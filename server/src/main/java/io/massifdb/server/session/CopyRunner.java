@@ -20,7 +20,7 @@ import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** COPY FROM STDIN and TO STDOUT, text and CSV. */
+/** COPY FROM STDIN and TO STDOUT, as text, CSV or binary. */
 final class CopyRunner {
   private final Session session;
   private final MessageWriter writer;
@@ -72,7 +72,7 @@ final class CopyRunner {
       throw new AssertionError("an INSERT is planned as " + plan.plan());
     }
     CopyIn started = new CopyIn(statements, insert, columns, options);
-    writer.copyIn(started.width(), (short) 0);
+    writer.copyIn(started.width(), options.formatCode());
     return started;
   }
 
@@ -139,14 +139,19 @@ final class CopyRunner {
     }
     List<SqlType> types = plan.types();
     List<String> names = plan.columns().stream().map(MessageWriter.Column::name).toList();
-    writer.copyOut(types.size(), (short) 0);
-    if (options.header()) {
+    writer.copyOut(types.size(), options.formatCode());
+    if (options.binary()) {
+      writer.copyData(BinaryCopy.header());
+    } else if (options.header()) {
       line(names.stream().map(name -> quoted(name, false, options)).toList(), options);
     }
     EvaluationContext evaluation = statements.evaluation(List.of());
     long[] count = {0};
     statements.forEachBatch(
         plan, batch -> count[0] += write(batch, types, names, options, evaluation));
+    if (options.binary()) {
+      writer.copyData(BinaryCopy.trailer());
+    }
     writer.copyDone();
     writer.commandComplete("COPY " + count[0]);
   }
@@ -158,6 +163,10 @@ final class CopyRunner {
       CopyOptions options,
       EvaluationContext evaluation) {
     for (int row = 0; row < batch.size(); row++) {
+      if (options.binary()) {
+        writer.copyData(BinaryCopy.row(batch, row, types));
+        continue;
+      }
       List<String> values = new ArrayList<>();
       for (int column = 0; column < types.size(); column++) {
         Object value = batch.get(row, column);

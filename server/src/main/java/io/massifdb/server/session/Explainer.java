@@ -79,9 +79,9 @@ final class Explainer {
   }
 
   /** The rows of the answer. */
-  List<String> explain(ParsedStatement inner) {
+  List<String> explain(ParsedStatement inner, Arguments arguments) {
     long started = nanos();
-    PlannedStatement plan = statements.plans().of(inner, List.of());
+    PlannedStatement plan = statements.plans().of(inner, arguments.types());
     statements.requireRights(plan);
     double planningMillis = (nanos() - started) / 1e6;
     PlanProfile profile = new PlanProfile(this::nanos);
@@ -91,7 +91,8 @@ final class Explainer {
     }
     if (explain.analyze()) {
       long begun = nanos();
-      statements.runProfiled(plan, profile);
+      arguments.requireFor(inner);
+      statements.runProfiled(plan, arguments, profile);
       times.add(Map.entry("Execution Time", (nanos() - begun) / 1e6));
     }
     Explanation explanation =

@@ -327,7 +327,7 @@ record SettingDefinition(
   }
 
   private String encoding(String value) {
-    return switch (value.toUpperCase(Locale.ROOT).replace("-", "")) {
+    return switch (value.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "")) {
       case "UTF8", "UNICODE" -> "UTF8";
       default ->
           throw new SqlException(

@@ -97,7 +97,7 @@ final class StatementRunner {
 
   PreparedStatement prepare(ParsedStatement parsed, List<@Nullable SqlType> given) {
     if (!isPlanned(parsed.statement())) {
-      return new PreparedStatement(parsed.sql(), parsed, given, List.of());
+      return new PreparedStatement(parsed.sql(), parsed, given, parametersOfCommand(parsed, given));
     }
     PlannedStatement plan =
         withoutBeginning(() -> {
@@ -106,6 +106,19 @@ final class StatementRunner {
         });
     return new PreparedStatement(
         parsed.sql(), parsed, given, plan.parameterTypes(), plan.columns());
+  }
+
+  private List<SqlType> parametersOfCommand(ParsedStatement parsed, List<@Nullable SqlType> given) {
+    String query =
+        switch (parsed.statement()) {
+          case Statement.Explain explain when isPlanned(explain.statement()) ->
+              ExplainText.withoutExplain(parsed.sql());
+          case Statement.DeclareCursor cursor -> cursor.querySql();
+          default -> null;
+        };
+    return query == null || parsed.parameterCount() == 0
+        ? List.of()
+        : prepare(SqlParser.parseOne(query), given).parameterTypes();
   }
 
   /**
@@ -196,7 +209,7 @@ final class StatementRunner {
       return;
     }
     if (!isPlanned(parsed.statement())) {
-      runCommand(parsed, true);
+      runCommand(parsed, Arguments.NONE, true);
       return;
     }
     begin(parsed);
@@ -263,7 +276,7 @@ final class StatementRunner {
       return;
     }
     if (!isPlanned(parsed.statement())) {
-      runCommand(parsed, false);
+      runCommand(parsed, Arguments.of(portal), false);
       portal.finish();
       return;
     }
@@ -272,7 +285,7 @@ final class StatementRunner {
   }
 
   /** FETCH and MOVE: rows of a cursor, with their description and a tag of its own. */
-  void fetch(Portal portal, Statement.Fetch fetch, boolean describeRows) {
+  void fetch(Portal portal, Statement.Fetch fetch, Arguments arguments, boolean describeRows) {
     CursorRows rows = portal.rows();
     if (rows == null) {
       rows = cursorRows(portal, portal.scrolls());
@@ -289,15 +302,14 @@ final class StatementRunner {
       ParsedStatement parsed = java.util.Objects.requireNonNull(portal.statement().parsed());
       columns = plans.of(parsed, portal.statement().given()).columns();
     }
+    // What Bind says goes before the BINARY of the cursor.
+    short[] formats = describeRows ? portal.resultFormats() : arguments.formats();
     if (describeRows) {
-      writer.rowDescription(columns);
+      writer.rowDescription(withFormats(columns, formats));
     }
     if (!found.isEmpty()) {
       new ResultEncoder(
-              writer,
-              evaluation(List.of()),
-              columns.stream().map(Column::type).toList(),
-              portal.resultFormats())
+              writer, evaluation(List.of()), columns.stream().map(Column::type).toList(), formats)
           .rows(rows.batch(found), 0, found.size());
     }
     transaction.seen();
@@ -507,11 +519,11 @@ final class StatementRunner {
     return new SessionEvaluation(session, parameters, services.clock(), services.random());
   }
 
-  private void runCommand(ParsedStatement parsed, boolean describeRows) {
+  private void runCommand(ParsedStatement parsed, Arguments arguments, boolean describeRows) {
     if (schema.isSchemaStatement(parsed.statement())) {
       schema.run(parsed);
     } else {
-      commands.run(parsed, describeRows);
+      commands.run(parsed, arguments, describeRows);
     }
   }
 
@@ -569,11 +581,11 @@ final class StatementRunner {
   }
 
   /** Runs a plan to its end inside the session's transaction, without output. */
-  void runProfiled(PlannedStatement plan, PlanProfile profile) {
+  void runProfiled(PlannedStatement plan, Arguments arguments, PlanProfile profile) {
     requireRights(plan);
     requireWritable(plan);
     Transaction open = beginStatement(plan.tables());
-    ExecutionContext context = context(evaluation(List.of()), profile, false);
+    ExecutionContext context = context(evaluation(arguments.values()), profile, false);
     open.observe(profile::add);
     try {
       try (ResultCursor cursor = Executor.execute(plan.plan(), context)) {

@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.parser.ChangeNode;
 import io.massifdb.sqlfrontend.parser.DistinctOn;
+import io.massifdb.sqlfrontend.parser.FrameEnd;
 import io.massifdb.sqlfrontend.parser.LockedName;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import io.massifdb.sqlfrontend.parser.TypeNameSpec;
@@ -157,6 +158,15 @@ final class QueryRewrites extends SqlShuttle {
     if (RowDistinction.applies(call)) {
       return RowDistinction.ofEachField(call).accept(this);
     }
+    if (call.getKind() == SqlKind.FILTER) {
+      call.setOperand(1, condition(call.operand(1)));
+    }
+    if (call.getOperator() instanceof FrameEnd unit
+        && !unit.equals(FrameEnd.RANGE)
+        && call.operandCount() == 1
+        && call.operand(0) instanceof SqlDynamicParam offset) {
+      parameters.suggest(offset.getIndex(), SqlType.INT8);
+    }
     if (TRUTH_TESTS.contains(call.getOperator())) {
       call.setOperand(0, condition(call.operand(0)));
     }
@@ -215,7 +225,10 @@ final class QueryRewrites extends SqlShuttle {
   }
 
   /// A constant without a type, such as NULL, is a boolean where a condition stands.
-  private static @Nullable SqlNode condition(@Nullable SqlNode node) {
+  private @Nullable SqlNode condition(@Nullable SqlNode node) {
+    if (node instanceof SqlDynamicParam parameter) {
+      parameters.suggest(parameter.getIndex(), SqlType.BOOLEAN);
+    }
     if (node == null || !CallTyping.isUntyped(node)) {
       return node;
     }

@@ -102,6 +102,7 @@ final class QueryValidator extends SqlValidatorImpl {
       noteAccess(scope, name);
     }
     if (expr instanceof SqlCall call) {
+      ParameterPlaces.suggest(this, scope, call);
       typing.untypedInQuery(scope, call);
       RelDataType type = typing.derive(scope, call);
       if (type != null) {
@@ -302,12 +303,13 @@ final class QueryValidator extends SqlValidatorImpl {
     if (sides && scopes.get(node) != null) {
       SqlNode left = ((SqlCall) node).operand(0);
       SqlNode right = ((SqlCall) node).operand(1);
-      boolean waits = UntypedColumns.hasStrings(left);
+      UntypedColumns untyped = new UntypedColumns(this, scope);
+      boolean waits = untyped.hasStrings(left);
       SqlNode first = waits ? right : left;
       SqlNode second = waits ? left : right;
-      if (waits != UntypedColumns.hasStrings(right)) {
+      if (waits != untyped.hasStrings(right)) {
         validateQuery(first, scopes.get(node), unknownType);
-        UntypedColumns.ofSelect(second, columnTypes(first));
+        untyped.ofSelect(second, columnTypes(first));
       }
     }
     super.validateQuery(node, scope, targetRowType);

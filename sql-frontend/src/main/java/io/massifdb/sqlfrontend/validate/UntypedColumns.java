@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
+import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -17,7 +18,7 @@ import org.apache.calcite.sql.validate.SqlValidatorScope;
 import org.jspecify.annotations.Nullable;
 
 /// Strings among the values of a column take the type of the others: `VALUES (now()), ('today')`,
-/// `SELECT 1 UNION SELECT '2'`. Calcite would take them for text.
+/// `SELECT 1 UNION SELECT '2'`. So do parameters. Calcite would take them for text.
 final class UntypedColumns {
   private final QueryValidator validator;
   private final SqlValidatorScope scope;
@@ -33,7 +34,7 @@ final class UntypedColumns {
     for (int column = 0; column < width; column++) {
       boolean strings = false;
       for (SqlNode row : values.getOperandList()) {
-        strings |= ((SqlCall) row).operand(column) instanceof SqlCharStringLiteral;
+        strings |= isUntyped(((SqlCall) row).operand(column));
       }
       if (strings) {
         convert(values, column);
@@ -49,7 +50,7 @@ final class UntypedColumns {
     SqlType common = typeOfOthers(types);
     for (SqlNode row : values.getOperandList()) {
       SqlNode value = ((SqlCall) row).operand(column);
-      if (common != null && value instanceof SqlCharStringLiteral) {
+      if (common != null && isUntyped(value)) {
         ((SqlCall) row).setOperand(column, cast(value, common));
       }
     }
@@ -73,7 +74,7 @@ final class UntypedColumns {
   /// The select lists below a set operation, changed in place before they are validated.
   ///
   /// @param others the types of the columns of the other side
-  static void ofSelect(SqlNode query, List<SqlType> others) {
+  void ofSelect(SqlNode query, List<SqlType> others) {
     if (!(query instanceof SqlSelect select)) {
       return;
     }
@@ -86,13 +87,18 @@ final class UntypedColumns {
     }
   }
 
-  static boolean hasStrings(SqlNode query) {
+  boolean hasStrings(SqlNode query) {
     return query instanceof SqlSelect select
-        && select.getSelectList().stream().anyMatch(UntypedColumns::isString);
+        && select.getSelectList().stream().anyMatch(this::isString);
   }
 
-  private static boolean isString(SqlNode item) {
-    return item.getKind() == SqlKind.AS
-        && ((SqlCall) item).operand(0) instanceof SqlCharStringLiteral;
+  private boolean isString(SqlNode item) {
+    return item.getKind() == SqlKind.AS && isUntyped(((SqlCall) item).operand(0));
+  }
+
+  private boolean isUntyped(SqlNode value) {
+    return value instanceof SqlCharStringLiteral
+        || (value instanceof SqlDynamicParam parameter
+            && validator.parameters().known(parameter.getIndex()) == null);
   }
 }

@@ -1,0 +1,28 @@
+package io.massifdb.server.session;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.SqlType;
+import io.massifdb.sqlfrontend.parser.ParsedStatement;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What was bound to a command: parameters for the query in EXPLAIN and DECLARE, formats for the
+ * rows of FETCH and EXECUTE.
+ */
+record Arguments(List<@Nullable SqlType> types, List<@Nullable Object> values, short[] formats) {
+  static final Arguments NONE = new Arguments(List.of(), List.of(), new short[0]);
+
+  static Arguments of(Portal portal) {
+    return new Arguments(portal.statement().given(), portal.parameters(), portal.resultFormats());
+  }
+
+  /** 42P02 unless the statement has a value for each of its parameters. */
+  void requireFor(ParsedStatement statement) {
+    if (statement.parameterCount() > values.size()) {
+      throw new SqlException(
+          SqlState.UNDEFINED_PARAMETER, "there is no parameter $" + statement.parameterCount());
+    }
+  }
+}
