@@ -2,7 +2,7 @@
 # 'massif workload bank' on three processes of MassifDB and on PostgreSQL 15 with two synchronous standbys, both at
 # SERIALIZABLE. Both are up all the time and take turns, so that a machine that slows down does so for both.
 #
-#   benchmarks/src/main/sh/bank.sh [--seconds 15] [--rounds 3] [--warm-up 120] [--out FILE]
+#   benchmarks/src/main/sh/bank.sh [--seconds 15] [--rounds 3] [--warm-up 240] [--out FILE]
 #
 # MASSIF and POSTGRES_BIN name other programs.
 set -euo pipefail
@@ -11,7 +11,7 @@ set -euo pipefail
 out=$root/docs/benchmarks/bank.md
 seconds=15
 rounds=3
-warm_up=120
+warm_up=240
 while [ $# -gt 0 ]; do
   case $1 in
     --out) out=$2; shift 2 ;;
@@ -42,8 +42,11 @@ postgres_replicated "$port"
 postgres_query "$port" "ALTER DATABASE postgres SET default_transaction_isolation = serializable" >/dev/null
 massif_start 3
 declare -A url=([postgres]="jdbc:postgresql://127.0.0.1:$port/postgres" [massif]="jdbc:massif://$hosts/massif")
-# Each node is the gateway of some run, so each has to have compiled that.
-for host in ${hosts//,/ }; do bank "jdbc:massif://$host/massif" $((warm_up / 3)) 10000 8 >/dev/null; done
+# Each node is the gateway of some run, so each has to have compiled that, and waiting for locks too.
+for host in ${hosts//,/ }; do
+  bank "jdbc:massif://$host/massif" $((warm_up / 6)) 10 32 >/dev/null
+  bank "jdbc:massif://$host/massif" $((warm_up / 6)) 10000 8 >/dev/null
+done
 for ((round = 1; round <= rounds; round++)); do
   for case in "${cases[@]}"; do
     for server in postgres massif; do

@@ -35,6 +35,7 @@ class DumpTest {
     assertThat(statements(second)).isEqualTo(statements(first));
     assertThat(statements(first))
         .contains(
+            "(rain,sad)",
             "1\ta@x\tt\t{\"a\": 1}\t{x,y}",
             "happy\t2026-01-01",
             "1\t3\tfour",
@@ -62,6 +63,10 @@ class DumpTest {
           "ALTER TABLE changed DROP COLUMN gone",
           "ALTER TABLE changed ALTER COLUMN b TYPE text USING b::text",
           "SELECT lo_from_bytea(77, 'a large object')",
+          "CREATE DOMAIN feeling AS mood",
+          "CREATE TYPE entry AS (note varchar(9), f feeling)",
+          "CREATE TABLE diary (e entry)",
+          "INSERT INTO diary VALUES ('(rain,sad)')",
           "CREATE SCHEMA other",
           "CREATE VIEW other.actives AS SELECT p.id, o.amount FROM people p, orders AS o WHERE"
               + " active",

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
+import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.catalog.CatalogNames;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
@@ -148,6 +149,7 @@ final class DatabaseView {
         indexes(table).forEach(index -> gather(view(index)));
       }
       sequences().forEach(sequence -> gather(view(sequence)));
+      types().forEach(this::gatherIfComposite);
     }
     return byOid.values();
   }
@@ -155,6 +157,28 @@ final class DatabaseView {
   private void gather(RelationView relation) {
     byOid.put(relation.oid(), relation);
     byName.computeIfAbsent(relation.name(), _ -> new ArrayList<>()).add(relation);
+  }
+
+  private void gatherIfComposite(TypeDescriptor type) {
+    RowType row = type.type().row();
+    if (row == null || type.isDomain()) {
+      return;
+    }
+    List<Attribute> fields = new ArrayList<>();
+    row.fields()
+        .forEach(field ->
+            fields.add(new Attribute(fields.size() + 1, field.name(), field.type(), false)));
+    gather(
+        new RelationView(
+            type.id(),
+            type.schemaId(),
+            schemaName(type.schemaId()),
+            type.name(),
+            Kind.COMPOSITE_TYPE,
+            type.owner(),
+            fields,
+            type,
+            null));
   }
 
   private List<RelationView> named(String name) {

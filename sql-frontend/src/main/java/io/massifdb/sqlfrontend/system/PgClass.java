@@ -30,6 +30,7 @@ final class PgClass extends ListedTable {
           rows.add()
               .set("oid", relation.oid())
               .set("relname", relation.name())
+              .set("reltype", relation.kind() == Kind.COMPOSITE_TYPE ? relation.oid() : 0)
               .set("relnamespace", relation.schemaId())
               .set("relowner", database.roleOid(relation.owner()))
               .set("relam", accessMethod(relation.kind()))
@@ -87,7 +88,7 @@ final class PgClass extends ListedTable {
       case TABLE -> HEAP;
       case INDEX -> BTREE;
       case MATERIALIZED_VIEW -> HEAP;
-      case VIEW, SEQUENCE -> 0;
+      case VIEW, SEQUENCE, COMPOSITE_TYPE -> 0;
     };
   }
 
@@ -108,7 +109,7 @@ final class PgClass extends ListedTable {
       case TABLE -> relation.isSystem() ? -1 : database.state().estimatedRows(relation.oid());
       case MATERIALIZED_VIEW -> database.state().estimatedRows(relation.oid());
       case SEQUENCE -> 1;
-      case VIEW -> -1;
+      case VIEW, COMPOSITE_TYPE -> -1;
       case INDEX -> 0;
     };
   }

@@ -1,9 +1,13 @@
 package io.massifdb.sqlfrontend.system;
 
+import io.massifdb.expression.DomainType;
+import io.massifdb.expression.RowType;
+import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
 import io.massifdb.sqlfrontend.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.sqlfrontend.catalog.TypeDescriptor;
 import io.massifdb.sqlfrontend.parser.RelationNames;
 import io.massifdb.sqlfrontend.parser.SequenceNames;
 import java.util.List;
@@ -11,6 +15,7 @@ import java.util.List;
 /// `pg_catalog.pg_depend`: which column owns a sequence, which constraint an index.
 final class PgDepend extends ListedTable {
   private static final long EXTENSION_CATALOG = 3079;
+  private static final long TYPE_CATALOG = 1247;
 
   /// Its row is in `pg_extension.txt`.
   private static final long MASSIF_EXTENSION = 13701;
@@ -27,6 +32,29 @@ final class PgDepend extends ListedTable {
         .set("refclassid", EXTENSION_CATALOG)
         .set("refobjid", MASSIF_EXTENSION)
         .set("deptype", "e");
+  }
+
+  /// Without them pg_dump makes types in the order of their names.
+  private static void addParts(RowSet rows, TypeDescriptor type) {
+    DomainType domain = type.type().domain();
+    RowType row = type.type().row();
+    if (domain != null) {
+      addPart(rows, type, domain.base());
+    } else if (row != null) {
+      row.fields().forEach(field -> addPart(rows, type, field.type()));
+    }
+  }
+
+  private static void addPart(RowSet rows, TypeDescriptor type, SqlType part) {
+    SqlType own = part.user() == null && part.isArray() ? part.elementType() : part;
+    if (own.user() != null) {
+      rows.add()
+          .set("classid", TYPE_CATALOG)
+          .set("objid", type.id())
+          .set("refclassid", TYPE_CATALOG)
+          .set("refobjid", own.catalogOid())
+          .set("deptype", "n");
+    }
   }
 
   /// A view has a rule, which reads relations.
@@ -87,6 +115,7 @@ final class PgDepend extends ListedTable {
         addExtension(rows, PgClass.OID, relation.oid());
       }
     }
+    database.types().forEach(type -> addParts(rows, type));
     for (TableDescriptor table : database.tables()) {
       addView(rows, table, database);
       for (ColumnDescriptor column : table.visibleColumns()) {

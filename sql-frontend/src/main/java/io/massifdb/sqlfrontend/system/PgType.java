@@ -53,7 +53,8 @@ final class PgType extends ListedTable {
         .set("typcollation", facts.collation());
     DomainType domain = type.domain();
     if (domain == null && type.row() != null) {
-      row.set("typinput", RECORD_IN)
+      row.set("typrelid", descriptor.id())
+          .set("typinput", RECORD_IN)
           .set("typoutput", RECORD_OUT)
           .set("typreceive", RECORD_RECV)
           .set("typsend", RECORD_SEND);

@@ -29,6 +29,7 @@ record RelationView(
     VIEW("v"),
     MATERIALIZED_VIEW("m"),
     SEQUENCE("S"),
+    COMPOSITE_TYPE("c"),
     INDEX("i");
 
     private final String letter;
