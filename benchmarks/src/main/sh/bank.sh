@@ -6,8 +6,8 @@
 #
 # MASSIF and POSTGRES_BIN name other programs.
 set -euo pipefail
-# shellcheck source=servers.sh
-. "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
+# shellcheck source=transfers.sh
+. "$(dirname "${BASH_SOURCE[0]}")/transfers.sh"
 out=$root/docs/benchmarks/bank.md
 seconds=15
 rounds=3
@@ -23,12 +23,6 @@ while [ $# -gt 0 ]; do
 done
 cases=("10000 1" "10000 8" "10000 32" "10 8" "10 32")
 
-# Prints transfers per second; fails when the workload's own check does.
-bank() { # URL SECONDS ACCOUNTS CONNECTIONS
-  "$massif" workload bank --url "$1" --init --seconds "$2" --accounts "$3" --connections "$4" >"$work/bank.log" 2>&1
-  sed -n 's|^bank: .* \([0-9.]*\) \{0,1\}/s.*|\1|p' "$work/bank.log" | grep .
-}
-
 median() { # FILE
   sort -n "$1" | awk '{ value[NR] = $1 } END { print (value[int((NR + 1) / 2)] + value[int(NR / 2) + 1]) / 2 }'
 }
@@ -42,11 +36,7 @@ postgres_replicated "$port"
 postgres_query "$port" "ALTER DATABASE postgres SET default_transaction_isolation = serializable" >/dev/null
 massif_start 3
 declare -A url=([postgres]="jdbc:postgresql://127.0.0.1:$port/postgres" [massif]="jdbc:massif://$hosts/massif")
-# Each node is the gateway of some run, so each has to have compiled that, and waiting for locks too.
-for host in ${hosts//,/ }; do
-  bank "jdbc:massif://$host/massif" $((warm_up / 6)) 10 32 >/dev/null
-  bank "jdbc:massif://$host/massif" $((warm_up / 6)) 10000 8 >/dev/null
-done
+warm_up_gateways "$warm_up"
 for ((round = 1; round <= rounds; round++)); do
   for case in "${cases[@]}"; do
     for server in postgres massif; do
@@ -73,6 +63,6 @@ massif_stop
     echo "| ${case/ / | } | $(paste -sd' ' "$theirs") | $(paste -sd' ' "$ours") | $(ratio "$ours" "$theirs") |"
   done
   echo
-  echo "On 10 accounts MassifDB does $(ratio "$work/rates massif 10 32" "$work/rates massif 10 8") times as much at 32 connections as at 8. Where the time goes: [hot-path.md](hot-path.md)."
+  echo "On 10 accounts MassifDB does $(ratio "$work/rates massif 10 32" "$work/rates massif 10 8") times as much at 32 connections as at 8; [contention.md](contention.md) has more runs of that. Where the time goes: [hot-path.md](hot-path.md)."
 } >"$out"
 echo "wrote $out"

@@ -54,6 +54,7 @@ final class ObstacleWait {
   private final long beganNanos;
   private long reportedNanos;
   private long askedNanos;
+  private List<TransactionId> lastBlockers = List.of();
 
   /** Resolves intents of this range. */
   interface LocalResolution {
@@ -142,6 +143,7 @@ final class ObstacleWait {
       Duration delay =
           obstacle.intents().isEmpty() ? settings.waitRound() : settings.firstPushDelay();
       Map<Key, Intent> toPush = obstacle.intents();
+      lastBlockers = transactions(wait.blockers());
       while (!wait.await(deadline.atMost(delay))) {
         List<Blocker> blockers = wait.blockers();
         if (blockers.isEmpty() || (mayPush(blockers) && isOutOfTheWay(toPush, blockers))) {
@@ -238,13 +240,21 @@ final class ObstacleWait {
       return null;
     }
     reportedNanos = now;
+    // A queue that moves is in no deadlock, and before a hot row there would be as many reports as
+    // commits.
+    if (!transactions(blockers).equals(lastBlockers)) {
+      lastBlockers = transactions(blockers);
+      return null;
+    }
     List<WaitsForSink.Edge> edges =
-        blockers.stream()
-            .map(blocker -> new WaitsForSink.Edge(header.id(), blocker.transaction()))
-            .toList();
+        lastBlockers.stream().map(holder -> new WaitsForSink.Edge(header.id(), holder)).toList();
     return services.waits().report(edges).contains(header.id())
         ? new Answer.Refused(Answer.Reason.DEADLOCK, "deadlock detected")
         : null;
+  }
+
+  private static List<TransactionId> transactions(List<Blocker> blockers) {
+    return blockers.stream().map(Blocker::transaction).toList();
   }
 
   private void askHolders(List<Blocker> blockers) {
