@@ -5,6 +5,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.ScanEvaluator;
+import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.mvcc.RowCache;
 import java.util.ArrayList;
@@ -27,8 +28,8 @@ final class Evaluator {
   private final PointWriteEvaluation pointWrites;
   private final RecordEvaluation records = new RecordEvaluation();
 
-  Evaluator(ScanEvaluator programs, RowCache cache) {
-    reads = new ReadEvaluation(programs, cache);
+  Evaluator(ScanEvaluator programs, RowCache cache, Clock clock) {
+    reads = new ReadEvaluation(programs, cache, clock);
     pointWrites = new PointWriteEvaluation(programs);
   }
 

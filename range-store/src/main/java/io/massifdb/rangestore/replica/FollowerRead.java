@@ -171,7 +171,9 @@ final class FollowerRead {
             scan.overlay(),
             conflicting,
             _ -> false);
-    ScanOutput output = ScanOutput.of(scan, replica.services().programs());
+    ScanOutput output =
+        ScanOutput.of(
+            scan, replica.services().programs(), replica.services().clock()::monotonicNanos);
     try {
       MvccScan.Outcome outcome = reader.scan(spec, output);
       return outcome.conflicts().isEmpty() ? output.answer(outcome.resume()) : null;

@@ -9,6 +9,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.port.ScanEvaluator;
+import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.rangestore.mvcc.CachedScan;
@@ -32,8 +33,10 @@ import org.jspecify.annotations.Nullable;
 final class ReadEvaluation {
   private final ScanEvaluator programs;
   private final RowCache cache;
+  private final Clock clock;
 
-  ReadEvaluation(ScanEvaluator programs, RowCache cache) {
+  ReadEvaluation(ScanEvaluator programs, RowCache cache, Clock clock) {
+    this.clock = clock;
     this.programs = programs;
     this.cache = cache;
   }
@@ -96,7 +99,7 @@ final class ReadEvaluation {
             scan.overlay(),
             intent -> blocks(turn, intent, locks),
             skipped);
-    ScanOutput output = ScanOutput.of(scan, programs);
+    ScanOutput output = ScanOutput.of(scan, programs, clock::monotonicNanos);
     MvccScan prepared = turn.reader.prepare(spec);
     MvccScan.Outcome outcome;
     try {

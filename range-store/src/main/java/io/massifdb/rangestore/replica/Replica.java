@@ -88,7 +88,7 @@ public final class Replica {
     applier = new Applier(group.range(), services.engine(), services.rows(), new Events());
     tenures = new TenureKeeper(services, settings, group, applier, concurrency);
     proposer = new Proposer(group, services.closing());
-    evaluator = new Evaluator(services.programs(), services.rows());
+    evaluator = new Evaluator(services.programs(), services.rows(), services.clock());
     closing = new CloseExecution(this, applier);
     changedNanos = services.clock().monotonicNanos() - TIDY_AFTER_NANOS;
     garbage = new GarbageCollection(this, applier);

@@ -9,14 +9,24 @@ import io.massifdb.kvapi.port.RowBlock;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.rangestore.mvcc.CachedScan;
 import io.massifdb.rangestore.mvcc.MvccScan;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Where a scan's rows go: raw pairs, or through a program; stops at the limits. */
 abstract sealed class ScanOutput implements MvccScan.Rows {
   /** Rows that one request looks at, so that whoever waits for it can soon give up. */
   private static final int VISITED_MAX = 50_000;
+
+  /**
+   * The same for programs that take long over a row: their page would outlast the sender's
+   * patience, and be begun again and again.
+   */
+  private static final long PAGE_NANOS = Duration.ofMillis(50).toNanos();
+
+  private static final int ROWS_BETWEEN_LOOKS = 64;
 
   private final List<Key> matched = new ArrayList<>();
   private final boolean remembersKeys;
@@ -25,11 +35,11 @@ abstract sealed class ScanOutput implements MvccScan.Rows {
     this.remembersKeys = remembersKeys;
   }
 
-  static ScanOutput of(Request.Scan scan, ScanEvaluator programs) {
+  static ScanOutput of(Request.Scan scan, ScanEvaluator programs, LongSupplier nanos) {
     byte[] program = scan.program();
     return program == null
         ? new RawPairs(scan)
-        : new Programmed(scan, programs.begin(program, scan.rowLimit(), isRowByRow(scan)));
+        : new Programmed(scan, programs.begin(program, scan.rowLimit(), isRowByRow(scan)), nanos);
   }
 
   private static boolean isRowByRow(Request.Scan scan) {
@@ -77,18 +87,23 @@ abstract sealed class ScanOutput implements MvccScan.Rows {
   private static final class Programmed extends ScanOutput implements CachedScan.Rows {
     private final Request.Scan scan;
     private final ScanEvaluator.Evaluation evaluation;
+    private final LongSupplier nanos;
+    private final long beganNanos;
     private long visited;
 
-    Programmed(Request.Scan scan, ScanEvaluator.Evaluation evaluation) {
+    Programmed(Request.Scan scan, ScanEvaluator.Evaluation evaluation, LongSupplier nanos) {
       super(scan.lock() != LockStrength.NONE);
       this.scan = scan;
       this.evaluation = evaluation;
+      this.nanos = nanos;
+      this.beganNanos = nanos.getAsLong();
     }
 
     @Override
     public boolean accept(Key key, byte[] value) {
-      boolean enough = ++visited == VISITED_MAX;
-      if (!evaluation.accept(key.bytes(), value)) {
+      boolean passed = evaluation.accept(key.bytes(), value);
+      boolean enough = ++visited >= VISITED_MAX || (visited % ROWS_BETWEEN_LOOKS == 0 && isLate());
+      if (!passed) {
         return enough;
       }
       matches(key);
@@ -99,7 +114,11 @@ abstract sealed class ScanOutput implements MvccScan.Rows {
     public boolean accept(RowBlock rows, int from, int to) {
       evaluation.accept(rows, from, to);
       visited += to - from;
-      return visited >= VISITED_MAX || isTooLong();
+      return visited >= VISITED_MAX || isTooLong() || isLate();
+    }
+
+    private boolean isLate() {
+      return nanos.getAsLong() - beganNanos >= PAGE_NANOS;
     }
 
     private boolean isTooLong() {

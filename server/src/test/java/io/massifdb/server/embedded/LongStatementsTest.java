@@ -73,14 +73,25 @@ class LongStatementsTest {
           "SELECT * FROM t WHERE id = 7 FOR UPDATE");
       try (ResultSet plan =
           statement.executeQuery("EXPLAIN (ANALYZE) SELECT * FROM t WHERE id < 9 FOR UPDATE")) {
-        StringBuilder text = new StringBuilder();
-        while (plan.next()) {
-          text.append(plan.getString(1)).append('\n');
-        }
-        assertThat(text)
+        assertThat(lines(plan))
             .containsPattern("bytes=[1-9]\\d* ranges=2")
             .containsPattern("Waits: lock=\\d{3,4}\\.");
       }
+    }
+  }
+
+  /** One that took longer than a request may was never finished on another node. */
+  @Test
+  void aSlowFilterEndsItsPagesEarly() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0);
+        Statement statement = connection.createStatement();
+        ResultSet plan =
+            statement.executeQuery(
+                "EXPLAIN (ANALYZE) SELECT id FROM t WHERE id >= 5 AND md5(repeat(id::text, 2000))"
+                    + " <> ''")) {
+      assertThat(lines(plan))
+          .contains("rows=29996 loops=1")
+          .containsPattern("Requests: ([3-9]|\\d\\d)");
     }
   }
 
@@ -100,5 +111,13 @@ class LongStatementsTest {
         assertThat(last.getInt(1)).isOne();
       }
     }
+  }
+
+  private static String lines(ResultSet plan) throws SQLException {
+    StringBuilder text = new StringBuilder();
+    while (plan.next()) {
+      text.append(plan.getString(1)).append('\n');
+    }
+    return text.toString();
   }
 }
