@@ -72,6 +72,7 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
     messages.writeBytes(message('P', text(""), text(sql), NO_FORMATS));
     messages.writeBytes(
         message('B', text(""), text(""), NO_FORMATS, values(parameters), NO_FORMATS));
+    messages.writeBytes(message('D', text("P")));
     messages.writeBytes(message('E', text(""), new byte[4]));
     messages.writeBytes(message('S'));
     socket.send(messages.toByteArray());

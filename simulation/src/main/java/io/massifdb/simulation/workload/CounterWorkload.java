@@ -20,6 +20,10 @@ final class CounterWorkload implements Workload {
           "UPDATE counters c SET n = c.n + 1 FROM counters o WHERE o.id = c.id AND o.id = $1"
               + " RETURNING c.n");
 
+  /** Its first read makes a conflict of every other increment, and the server runs it all again. */
+  private static final String IN_ONE_TEXT =
+      "SELECT n FROM counters WHERE n < 0; " + INCREMENTS.getFirst();
+
   /** By key, by a scan, and above a join. */
   private static final List<String> LOCKING_READS =
       List.of(
@@ -77,7 +81,11 @@ final class CounterWorkload implements Workload {
     long[] taken = {0};
     counter.possible++;
     Fate fate;
-    if (actor.random().chance(0.5)) {
+    if (actor.random().chance(0.25)) {
+      fate =
+          actor.alone(
+              answer -> taken[0] = number(answer), IN_ONE_TEXT.replace("$1", Integer.toString(id)));
+    } else if (actor.random().chance(0.5)) {
       fate =
           actor.alone(
               answer -> taken[0] = number(answer),
