@@ -7,7 +7,6 @@ SELECT sin(0), cos(0), tan(0), asin(0), acos(1), atan(0), atan2(0, 1), cot(1.0),
 SELECT width_bucket(5.35, 0.024, 10.06, 5), width_bucket(5, ARRAY[1, 3, 10]), min_scale(8.4100), scale(8.41), trim_scale(8.4100);
 -- differs: ||/ 27 is exactly 3 with us
 SELECT 5 & 3, 5 | 3, 5 # 3, ~5, 1 << 4, 16 >> 2, |/ 25.0, ||/ 27.0, @ -5.0;
--- differs: not supported yet
 SELECT random() < 1, setseed(0.5) IS NULL;
 SELECT 1 / 0;
 SELECT 32767::int2 + 1::int2;

@@ -93,3 +93,10 @@ insert into members values (1, 1.0, 'NaN', 'a', '1 day'), (2, 2.50, '-0', 'b ', 
 select id, n + 0 in (1, 2.5, 1e30), n + 0 not in (1, null), f * 1 in ('NaN', 0), c = any ('{"a  ",b}'), i * 1 in ('1 day', '30 days') from members order by 1;
 select id, n = any ('{}'), n = any (null), n = any ('{{1,null},{0,7}}'), id + 0 = any ('{1,5000000000}'::int8[]) from members order by 1;
 select id, (select count(*) from members m where m.id % 3 in (o.id, o.id - 1)) from members o order by 1;
+-- section: seeds and sleeps
+select setseed(0.5);
+select random() from generate_series(1, 3);
+select setseed(-1);
+select random();
+select setseed(2);
+select pg_sleep_for('2 ms'), pg_sleep_until('2000-01-01'), pg_sleep_for('-1 day');

@@ -75,6 +75,16 @@ final class ScopedEvaluation implements EvaluationContext {
   }
 
   @Override
+  public double random() {
+    return session.random();
+  }
+
+  @Override
+  public void setSeed(double seed) {
+    session.setSeed(seed);
+  }
+
+  @Override
   public long randomLong() {
     return session.randomLong();
   }

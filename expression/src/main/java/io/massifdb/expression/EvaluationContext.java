@@ -54,6 +54,15 @@ public interface EvaluationContext {
     throw gatewayOnly("pg_sleep");
   }
 
+  /// `random()`. Unlike [#randomLong], of which UUIDs are made, it follows [#setSeed].
+  default double random() {
+    return (randomLong() >>> 11) * 0x1.0p-53;
+  }
+
+  default void setSeed(double seed) {
+    throw gatewayOnly("setseed");
+  }
+
   /// 64 random bits.
   default long randomLong() {
     throw gatewayOnly("random");

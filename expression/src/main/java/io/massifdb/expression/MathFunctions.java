@@ -4,6 +4,7 @@ import static io.massifdb.expression.Arguments.integer;
 import static io.massifdb.expression.Arguments.numeric;
 import static io.massifdb.expression.Arguments.real;
 import static io.massifdb.expression.Arguments.small;
+import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.Function.Flag;
 import java.math.BigDecimal;
@@ -27,7 +28,15 @@ final class MathFunctions {
     registerIntegers(registry);
     registerBuckets(registry);
     registry
-        .strict("random() float8", (_, site) -> (site.context().randomLong() >>> 11) * 0x1.0p-53)
+        .strict("random() float8", (_, site) -> site.context().random())
+        .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+    registry
+        .strict(
+            "setseed(float8) void",
+            (a, site) -> {
+              site.context().setSeed((Double) requireNonNull(a[0]));
+              return "";
+            })
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
     registry
         .strict("massif_row_number() int8", (_, site) -> site.context().rowNumber())

@@ -3,9 +3,11 @@ package io.massifdb.expression;
 import static io.massifdb.expression.Arguments.integer;
 import static io.massifdb.expression.Arguments.text;
 import static io.massifdb.expression.Arguments.truth;
+import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.Function.Flag;
 import java.util.List;
+import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Functions about the session: who, where, which version, settings, sequences.
@@ -107,19 +109,35 @@ final class SessionFunctions {
                     .backends()
                     .terminate(Arguments.small(a, 0), a.length > 1 ? Arguments.integer(a, 1) : 0))
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
-    registry
-        .strict(
-            "pg_sleep(float8) void",
-            (a, site) -> {
-              site.context().sleep((Double) java.util.Objects.requireNonNull(a[0]));
-              return "";
-            })
-        .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+    registerSleep(registry, "pg_sleep(float8)", (seconds, _) -> (Double) seconds);
+    registerSleep(registry, "pg_sleep_for(interval)", (time, _) -> seconds((Interval) time));
+    registerSleep(
+        registry,
+        "pg_sleep_until(timestamptz)",
+        (end, context) -> (Long) end / 1e6 - context.clockMicros() / 1e6);
     registry
         .strict(
             "massif_transaction_status(text) text",
             (a, site) -> site.context().transactionStatus(text(a, 0)))
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+  }
+
+  private static void registerSleep(
+      FunctionRegistry registry,
+      String call,
+      ToDoubleBiFunction<Object, EvaluationContext> seconds) {
+    registry
+        .strict(
+            call + " void",
+            (a, site) -> {
+              site.context().sleep(seconds.applyAsDouble(requireNonNull(a[0]), site.context()));
+              return "";
+            })
+        .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+  }
+
+  private static double seconds(Interval time) {
+    return (time.months() * 30.0 + time.days()) * 86_400 + time.micros() / 1e6;
   }
 
   private static void registerSequences(FunctionRegistry registry) {

@@ -70,7 +70,7 @@ final class RelTranslator {
   /// The whole node, its columns in order and under their names. A literal whose type nobody said
   /// is text for the client.
   PhysicalPlan root(RelNode node, List<String> names) {
-    List<Integer> all = all(node);
+    List<Integer> all = all(node).subList(0, names.size());
     List<SqlType> types =
         types(node).stream()
             .map(type -> type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type)

@@ -4,18 +4,22 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.parser.ParsedStatement;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was bound to a command: parameters for the query in EXPLAIN and DECLARE, formats for the
- * rows of FETCH and EXECUTE.
+ * What was bound to a command: parameters for the query in EXPLAIN, DECLARE and CREATE TABLE AS,
+ * formats for the rows of FETCH and EXECUTE.
  */
 record Arguments(List<@Nullable SqlType> types, List<@Nullable Object> values, short[] formats) {
   static final Arguments NONE = new Arguments(List.of(), List.of(), new short[0]);
 
   static Arguments of(Portal portal) {
-    return new Arguments(portal.statement().given(), portal.parameters(), portal.resultFormats());
+    return new Arguments(
+        new ArrayList<>(portal.statement().parameterTypes()),
+        portal.parameters(),
+        portal.resultFormats());
   }
 
   /** 42P02 unless the statement has a value for each of its parameters. */

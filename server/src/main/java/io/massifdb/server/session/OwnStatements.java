@@ -53,9 +53,16 @@ final class OwnStatements {
    * more than the transaction's; the rows written.
    */
   long runUnwatched(String sql, CatalogSnapshot catalog) {
+    return runUnwatched(sql, Arguments.NONE, catalog);
+  }
+
+  long runUnwatched(String sql, Arguments arguments, CatalogSnapshot catalog) {
     transaction.ensure();
     try (ResultCursor cursor =
-        statements.open(plans.under(catalog, sql), evaluation(), /* guards= */ false)) {
+        statements.open(
+            plans.under(catalog, sql, arguments.types()),
+            statements.evaluation(arguments.values()),
+            /* guards= */ false)) {
       cursor.drain();
       return cursor.rowCount();
     }

@@ -64,4 +64,10 @@ record PlannedStatement(
             accesses)
         : null;
   }
+
+  /** A query does even without columns; a change only with RETURNING. */
+  boolean givesRows() {
+    return !columns.isEmpty()
+        || !(plan instanceof PhysicalPlan.Mutation || plan instanceof PhysicalPlan.WithSteps);
+  }
 }

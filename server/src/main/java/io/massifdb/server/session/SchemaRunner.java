@@ -66,6 +66,8 @@ final class SchemaRunner {
   private final DatabaseUse databaseUse;
 
   /** Of a CREATE TABLE AS; -1 when it made none. */
+  private Arguments arguments = Arguments.NONE;
+
   private long rowsWritten;
 
   SchemaRunner(
@@ -112,7 +114,9 @@ final class SchemaRunner {
     };
   }
 
-  void run(ParsedStatement parsed) {
+  void run(ParsedStatement parsed, Arguments bound) {
+    bound.requireFor(parsed);
+    arguments = bound;
     transaction.ensure();
     if (transaction.isReadOnly()) {
       throw new SqlException(
@@ -314,7 +318,9 @@ final class SchemaRunner {
   }
 
   private PlannedStatement planned(Statement.Query query, String sql) {
-    return statements.plans().of(new ParsedStatement(query, sql, 0, 0, List.of()), List.of());
+    return statements
+        .plans()
+        .of(new ParsedStatement(query, sql, 0, 0, List.of()), arguments.types());
   }
 
   private static List<String> names(PlannedStatement query) {
@@ -341,7 +347,7 @@ final class SchemaRunner {
             .collect(java.util.stream.Collectors.joining(", ", " (", ") "));
     rowsWritten =
         ownStatements.runUnwatched(
-            "INSERT INTO " + qualified(table.id()) + columns + querySql, asTable(table));
+            "INSERT INTO " + qualified(table.id()) + columns + querySql, arguments, asTable(table));
   }
 
   private CatalogSnapshot asTable(TableDescriptor table) {

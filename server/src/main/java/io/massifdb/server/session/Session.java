@@ -8,7 +8,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TextFormat;
-import io.massifdb.expression.TextParser;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.CatalogTypes;
@@ -57,6 +56,7 @@ public final class Session implements SessionPort {
   private final StatementRunner runner;
   private final SessionSequences sequences;
   private final SessionLocks locks;
+  private final SessionRandom random;
   private final SessionLargeObjects largeObjects;
   private final SessionNotifications notifications;
   private final SessionSignals signals;
@@ -126,6 +126,7 @@ public final class Session implements SessionPort {
     this.interruption = new Interruption(services.clock(), transaction::cancel);
     this.attempts =
         new Attempts(services, writer, transaction, portals, interruption, this::finishImplicit);
+    this.random = new SessionRandom(services.random());
     this.timeouts = new Timeouts(settings);
     this.tokens = new TransactionTokens(settings, transaction, writer::parameterStatus);
     this.sequences =
@@ -223,6 +224,10 @@ public final class Session implements SessionPort {
   SessionLocks advisoryLocks() {
     round.giveUp();
     return locks;
+  }
+
+  SessionRandom random() {
+    return random;
   }
 
   SessionLargeObjects largeObjects() {
@@ -339,10 +344,7 @@ public final class Session implements SessionPort {
       attempt(
           statement.sql(),
           single,
-          again -> {
-            ParsedStatement fresh = again ? SqlParser.parseOne(statement.sql()) : statement;
-            runner.runSimple(new PreparedStatement(fresh.sql(), fresh, List.of(), List.of()));
-          });
+          again -> runner.runSimple(again ? SqlParser.parseOne(statement.sql()) : statement));
     }
     finishRound();
   }
@@ -462,7 +464,8 @@ public final class Session implements SessionPort {
               .formatted(call.arguments().size(), types.size()));
     }
     List<@Nullable Object> values =
-        decoded(call.arguments(), call.argumentFormats(), types, runner.evaluation(List.of()));
+        ParameterDecoder.decoded(
+            call.arguments(), call.argumentFormats(), types, runner.evaluation(List.of()));
     attempt(
         sql,
         true,
@@ -479,20 +482,6 @@ public final class Session implements SessionPort {
             transaction.seen();
           }
         });
-  }
-
-  private static List<@Nullable Object> decoded(
-      List<byte @Nullable []> given,
-      short[] formats,
-      List<SqlType> types,
-      EvaluationContext evaluation) {
-    List<@Nullable Object> values = new ArrayList<>();
-    for (int i = 0; i < types.size(); i++) {
-      byte[] value = given.get(i);
-      short format = ResultEncoder.format(formats, i, types.size());
-      values.add(value == null ? null : decode(value, types.get(i), format, evaluation));
-    }
-    return values;
   }
 
   // ---- extended queries
@@ -556,17 +545,11 @@ public final class Session implements SessionPort {
     portals.close(message.portal());
     EvaluationContext evaluation = runner.evaluation(List.of());
     List<@Nullable Object> values =
-        decoded(message.parameters(), message.parameterFormats(), types, evaluation);
+        ParameterDecoder.decoded(
+            message.parameters(), message.parameterFormats(), types, evaluation);
     portals.put(
         message.portal(),
         new Portal(statement, values, message.resultFormats()).createdAt(nowMicros()));
-  }
-
-  private static Object decode(
-      byte[] value, SqlType type, short format, EvaluationContext evaluation) {
-    return format == 1
-        ? BinaryFormat.decode(value, type)
-        : TextParser.parse(BinaryFormat.decodeUtf8(value), type, evaluation);
   }
 
   private PreparedStatement statement(String name) {

@@ -44,12 +44,12 @@ final class SessionEvaluation implements EvaluationContext {
     return parameters.get(index);
   }
 
-  /** Asked for with each value: the zone is looked up again only when the setting has changed. */
   @Override
   public IntervalStyle intervalStyle() {
     return IntervalStyle.valueOf(session.settings().get("IntervalStyle").toUpperCase(Locale.ROOT));
   }
 
+  /** Asked for with each value: the zone is looked up again only when the setting has changed. */
   @Override
   public ZoneId timeZone() {
     String name = session.settings().get("TimeZone");
@@ -117,6 +117,16 @@ final class SessionEvaluation implements EvaluationContext {
       }
     }
     session.checkCancelled();
+  }
+
+  @Override
+  public double random() {
+    return session.random().next();
+  }
+
+  @Override
+  public void setSeed(double seed) {
+    session.random().seed(seed);
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.massifdb.sqlfrontend.parser.Fingerprint;
 import io.massifdb.sqlfrontend.parser.ParsedStatement;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,10 +32,21 @@ final class SessionPlans {
   PlannedStatement of(ParsedStatement parsed, List<@Nullable SqlType> given) {
     CatalogSnapshot catalog = transaction.catalog();
     PlanCache.Key key = key(parsed.sql(), given);
-    if (transaction.hasOwnSchemaChanges()) {
-      return plan(parsed, catalog, key);
-    }
-    return services.plans().get(key, catalog, () -> plan(parsed, catalog, key));
+    return cached(key, catalog, () -> plan(parsed, catalog, key));
+  }
+
+  /** Of a statement that runs once: its tree is used up, which spares parsing the text again. */
+  PlannedStatement usingUp(ParsedStatement parsed) {
+    CatalogSnapshot catalog = transaction.catalog();
+    PlanCache.Key key = key(parsed.sql(), List.of());
+    return cached(key, catalog, () -> planTree(parsed, key, catalog));
+  }
+
+  private PlannedStatement cached(
+      PlanCache.Key key, CatalogSnapshot catalog, Supplier<PlannedStatement> planner) {
+    return transaction.hasOwnSchemaChanges()
+        ? planner.get()
+        : services.plans().get(key, catalog, planner);
   }
 
   /** Of a prepared statement, whose result must be what it was when it was prepared. */
@@ -53,7 +65,11 @@ final class SessionPlans {
 
   /** Under a catalog that need not be the transaction's; such plans are not kept. */
   PlannedStatement under(CatalogSnapshot catalog, String sql) {
-    return plan(key(sql, List.of()), catalog);
+    return under(catalog, sql, List.of());
+  }
+
+  PlannedStatement under(CatalogSnapshot catalog, String sql, List<@Nullable SqlType> types) {
+    return plan(key(sql, types), catalog);
   }
 
   /** Null when no text of the shape was planned yet. */
@@ -102,10 +118,15 @@ final class SessionPlans {
   }
 
   private PlannedStatement plan(PlanCache.Key key, CatalogSnapshot catalog) {
+    return planTree(SqlParser.parseOne(key.sql()), key, catalog);
+  }
+
+  private PlannedStatement planTree(
+      ParsedStatement parsed, PlanCache.Key key, CatalogSnapshot catalog) {
     return services
         .planner()
         .plan(
-            SqlParser.parseOne(key.sql()),
+            parsed,
             catalog,
             key.databaseId(),
             key.searchPath(),

@@ -114,6 +114,7 @@ final class StatementRunner {
           case Statement.Explain explain when isPlanned(explain.statement()) ->
               ExplainText.withoutExplain(parsed.sql());
           case Statement.DeclareCursor cursor -> cursor.querySql();
+          case Statement.CreateTableAs create when !create.materializedView() -> create.querySql();
           default -> null;
         };
     return query == null || parsed.parameterCount() == 0
@@ -164,7 +165,9 @@ final class StatementRunner {
   /** RowDescription or NoData of a prepared statement. */
   void describe(PreparedStatement statement, short[] formats) {
     List<Column> columns = withoutBeginning(() -> columns(statement));
-    if (columns.isEmpty()) {
+    ParsedStatement parsed = statement.parsed();
+    boolean query = parsed != null && parsed.statement() instanceof Statement.Query;
+    if (columns.isEmpty() && !query) {
       writer.noData();
     } else {
       writer.rowDescription(withFormats(columns, formats));
@@ -202,18 +205,13 @@ final class StatementRunner {
   // ---- running
 
   /** A statement of a simple query: describes its rows itself, always in text. */
-  void runSimple(PreparedStatement statement) {
-    ParsedStatement parsed = statement.parsed();
-    if (parsed == null) {
-      writer.emptyQueryResponse();
-      return;
-    }
+  void runSimple(ParsedStatement parsed) {
     if (!isPlanned(parsed.statement())) {
       runCommand(parsed, Arguments.NONE, true);
       return;
     }
     begin(parsed);
-    runAtOnce(statement, plans.of(parsed, statement.given()), List.of());
+    runAtOnce(prepared(parsed), plans.usingUp(parsed), List.of());
   }
 
   /**
@@ -224,7 +222,7 @@ final class StatementRunner {
     transaction.ensure();
     if (transaction.hasOwnSchemaChanges()) {
       ParsedStatement parsed = SqlParser.parseOne(sql);
-      runAtOnce(prepared(parsed), plans.of(parsed, List.of()), List.of());
+      runAtOnce(prepared(parsed), plans.usingUp(parsed), List.of());
       return;
     }
     PlannedStatement known = plans.ofShape(shape);
@@ -235,7 +233,7 @@ final class StatementRunner {
       return;
     }
     ParsedStatement parsed = SqlParser.parseOne(sql);
-    PlannedStatement plan = plans.of(parsed, List.of());
+    PlannedStatement plan = plans.usingUp(parsed);
     plans.learn(shape, plan);
     runAtOnce(prepared(parsed), plan, List.of());
   }
@@ -344,7 +342,7 @@ final class StatementRunner {
       // It never meets a conflict, so its rows need not wait for its end.
       writer.release();
     }
-    if (describeRows && !plan.columns().isEmpty()) {
+    if (describeRows && plan.givesRows()) {
       writer.rowDescription(plan.columns());
     }
     EvaluationContext evaluation = evaluation(portal.parameters());
@@ -521,7 +519,7 @@ final class StatementRunner {
 
   private void runCommand(ParsedStatement parsed, Arguments arguments, boolean describeRows) {
     if (schema.isSchemaStatement(parsed.statement())) {
-      schema.run(parsed);
+      schema.run(parsed, arguments);
     } else {
       commands.run(parsed, arguments, describeRows);
     }

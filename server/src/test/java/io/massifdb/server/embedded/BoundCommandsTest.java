@@ -42,6 +42,17 @@ class BoundCommandsTest {
   }
 
   @Test
+  void createTableAsTakesParameters() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0);
+        PreparedStatement create =
+            connection.prepareStatement(
+                "CREATE TABLE made AS SELECT * FROM generate_series(1, ?)")) {
+      create.setInt(1, 17);
+      assertThat(create.executeUpdate()).isEqualTo(17);
+    }
+  }
+
+  @Test
   void aCursorTakesParametersAndGivesTheFormatThatWasAskedFor() throws SQLException {
     try (Connection connection = CLUSTER.connect(0, "massif", "massif?prepareThreshold=-1");
         PreparedStatement declare =

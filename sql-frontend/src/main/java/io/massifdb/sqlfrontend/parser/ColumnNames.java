@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The name of a column without alias, by the rules of PostgreSQL's FigureColname.
 public final class ColumnNames {
+  /// Calcite wants a column where a SELECT has none. Neither `*` nor a client sees this one.
+  public static final String PLACEHOLDER = "?hidden?none";
+
   private static final String MARK = "?twice?";
   private static final String NONE = "?column?";
 

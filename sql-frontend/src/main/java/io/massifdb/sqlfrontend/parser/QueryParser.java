@@ -11,6 +11,7 @@ import io.massifdb.sqlfrontend.parser.generated.Token;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
@@ -500,6 +501,23 @@ class QueryParser extends MassifGrammar {
     SqlIdentifier name =
         new SqlIdentifier(ColumnNames.of(expression), expression.getParserPosition());
     return SqlStdOperatorTable.AS.createCall(expression.getParserPosition(), expression, name);
+  }
+
+  /// Only where nobody counts the columns: as a statement of its own, and in FROM.
+  @Override
+  protected SqlNode noColumn(Token select) {
+    int index = ((SqlToken) select).index;
+    int before = index < 1 ? SEMICOLON : tokens.get(index - 1).kind;
+    boolean inFrom =
+        before == LPAREN
+            && index > 1
+            && Set.of(FROM, JOIN, LATERAL).contains(tokens.get(index - 2).kind);
+    if ((before != SEMICOLON && !inFrom) || at(UNION) || at(INTERSECT) || at(EXCEPT)) {
+      throw unsupported("SELECT without columns", select);
+    }
+    return named(
+        SqlLiteral.createBoolean(true, pos(select)),
+        new SqlIdentifier(ColumnNames.PLACEHOLDER, pos(select)));
   }
 
   @Override

@@ -10,7 +10,9 @@ import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
 import io.massifdb.sqlfrontend.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.system.SequenceRow;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.calcite.schema.Schema;
@@ -29,6 +31,9 @@ final class CatalogSchema extends AbstractSchema {
   private final List<Relation> read;
   private final String name;
   private final boolean withTableOid;
+
+  /// Calcite asks for a table several times, and making one of a view means validating its query.
+  private final Map<String, Table> made = new HashMap<>();
 
   private CatalogSchema(
       ValidationContext context,
@@ -86,7 +91,9 @@ final class CatalogSchema extends AbstractSchema {
       context.scope().reads(sequence);
       return CatalogTable.of(new SequenceRow(sequence, name), types, withTableOid);
     }
-    return relation instanceof TableDescriptor table ? table(table) : null;
+    return relation instanceof TableDescriptor table
+        ? made.computeIfAbsent(tableName, _ -> table(table))
+        : null;
   }
 
   private Table table(TableDescriptor table) {
@@ -106,6 +113,7 @@ final class CatalogSchema extends AbstractSchema {
 
   /// What holds the schemas of a database; the database itself may stand before a schema's name.
   static final class Root extends AbstractSchema {
+    private final Map<String, Schema> made = new HashMap<>();
     private final ValidationContext context;
     private final TypeFactory types;
     private final List<Relation> read;
@@ -139,7 +147,8 @@ final class CatalogSchema extends AbstractSchema {
       if (SystemSchemas.isSystem(schemaName)
           || schemaName.equals(StoredRows.SCHEMA)
           || isSearched(schemaName)) {
-        return new CatalogSchema(context, types, read, schemaName, withTableOid);
+        return made.computeIfAbsent(
+            schemaName, name -> new CatalogSchema(context, types, read, name, withTableOid));
       }
       boolean database =
           context

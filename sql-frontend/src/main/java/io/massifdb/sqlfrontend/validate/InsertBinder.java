@@ -15,12 +15,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.apache.calcite.sql.JoinConditionType;
-import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlBasicCall;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -360,16 +357,10 @@ final class InsertBinder {
               SqlStdOperatorTable.AND.createCall(where.getParserPosition(), where, truth),
               "condition"));
     }
-    SqlParserPos pos = SqlParserPos.ZERO;
     SqlNode from =
-        new SqlJoin(
-            pos,
+        QueryTrees.crossJoin(
             QueryTrees.table(table, insert.alias(), context),
-            SqlLiteral.createBoolean(false, pos),
-            JoinType.CROSS.symbol(pos),
-            QueryTrees.table(table, new SqlIdentifier("excluded", pos), context),
-            JoinConditionType.NONE.symbol(pos),
-            null);
+            QueryTrees.table(table, new SqlIdentifier("excluded", SqlParserPos.ZERO), context));
     SqlNode select = QueryTrees.select(items, from, null);
     boolean queries = items.stream().anyMatch(QueryTrees::hasQuery);
     ValidatedQuery query =

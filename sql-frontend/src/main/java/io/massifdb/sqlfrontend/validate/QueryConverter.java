@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.validate;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.parser.LockedName;
@@ -14,6 +16,7 @@ import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptTable;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.prepare.Prepare;
+import org.apache.calcite.rel.RelCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelRoot;
 import org.apache.calcite.rel.core.CorrelationId;
@@ -35,6 +38,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlSetOperator;
 import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.validate.JoinScope;
@@ -80,6 +84,9 @@ final class QueryConverter extends SqlToRelConverter {
   /// Of the item of FROM that is being converted.
   private @Nullable RowLock lock;
 
+  /// Where the columns of the LIMIT and OFFSET are that are being converted.
+  private @Nullable Blackboard ofCounts;
+
   QueryConverter(SqlValidator validator, RelOptCluster cluster, Config config) {
     super(
         (rowType, sql, schemaPath, viewPath) -> {
@@ -105,6 +112,9 @@ final class QueryConverter extends SqlToRelConverter {
       return null;
     }
     if (node instanceof SqlIdentifier column) {
+      if (ofCounts != null) {
+        return outerOfCount(column, ofCounts);
+      }
       boolean alone = around.isEmpty() && joins.isEmpty();
       // The validator qualifies names, but for those in the arguments of functions in FROM.
       boolean known = column.names.size() >= 2 || board.root == null;
@@ -123,6 +133,31 @@ final class QueryConverter extends SqlToRelConverter {
     if (first) {
       around.removeLast();
     }
+    return converted;
+  }
+
+  @Override
+  protected void convertOrder(
+      SqlSelect select,
+      Blackboard board,
+      RelCollation collation,
+      List<SqlNode> extraKeys,
+      @Nullable SqlNode offset,
+      @Nullable SqlNode fetch) {
+    if (offset instanceof SqlCall || fetch instanceof SqlCall) {
+      ofCounts =
+          createBlackboard(
+              requireNonNull(validator().getRawSelectScope(select)).getParent(), null, false);
+    }
+    super.convertOrder(select, board, collation, extraKeys, offset, fetch);
+    ofCounts = null;
+  }
+
+  /// The query around converts the column as one of its own.
+  private @Nullable RexNode outerOfCount(SqlIdentifier column, Blackboard board) {
+    ofCounts = null;
+    RexNode converted = outer(column, board);
+    ofCounts = board;
     return converted;
   }
 

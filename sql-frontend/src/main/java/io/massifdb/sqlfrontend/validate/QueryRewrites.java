@@ -103,6 +103,9 @@ final class QueryRewrites extends SqlShuttle {
 
   @Override
   public @Nullable SqlNode visit(SqlCall call) {
+    if (call instanceof SqlOrderBy order && CountQueries.areIn(order)) {
+      return CountQueries.rewrite(order).accept(this);
+    }
     if (HypotheticalSets.applies(call)) {
       return HypotheticalSets.asCounts(call).accept(this);
     }
@@ -279,7 +282,8 @@ final class QueryRewrites extends SqlShuttle {
     if (QueryTrees.hasQuery(count)) {
       throw Errors.at(
           new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED, "sub-queries in LIMIT and OFFSET are not supported"),
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "a sub-query in the OFFSET of WITH TIES is not supported"),
           count);
     }
     SqlParserPos pos = count.getParserPosition();

@@ -16,8 +16,11 @@ import io.massifdb.sqlfrontend.parser.TypeNameSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.apache.calcite.sql.JoinConditionType;
+import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -138,6 +141,18 @@ final class QueryTrees {
 
   static SqlSelect select(List<SqlNode> items, @Nullable SqlNode from, @Nullable SqlNode where) {
     return SyntaxNodes.select(items, from, where, SqlParserPos.ZERO);
+  }
+
+  static SqlNode crossJoin(SqlNode left, SqlNode right) {
+    SqlParserPos pos = SqlParserPos.ZERO;
+    return new SqlJoin(
+        pos,
+        left,
+        SqlLiteral.createBoolean(false, pos),
+        JoinType.CROSS.symbol(pos),
+        right,
+        JoinConditionType.NONE.symbol(pos),
+        null);
   }
 
   static boolean hasQuery(SqlNode expression) {

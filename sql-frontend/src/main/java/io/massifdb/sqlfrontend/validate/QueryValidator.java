@@ -227,8 +227,8 @@ final class QueryValidator extends SqlValidatorImpl {
     if (selects.size() > 1) {
       OuterAggregates.refuse(select, this::isOfOuterQuery);
     }
-    deriveCount(select.getFetch());
-    deriveCount(select.getOffset());
+    deriveCount(select, select.getFetch());
+    deriveCount(select, select.getOffset());
     selects.pop();
   }
 
@@ -356,10 +356,10 @@ final class QueryValidator extends SqlValidatorImpl {
     }
   }
 
-  /// LIMIT and OFFSET see no columns.
-  private void deriveCount(@Nullable SqlNode count) {
+  /// LIMIT and OFFSET see no columns but those of the queries around.
+  private void deriveCount(SqlSelect select, @Nullable SqlNode count) {
     if (count instanceof SqlCall) {
-      deriveType(getEmptyScope(), count);
+      deriveType(requireNonNull(getRawSelectScope(select)).getParent(), count);
     }
   }
 

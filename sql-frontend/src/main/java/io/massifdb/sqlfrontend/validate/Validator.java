@@ -80,6 +80,9 @@ public final class Validator {
     }
     List<ValidatedQuery.Column> columns = new ArrayList<>();
     for (RelDataTypeField field : rowType.getFieldList()) {
+      if (rowType.getFieldCount() == 1 && field.getName().equals(ColumnNames.PLACEHOLDER)) {
+        break;
+      }
       SqlType type = TypeFactory.sqlType(field.getType());
       if (type.equals(SqlType.UNKNOWN)) {
         type = SqlType.TEXT;

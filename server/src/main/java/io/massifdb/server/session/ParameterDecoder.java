@@ -1,0 +1,35 @@
+package io.massifdb.server.session;
+
+import io.massifdb.expression.BinaryFormat;
+import io.massifdb.expression.EvaluationContext;
+import io.massifdb.expression.SqlType;
+import io.massifdb.expression.TextParser;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The values of a Bind or a FunctionCall, each in text or binary form. */
+final class ParameterDecoder {
+  private ParameterDecoder() {}
+
+  static List<@Nullable Object> decoded(
+      List<byte @Nullable []> given,
+      short[] formats,
+      List<SqlType> types,
+      EvaluationContext evaluation) {
+    List<@Nullable Object> values = new ArrayList<>();
+    for (int i = 0; i < types.size(); i++) {
+      byte[] value = given.get(i);
+      short format = ResultEncoder.format(formats, i, types.size());
+      values.add(value == null ? null : decode(value, types.get(i), format, evaluation));
+    }
+    return values;
+  }
+
+  private static Object decode(
+      byte[] value, SqlType type, short format, EvaluationContext evaluation) {
+    return format == 1
+        ? BinaryFormat.decode(value, type)
+        : TextParser.parse(BinaryFormat.decodeUtf8(value), type, evaluation);
+  }
+}
