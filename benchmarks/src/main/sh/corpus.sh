@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The sqllogictest corpus on PostgreSQL 15 and then on three processes of MassifDB, one connection each. Fails when
-# MassifDB fails a record that PostgreSQL passes; ends with a Markdown table of records per second.
+# MassifDB fails a record that PostgreSQL passes, or with another SQLSTATE (two bit strings do). Writes a table.
 #
 #   benchmarks/src/main/sh/corpus.sh [--share 2] [--out FILE]
 #

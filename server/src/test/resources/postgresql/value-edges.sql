@@ -100,3 +100,5 @@ select setseed(-1);
 select random();
 select setseed(2);
 select pg_sleep_for('2 ms'), pg_sleep_until('2000-01-01'), pg_sleep_for('-1 day');
+-- section: parts of text
+select substr(s, 1, 2), substr(s, 2, 2), substr(s, 4, 2147483647), substr(s, 9, 1), substr(s, 2, 0), substr(s, 0, 2) from (values ('aé€😀b'), (''), (null), ('😀')) v(s);

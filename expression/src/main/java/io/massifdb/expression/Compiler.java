@@ -76,7 +76,9 @@ final class Compiler {
         return kernel;
       }
     }
-    return new CallNode(call, arguments);
+    CompiledExpression part =
+        arguments.length == 3 ? SubstringKernel.find(call, arguments[0]) : null;
+    return part != null ? part : new CallNode(call, arguments);
   }
 
   /// A column in a short list is compared with one value after the other, in kernels.
