@@ -3,7 +3,6 @@ package io.massifdb.execution;
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.CompiledExpression;
 import io.massifdb.expression.EvaluationContext;
-/// What DO UPDATE makes of a conflict.
 import io.massifdb.expression.SqlType;
 import io.massifdb.planner.layout.TableColumn;
 import io.massifdb.planner.layout.TableLayout;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/// What DO UPDATE makes of a conflict.
 interface ConflictUpdate {
   /// @param pair `old table row ++ excluded table row`
   /// @return one row, the new one of the table; null when the old one stays

@@ -2,11 +2,11 @@ package io.massifdb.expression;
 
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /// `x IN (...)` and `x = ANY (array)` over values that are the same for all rows: one look into a
 /// hash table for a row, however long the list. The table is made for each batch, since nodes are
 /// shared and parameters change.
-import org.jspecify.annotations.Nullable;
-
 final class MembershipNode extends CompiledExpression {
   /// For fewer the table costs more than it saves.
   private static final int ROWS_MIN = 4;

@@ -13,12 +13,12 @@ import io.massifdb.planner.plan.PhysicalPlan.Apply;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.sqlfrontend.validate.BoundStatement.ConflictUpdate;
 import java.util.ArrayList;
-/// ON CONFLICT DO UPDATE with sub-queries: a plan that runs once for each conflict.
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.logical.LogicalProject;
 
+/// ON CONFLICT DO UPDATE with sub-queries: a plan that runs once for each conflict.
 final class ConflictQuery {
   /// Of the row of the condition, which nobody reads.
   private static final int UNREAD = Conflict.ROW - 1;

@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import org.apache.calcite.rel.AbstractRelNode;
-/// The one row that ON CONFLICT DO UPDATE is looking at, as a leaf of the algebra: it takes the
-/// place of the two tables over which the assignments were validated.
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.type.RelDataTypeField;
 
+/// The one row that ON CONFLICT DO UPDATE is looking at, as a leaf of the algebra: it takes the
+/// place of the two tables over which the assignments were validated.
 final class ConflictRow extends AbstractRelNode {
   private final IntUnaryOperator places;
 

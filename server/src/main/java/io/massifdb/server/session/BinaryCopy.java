@@ -101,13 +101,14 @@ final class BinaryCopy implements CopyReader {
           expect(Part.FIELD, length);
         }
       }
-      case FIELD -> takeField(BinaryFormat.decode(whole.array(), types.get(row.size())));
+      case FIELD ->
+          takeField(BinaryFormat.decode(first(whole, whole.remaining()), types.get(row.size())));
       case END -> throw malformed("received copy data after EOF marker");
     }
   }
 
   private void takeHeader(ByteBuffer header) {
-    if (!Arrays.equals(Arrays.copyOf(header.array(), SIGNATURE.length), SIGNATURE)) {
+    if (!Arrays.equals(first(header, SIGNATURE.length), SIGNATURE)) {
       throw malformed("COPY file signature not recognized");
     }
     if (header.getShort(SIGNATURE.length) != 0) {
@@ -143,6 +144,12 @@ final class BinaryCopy implements CopyReader {
     }
     part = next;
     wanted = ByteBuffer.allocate(bytes);
+  }
+
+  private static byte[] first(ByteBuffer buffer, int count) {
+    byte[] bytes = new byte[count];
+    buffer.get(0, bytes);
+    return bytes;
   }
 
   private static SqlException malformed(String message) {

@@ -24,10 +24,10 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelectKeyword;
-/// `rank(v) WITHIN GROUP (ORDER BY x)` and its kin: the place that a row of these values would
-/// have. They are counts of the rows that come before it, which take no sort and no memory.
 import org.apache.calcite.sql.parser.SqlParserPos;
 
+/// `rank(v) WITHIN GROUP (ORDER BY x)` and its kin: the place that a row of these values would
+/// have. They are counts of the rows that come before it, which take no sort and no memory.
 final class HypotheticalSets {
   private static final SqlParserPos POS = SqlParserPos.ZERO;
   private static final Set<String> FUNCTIONS =
