@@ -399,7 +399,6 @@ public final class Session implements SessionPort {
     interruption.begin(sql);
     activity.begins(sql);
     if (transaction.status() == SessionTransaction.Status.IDLE) {
-
       timeouts.transactionBegins(services.clock().monotonicNanos());
     }
   }

@@ -5,13 +5,9 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.sql.JoinConditionType;
-import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
@@ -58,19 +54,8 @@ final class SetReturningRewrite extends SqlShuttle {
     for (int level = 0; level < search.levels.size(); level++) {
       SqlNode sets = sets(search.levels.get(level), level);
       SqlNode from = select.getFrom();
-      select.setFrom(from == null ? sets : joined(from, sets));
+      select.setFrom(from == null ? sets : QueryTrees.crossJoin(from, sets));
     }
-  }
-
-  private static SqlNode joined(SqlNode from, SqlNode sets) {
-    return new SqlJoin(
-        POS,
-        from,
-        SqlLiteral.createBoolean(false, POS),
-        JoinType.CROSS.symbol(POS),
-        sets,
-        JoinConditionType.NONE.symbol(POS),
-        null);
   }
 
   /// The sets of one level as a table.
