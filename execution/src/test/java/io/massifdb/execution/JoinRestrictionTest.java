@@ -3,6 +3,7 @@ package io.massifdb.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.Technique;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
 import io.massifdb.sqlfrontend.parser.SqlParser;
@@ -15,9 +16,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JoinRestrictionTest {
   private static final QueryHarness DATABASE = new QueryHarness();
   private static final PlannerSettings HASHES =
-      new PlannerSettings(8, true, true, false, false, true, true);
+      PlannerSettings.without(Technique.MERGE_JOIN, Technique.LOOKUP_JOIN);
   private static final PlannerSettings PAIRS =
-      new PlannerSettings(8, false, false, false, false, true, true);
+      PlannerSettings.without(
+          Technique.INDEX_SCAN, Technique.HASH_JOIN, Technique.MERGE_JOIN, Technique.LOOKUP_JOIN);
 
   @BeforeAll
   static void createTables() {

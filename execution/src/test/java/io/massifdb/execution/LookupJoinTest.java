@@ -3,6 +3,7 @@ package io.massifdb.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.Technique;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,14 +15,15 @@ class LookupJoinTest {
 
   /** Without hash joins whatever can be looked up is. */
   private static final PlannerSettings LOOKUPS =
-      new PlannerSettings(8, true, false, false, true, true, true);
+      PlannerSettings.without(Technique.HASH_JOIN, Technique.MERGE_JOIN);
 
   private static final PlannerSettings HASHES =
-      new PlannerSettings(8, true, true, false, false, true, true);
+      PlannerSettings.without(Technique.MERGE_JOIN, Technique.LOOKUP_JOIN);
   private static final PlannerSettings MERGES =
-      new PlannerSettings(8, true, false, true, false, true, true);
+      PlannerSettings.without(Technique.HASH_JOIN, Technique.LOOKUP_JOIN);
   private static final PlannerSettings PAIRS =
-      new PlannerSettings(8, false, false, false, false, true, true);
+      PlannerSettings.without(
+          Technique.INDEX_SCAN, Technique.HASH_JOIN, Technique.MERGE_JOIN, Technique.LOOKUP_JOIN);
 
   @BeforeAll
   static void createTables() {

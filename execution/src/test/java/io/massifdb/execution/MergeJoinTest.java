@@ -3,6 +3,7 @@ package io.massifdb.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.Technique;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,9 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MergeJoinTest {
   private static final QueryHarness DATABASE = new QueryHarness();
   private static final PlannerSettings MERGES =
-      new PlannerSettings(8, true, false, true, false, true, true);
+      PlannerSettings.without(Technique.HASH_JOIN, Technique.LOOKUP_JOIN);
   private static final PlannerSettings HASHES =
-      new PlannerSettings(8, true, true, false, false, true, true);
+      PlannerSettings.without(Technique.MERGE_JOIN, Technique.LOOKUP_JOIN);
 
   /** Runs of equal keys are longer than a batch, so that they cross its borders. */
   @BeforeAll

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.Technique;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +19,7 @@ class PartialAggregateTest {
   private static final QueryHarness DATABASE = new QueryHarness();
   private static final PlannerSettings TWO_PHASES = PlannerSettings.DEFAULT;
   private static final PlannerSettings ONE_PHASE =
-      new PlannerSettings(8, true, true, true, true, true, false);
+      PlannerSettings.without(Technique.PARTIAL_AGGREGATE);
 
   @BeforeAll
   static void createTables() {

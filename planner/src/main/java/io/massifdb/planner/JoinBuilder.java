@@ -33,7 +33,7 @@ final class JoinBuilder {
   JoinBuilder(CardinalityEstimator estimator, PlannerSettings settings) {
     this.settings = settings;
     this.estimator = estimator;
-    this.paths = new LookupPaths(estimator, settings.indexScans());
+    this.paths = new LookupPaths(estimator, settings.allows(Technique.INDEX_SCAN));
   }
 
   /// An equality between the two sides.
@@ -44,7 +44,7 @@ final class JoinBuilder {
 
   /// Null when joins may not look up.
   @Nullable LookupPaths lookupPaths() {
-    return settings.lookupJoins() ? paths : null;
+    return settings.allows(Technique.LOOKUP_JOIN) ? paths : null;
   }
 
   Piece join(JoinKind kind, Piece left, Piece right, List<Expression> conjuncts) {
@@ -65,7 +65,9 @@ final class JoinBuilder {
       }
     }
     Piece lookup =
-        settings.lookupJoins() ? lookup(kind, left, right, equalities, rest, mayRepeat) : null;
+        settings.allows(Technique.LOOKUP_JOIN)
+            ? lookup(kind, left, right, equalities, rest, mayRepeat)
+            : null;
     if (lookup != null) {
       return lookup;
     }
@@ -84,11 +86,12 @@ final class JoinBuilder {
   /// Without lookups.
   private Piece inMemory(
       JoinKind kind, Piece left, Piece right, List<Equality> equalities, List<Expression> rest) {
-    Piece merged = settings.mergeJoins() ? merged(kind, left, right, equalities, rest) : null;
+    Piece merged =
+        settings.allows(Technique.MERGE_JOIN) ? merged(kind, left, right, equalities, rest) : null;
     if (merged != null) {
       return merged;
     }
-    if (!settings.hashJoins()) {
+    if (!settings.allows(Technique.HASH_JOIN)) {
       List<Expression> all = new ArrayList<>(rest);
       equalities.stream().map(Equality::conjunct).forEach(all::add);
       return build(kind, left, right, List.of(), all);
@@ -169,7 +172,9 @@ final class JoinBuilder {
     boolean isCheaper =
         JoinCosts.merge(left.rows(), right.rows())
             <= JoinCosts.hash(left.rows(), right.rows(), rows);
-    return isCheaper || !settings.hashJoins() ? new Piece(join, shape.positions(), rows) : null;
+    return isCheaper || !settings.allows(Technique.HASH_JOIN)
+        ? new Piece(join, shape.positions(), rows)
+        : null;
   }
 
   /// Equalities in an order in which both sides are sorted, as many as there are.
@@ -417,7 +422,7 @@ final class JoinBuilder {
 
   private boolean isWorthwhile(Piece left, Piece right, double rows, LookupPaths.Path path) {
     double lookups = JoinCosts.REQUEST + left.rows() * path.cost();
-    return !settings.hashJoins()
+    return !settings.allows(Technique.HASH_JOIN)
         || lookups < JoinCosts.scan(right) + JoinCosts.hash(left.rows(), right.rows(), rows);
   }
 

@@ -59,7 +59,7 @@ final class Leaves {
     this.indexExpressions = indexExpressions;
     this.catalog = catalog;
     this.estimator = estimator;
-    this.accessPaths = new AccessPaths(estimator, settings.indexScans());
+    this.accessPaths = new AccessPaths(estimator, settings.allows(Technique.INDEX_SCAN));
   }
 
   Piece scan(TableScan scan, SortedSet<Integer> needed, List<Expression> conditions) {

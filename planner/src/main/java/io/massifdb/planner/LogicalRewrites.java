@@ -50,6 +50,10 @@ final class LogicalRewrites {
   static RelNode rewrite(RelNode root, boolean decorrelation) {
     Contents contents = Contents.of(root);
     RelNode node = root;
+    if (contents.subqueries && !contents.correlations) {
+      node = MembershipJoins.rewrite(node);
+      contents = Contents.of(node);
+    }
     if (contents.subqueries) {
       node = SemiJoins.rewrite(node);
       node = Correlations.correct(run(SUBQUERIES, Correlations.prepare(node)));
@@ -106,6 +110,7 @@ final class LogicalRewrites {
           @Override
           public RexNode visitSubQuery(RexSubQuery subQuery) {
             subqueries = true;
+            subQuery.rel.accept(Contents.this);
             return subQuery;
           }
 

@@ -5,13 +5,18 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.validate.BoundStatement;
 import io.massifdb.sqlfrontend.validate.BoundStatement.RowExpressions;
+import io.massifdb.sqlfrontend.validate.RelConversion;
 import io.massifdb.sqlfrontend.validate.ValidatedQuery;
+import io.massifdb.sqlfrontend.validate.ValidationContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.plan.hep.HepPlanner;
+import org.apache.calcite.plan.hep.HepProgramBuilder;
 
 /// Makes physical plans. Pure: the same statement, catalogue, statistics and settings give the same
-/// plan.
+/// plan. Confined to one thread.
 ///
 /// Calcite removes subqueries and correlation ([LogicalRewrites]); then one walk over the tree
 /// builds the plan ([RelTranslator]): it pushes conditions and needed columns down, orders joins
@@ -20,9 +25,17 @@ import java.util.function.ToDoubleFunction;
 /// sixty tables cheap.
 public final class Planner {
   private final PlannerSettings settings;
+  private final RelOptCluster cluster;
 
   public Planner(PlannerSettings settings) {
     this.settings = settings;
+    this.cluster = RelConversion.cluster(new HepPlanner(new HepProgramBuilder().build()));
+    cluster.setMetadataQuerySupplier(Metadata::query);
+  }
+
+  /// The context in which plain queries become this planner's algebra at once.
+  public ValidationContext binding(ValidationContext context) {
+    return settings.allows(Technique.DIRECT_BINDING) ? context.withCluster(cluster) : context;
   }
 
   /// Plans a statement; it is used up.
@@ -31,7 +44,7 @@ public final class Planner {
     if (statement instanceof BoundStatement.WithSteps steps) {
       return steps(steps, catalog, statistics);
     }
-    QueryPlanner queries = new QueryPlanner(catalog, statistics, settings);
+    QueryPlanner queries = new QueryPlanner(catalog, statistics, settings, cluster);
     return switch (statement) {
       case BoundStatement.Select select -> queries.plan(select.query());
       case BoundStatement.Insert insert -> new MutationPlanner(queries).insert(insert);
@@ -60,14 +73,15 @@ public final class Planner {
 
   /// Plans a query; it is used up.
   public PhysicalPlan plan(ValidatedQuery query, CatalogSnapshot catalog, Statistics statistics) {
-    return new QueryPlanner(catalog, statistics, settings).plan(query);
+    return new QueryPlanner(catalog, statistics, settings, cluster).plan(query);
   }
 
   /// A condition over a value ([io.massifdb.sqlfrontend.validate.Binder#valueCondition]), the value
   /// being the only column.
   public Expression condition(
       RowExpressions condition, CatalogSnapshot catalog, Statistics statistics) {
-    return ValueConditions.translate(condition, new QueryPlanner(catalog, statistics, settings));
+    return ValueConditions.translate(
+        condition, new QueryPlanner(catalog, statistics, settings, cluster));
   }
 
   /// How many rows the plan is expected to deliver; valid for every node of it.

@@ -10,8 +10,6 @@ import io.massifdb.sqlfrontend.validate.ValidatedQuery;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.plan.RelOptCluster;
-import org.apache.calcite.plan.hep.HepPlanner;
-import org.apache.calcite.plan.hep.HepProgramBuilder;
 import org.apache.calcite.rel.RelNode;
 
 /// Plans the queries of one statement.
@@ -23,10 +21,13 @@ final class QueryPlanner {
   private final CardinalityEstimator estimator;
   private final PlannerSettings settings;
 
-  QueryPlanner(CatalogSnapshot catalog, Statistics statistics, PlannerSettings settings) {
+  QueryPlanner(
+      CatalogSnapshot catalog,
+      Statistics statistics,
+      PlannerSettings settings,
+      RelOptCluster cluster) {
     this.catalog = catalog;
-    this.cluster = RelConversion.cluster(new HepPlanner(new HepProgramBuilder().build()));
-    this.cluster.setMetadataQuerySupplier(Metadata::query);
+    this.cluster = cluster;
     this.estimator = new CardinalityEstimator(statistics);
     this.leaves = new Leaves(catalog, estimator, settings, this::indexExpressions);
     this.settings = settings;
@@ -41,7 +42,7 @@ final class QueryPlanner {
 
   PhysicalPlan plan(RelNode node, List<String> names) {
     return new RelTranslator(rex, leaves, estimator, settings)
-        .root(LogicalRewrites.rewrite(node, settings.decorrelation()), names);
+        .root(LogicalRewrites.rewrite(node, settings.allows(Technique.DECORRELATION)), names);
   }
 
   /// Sub-queries of a single row gain nothing from becoming joins.
@@ -52,7 +53,7 @@ final class QueryPlanner {
 
   /// The query's algebra; its columns are those of the result, in order.
   RelNode toRel(ValidatedQuery query) {
-    return RelConversion.toRel(query, cluster).project(true);
+    return RelConversion.rows(query, cluster);
   }
 
   private Map<Integer, Expression> indexExpressions(TableDescriptor table) {

@@ -64,7 +64,7 @@ final class RelTranslator {
     this.leaves = leaves;
     this.estimator = estimator;
     this.joins = new JoinTranslator(this, leaves, estimator, settings);
-    this.phases = new PartialAggregates(estimator, settings.partialAggregates());
+    this.phases = new PartialAggregates(estimator, settings.allows(Technique.PARTIAL_AGGREGATE));
   }
 
   /// The whole node, its columns in order and under their names. A literal whose type nobody said

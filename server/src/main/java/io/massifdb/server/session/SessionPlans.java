@@ -3,11 +3,14 @@ package io.massifdb.server.session;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlType;
 import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.Technique;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.parser.Fingerprint;
 import io.massifdb.sqlfrontend.parser.ParsedStatement;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -97,14 +100,13 @@ final class SessionPlans {
 
   private PlannerSettings limits() {
     SessionSettings settings = session.settings();
-    return new PlannerSettings(
-        Integer.parseInt(settings.get("join_reorder_limit")),
-        settings.get("enable_indexscan").equals("on"),
-        settings.get("enable_hashjoin").equals("on"),
-        settings.get("enable_mergejoin").equals("on"),
-        settings.get("enable_lookupjoin").equals("on"),
-        settings.get("enable_decorrelation").equals("on"),
-        settings.get("enable_partialaggregate").equals("on"));
+    Set<Technique> forbidden = EnumSet.noneOf(Technique.class);
+    for (Technique technique : Technique.values()) {
+      if (!settings.get(technique.setting()).equals("on")) {
+        forbidden.add(technique);
+      }
+    }
+    return new PlannerSettings(Integer.parseInt(settings.get("join_reorder_limit")), forbidden);
   }
 
   private PlannedStatement plan(

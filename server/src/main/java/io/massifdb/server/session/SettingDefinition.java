@@ -201,6 +201,13 @@ record SettingDefinition(
         null,
         "Ranges may aggregate their rows before they answer");
     define(
+        "enable_directbinding",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "Plain queries may become algebra in one walk");
+    define(
         "auto_parameterize",
         Kind.BOOLEAN,
         "on",

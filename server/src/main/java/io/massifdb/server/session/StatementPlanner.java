@@ -76,7 +76,7 @@ public final class StatementPlanner {
       ValidationContext context,
       CatalogDependencies dependencies,
       Planner planner) {
-    BoundStatement bound = Binder.bind(parsed.statement(), context);
+    BoundStatement bound = Binder.bind(parsed.statement(), planner.binding(context));
     List<Access> accesses = context.accesses();
     PhysicalPlan plan = planner.plan(bound, context.catalog(), statistics);
     List<Column> columns = columns(bound, plan, context.catalog());

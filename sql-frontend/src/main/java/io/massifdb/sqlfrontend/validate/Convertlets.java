@@ -23,6 +23,7 @@ import org.apache.calcite.sql2rel.SqlRexContext;
 import org.apache.calcite.sql2rel.SqlRexConvertlet;
 import org.apache.calcite.sql2rel.SqlRexConvertletTable;
 import org.apache.calcite.sql2rel.StandardConvertletTable;
+import org.jspecify.annotations.Nullable;
 
 /// Makes expressions of the algebra from calls: the types by {@link CallTyping}, with casts put in
 /// where an operand has another type than the call takes.
@@ -50,24 +51,30 @@ final class Convertlets implements SqlRexConvertletTable {
     if (rows || !mayBeOurs(call)) {
       return standard(context, call);
     }
-    List<RexNode> values = new ArrayList<>();
-    List<SqlType> types = new ArrayList<>();
-    for (SqlNode operand : operands) {
-      RexNode value = context.convertExpression(operand);
-      values.add(value);
+    List<RexNode> values = operands.stream().map(context::convertExpression).toList();
+    RexNode typed = typed(context.getRexBuilder(), call, values);
+    return typed == null ? standard(context, call) : typed;
+  }
+
+  /// The call over the values of its [CallTyping#operands]; null when its meaning is Calcite's.
+  static @Nullable RexNode typed(RexBuilder builder, SqlCall call, List<RexNode> values) {
+    List<SqlNode> operands = CallTyping.operands(call);
+    List<SqlType> types = new ArrayList<>(values.size());
+    for (int i = 0; i < values.size(); i++) {
       types.add(
-          CallTyping.isUntyped(operand) ? SqlType.UNKNOWN : TypeFactory.sqlType(value.getType()));
+          CallTyping.isUntyped(operands.get(i))
+              ? SqlType.UNKNOWN
+              : TypeFactory.sqlType(values.get(i).getType()));
     }
     Meaning meaning = CallTyping.meaning(call, types);
     if (meaning == null) {
-      return standard(context, call);
+      return null;
     }
-    RexBuilder builder = context.getRexBuilder();
-    List<RexNode> converted = new ArrayList<>();
+    List<RexNode> converted = new ArrayList<>(values.size());
     for (int i = 0; i < values.size(); i++) {
       converted.add(cast(builder, values.get(i), types.get(i), meaning.operands().get(i)));
     }
-    return call(context, call, meaning, converted);
+    return call(builder, call, meaning, converted);
   }
 
   private static RexNode standard(SqlRexContext context, SqlCall call) {
@@ -81,7 +88,7 @@ final class Convertlets implements SqlRexConvertletTable {
     return convertlet.convertCall(context, call);
   }
 
-  private static boolean mayBeOurs(SqlCall call) {
+  static boolean mayBeOurs(SqlCall call) {
     SqlOperator operator = call.getOperator();
     if (CallTyping.symbol(operator) != null
         || operator instanceof FunctionOperator
@@ -100,8 +107,7 @@ final class Convertlets implements SqlRexConvertletTable {
   }
 
   private static RexNode call(
-      SqlRexContext context, SqlCall call, Meaning meaning, List<RexNode> operands) {
-    RexBuilder builder = context.getRexBuilder();
+      RexBuilder builder, SqlCall call, Meaning meaning, List<RexNode> operands) {
     SqlOperator operator = call.getOperator();
     RelDataType type = type(builder, call, meaning, operands);
     if (operator.equals(SyntaxNodes.ASSIGN)) {
@@ -160,7 +166,10 @@ final class Convertlets implements SqlRexConvertletTable {
 
   private static RelDataType type(
       RexBuilder builder, SqlCall call, Meaning meaning, List<RexNode> operands) {
-    boolean nullable = operands.stream().anyMatch(it -> it.getType().isNullable());
+    boolean nullable = false;
+    for (RexNode operand : operands) {
+      nullable |= operand.getType().isNullable();
+    }
     boolean result = CallTyping.resultNullable(call, meaning, nullable);
     return ((TypeFactory) builder.getTypeFactory()).type(meaning.result(), result);
   }

@@ -42,7 +42,10 @@ record JoinedColumns(
     ValidatedQuery query;
     try {
       query =
-          Validator.validate(TreeCopy.of(all), context, new Parameters(context.parameterTypes()));
+          Validator.validate(
+              TreeCopy.of(all),
+              context.withCluster(null),
+              new Parameters(context.parameterTypes()));
     } catch (SqlException _) {
       // What is wrong with it shows when the whole statement is bound.
       return NONE;
@@ -51,7 +54,8 @@ record JoinedColumns(
   }
 
   private static JoinedColumns of(ValidatedQuery query) {
-    SqlNode body = query.node() instanceof SqlWith with ? with.body : query.node();
+    SqlNode tree = query.tree();
+    SqlNode body = tree instanceof SqlWith with ? with.body : tree;
     if (!(body instanceof SqlSelect select)) {
       return NONE;
     }

@@ -16,6 +16,7 @@ import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexExecutor;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.runtime.CalciteContextException;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql2rel.SqlToRelConverter;
 
 /// Validated queries to relational algebra. Sub-queries stay expressions (`RexSubQuery`), views are
@@ -37,6 +38,7 @@ public final class RelConversion {
 
   /// A cluster for a planner, with our types.
   public static RelOptCluster cluster(RelOptPlanner planner) {
+    planner.setExecutor(NO_FOLDING);
     return RelOptCluster.create(planner, new RexBuilder(new TypeFactory()));
   }
 
@@ -44,17 +46,18 @@ public final class RelConversion {
   ///
   /// @param planner the planner that the cluster of the algebra belongs to
   public static RelRoot toRel(ValidatedQuery query, RelOptPlanner planner) {
-    return toRel(
-        query, RelOptCluster.create(planner, new RexBuilder(query.validator().getTypeFactory())));
+    return toRel(query, cluster(planner));
   }
 
   /// Converts into an existing cluster: several queries of one statement share one.
   public static RelRoot toRel(ValidatedQuery query, RelOptCluster cluster) {
-    if (cluster.getPlanner().getExecutor() == null) {
-      cluster.getPlanner().setExecutor(NO_FOLDING);
-    }
+
     try {
-      return new QueryConverter(query.validator(), cluster, CONFIG).convert(query.node());
+      return switch (query.form()) {
+        case ValidatedQuery.Tree tree ->
+            new QueryConverter(tree.validator(), cluster, CONFIG).convert(tree.node());
+        case ValidatedQuery.Algebra(RelNode rows) -> RelRoot.of(rows, SqlKind.SELECT);
+      };
     } catch (CalciteContextException e) {
       throw Errors.translate(e);
     } catch (StackOverflowError e) {
@@ -76,7 +79,9 @@ public final class RelConversion {
       throw new AssertionError("a view without query: " + view.name());
     }
     ValidatedQuery query =
-        Validator.validate(QueryTrees.ofView(sql), context.withScope(context.scope().ofView(view)));
+        Validator.validate(
+            QueryTrees.ofView(sql),
+            context.withScope(context.scope().ofView(view)).withCluster(null));
     for (Relation relation : query.relations()) {
       if (!read.contains(relation)) {
         read.add(relation);
@@ -100,5 +105,12 @@ public final class RelConversion {
     }
     return LogicalProject.create(
         rel, List.of(), columns, rowType.getFieldNames(), java.util.Set.of());
+  }
+
+  /// The query's algebra, whose columns are those of the result, in order.
+  public static RelNode rows(ValidatedQuery query, RelOptCluster cluster) {
+    return query.form() instanceof ValidatedQuery.Algebra(RelNode rows)
+        ? rows
+        : toRel(query, cluster).project(true);
   }
 }

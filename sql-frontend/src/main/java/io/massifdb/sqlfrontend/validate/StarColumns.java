@@ -46,7 +46,7 @@ public final class StarColumns {
     }
     ValidatedQuery validated = Validator.validate(QueryTrees.ofView(query), context);
     List<ValidatedQuery.Column> wanted = validated.columns();
-    validated.node().accept(new Items(found::noteColumn));
+    validated.tree().accept(new Items(found::noteColumn));
     String written = found.written();
     return Validator.validate(QueryTrees.ofView(written), context).columns().equals(wanted)
         ? written

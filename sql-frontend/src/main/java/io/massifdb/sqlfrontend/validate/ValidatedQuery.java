@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.validate;
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.catalog.Relation;
 import java.util.List;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.validate.SqlValidator;
@@ -15,8 +16,7 @@ import org.apache.calcite.sql.validate.SqlValidator;
 /// @param relations the tables and views that were looked up, once each; a plan stays valid as long
 ///   as their versions do
 public record ValidatedQuery(
-    SqlNode node,
-    SqlValidator validator,
+    Form form,
     RelDataType rowType,
     List<Column> columns,
     List<SqlType> parameterTypes,
@@ -29,9 +29,23 @@ public record ValidatedQuery(
     relations = List.copyOf(relations);
   }
 
+  /// With all names qualified; of a query that was validated in a context without cluster.
+  SqlNode tree() {
+    return ((Tree) form).node();
+  }
+
   /// A result column.
   ///
   /// @param tableId the table whose column this is, unchanged; 0 for expressions
   /// @param columnId that column's id; 0 for expressions
   public record Column(String name, SqlType type, long tableId, int columnId) {}
+
+  /// How far the query has come on its way to algebra.
+  public sealed interface Form {}
+
+  /// As Calcite's validator left it.
+  record Tree(SqlNode node, SqlValidator validator) implements Form {}
+
+  /// As [DirectBinder] made it.
+  record Algebra(RelNode rows) implements Form {}
 }

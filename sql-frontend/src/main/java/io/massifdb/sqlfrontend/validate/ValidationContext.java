@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 ///   choice to us; may be shorter than the number of parameters
 /// @param stored rows of earlier steps of the same statement
 /// @param scope collects what the statement does
+/// @param cluster where [DirectBinder] makes algebra; null leaves every query to Calcite's
+///   validator
 public record ValidationContext(
     CatalogSnapshot catalog,
     long databaseId,
@@ -31,7 +34,8 @@ public record ValidationContext(
     SystemTables systemTables,
     List<@Nullable SqlType> parameterTypes,
     List<StoredRows> stored,
-    AccessScope scope) {
+    AccessScope scope,
+    @Nullable RelOptCluster cluster) {
 
   public ValidationContext(
       CatalogSnapshot catalog,
@@ -46,7 +50,8 @@ public record ValidationContext(
         systemTables,
         parameterTypes,
         List.of(),
-        AccessScope.ofStatement());
+        AccessScope.ofStatement(),
+        null);
   }
 
   public ValidationContext {
@@ -62,19 +67,24 @@ public record ValidationContext(
 
   public ValidationContext withParameterTypes(List<@Nullable SqlType> types) {
     return new ValidationContext(
-        catalog, databaseId, searchPath, systemTables, types, stored, scope);
+        catalog, databaseId, searchPath, systemTables, types, stored, scope, cluster);
   }
 
   ValidationContext withStored(StoredRows rows) {
     List<StoredRows> all = new ArrayList<>(stored);
     all.add(rows);
     return new ValidationContext(
-        catalog, databaseId, searchPath, systemTables, parameterTypes, all, scope);
+        catalog, databaseId, searchPath, systemTables, parameterTypes, all, scope, cluster);
   }
 
   ValidationContext withScope(AccessScope changed) {
     return new ValidationContext(
-        catalog, databaseId, searchPath, systemTables, parameterTypes, stored, changed);
+        catalog, databaseId, searchPath, systemTables, parameterTypes, stored, changed, cluster);
+  }
+
+  public ValidationContext withCluster(@Nullable RelOptCluster other) {
+    return new ValidationContext(
+        catalog, databaseId, searchPath, systemTables, parameterTypes, stored, scope, other);
   }
 
   /// For the binding of a statement that changes the table.

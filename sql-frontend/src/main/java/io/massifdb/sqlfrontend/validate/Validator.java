@@ -31,6 +31,10 @@ public final class Validator {
   /// If types of parameters are open, a first pass over a copy finds them, so that all uses of a
   /// parameter see the same type in the second.
   static ValidatedQuery validate(SqlNode query, ValidationContext context, Parameters parameters) {
+    ValidatedQuery direct = DirectBinder.bind(query, context, parameters);
+    if (direct != null) {
+      return direct;
+    }
     Set<Integer> open = parameters.openIn(query);
     if (!open.isEmpty()) {
       validateOnce(TreeCopy.of(query), context, parameters);
@@ -50,8 +54,7 @@ public final class Validator {
       validator.settleParameters(validated);
       RelDataType rowType = validator.getValidatedNodeType(validated);
       return new ValidatedQuery(
-          validated,
-          validator,
+          new ValidatedQuery.Tree(validated, validator),
           rowType,
           columns(validator, validated, rowType, reader.read()),
           parameters.all(),

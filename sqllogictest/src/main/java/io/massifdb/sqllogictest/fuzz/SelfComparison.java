@@ -25,6 +25,7 @@ final class SelfComparison implements AutoCloseable {
           List.of("enable_indexscan"),
           List.of("enable_decorrelation"),
           List.of("enable_partialaggregate"),
+          List.of("enable_directbinding"),
           List.of(
               "enable_hashjoin",
               "enable_mergejoin",
