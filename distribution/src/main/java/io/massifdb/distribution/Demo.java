@@ -3,6 +3,7 @@ package io.massifdb.distribution;
 import io.massifdb.benchmarks.comparison.MeasureCommand;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.shell.Shell;
+import io.massifdb.sqllogictest.fuzz.Fuzz;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -87,8 +88,12 @@ public final class Demo implements Callable<Integer> {
     }
   }
 
-  /** Reads, updates, transfers and batches, each for some seconds. */
+  /**
+   * Generated queries for the planner, then reads, updates, transfers and batches, each for some
+   * seconds.
+   */
   private static int exercise(String url) {
+    Fuzz.run(System.out, "--url", url, "--queries", "300");
     return new CommandLine(new MeasureCommand())
         .execute(
             "--url",

@@ -25,8 +25,7 @@ final class ProgramBinder {
     if (node instanceof Constant || node instanceof Column) {
       return node;
     }
-    boolean constant = node.children().stream().allMatch(child -> child instanceof Constant);
-    if (!constant) {
+    if (!ExpressionTree.areConstants(node.children())) {
       return node;
     }
     try {

@@ -18,7 +18,14 @@ final class OnceNode extends CompiledExpression {
     return switch (source) {
       case Expression.Column _ -> false;
       case Expression.Call call when call.function().isVolatile() -> false;
-      default -> source.children().stream().allMatch(OnceNode::isSteady);
+      default -> {
+        for (Expression child : source.children()) {
+          if (!isSteady(child)) {
+            yield false;
+          }
+        }
+        yield true;
+      }
     };
   }
 

@@ -94,7 +94,7 @@ final class AccessPaths {
   /// The cheapest plan; its output is exactly the wanted columns.
   Planned plan(Read read) {
     List<Path> paths = paths(read);
-    Path path = Collections.min(paths, Comparator.comparingDouble(it -> it.cost(read, 1)));
+    Path path = cheapest(paths, read);
     Planned best =
         new Planned(
             TableReads.by(read, path.index(), path.spans(), /* reverse= */ false),
@@ -108,6 +108,19 @@ final class AccessPaths {
       }
     }
     return intersectionOr(best, read, paths);
+  }
+
+  private static Path cheapest(List<Path> paths, Read read) {
+    Path best = paths.getFirst();
+    double least = best.cost(read, 1);
+    for (Path path : paths.subList(1, paths.size())) {
+      double cost = path.cost(read, 1);
+      if (cost < least) {
+        best = path;
+        least = cost;
+      }
+    }
+    return best;
   }
 
   /// The first rows, of which no others are locked; the output begins with the wanted columns.
@@ -291,14 +304,18 @@ final class AccessPaths {
     return condition == null ? 1 : estimator.share(read.table(), condition);
   }
 
-  private static Set<Integer> wanted(Read read) {
-    Set<Integer> wanted = new LinkedHashSet<>(read.output());
-    read.conjuncts().forEach(conjunct -> wanted.addAll(ExpressionTree.columns(conjunct)));
-    return wanted;
-  }
-
   private static boolean isCovering(Read read, IndexLayout index) {
-    return wanted(read).stream().allMatch(ordinal -> covers(read.table(), index, ordinal));
+    for (int ordinal : read.output()) {
+      if (!covers(read.table(), index, ordinal)) {
+        return false;
+      }
+    }
+    for (Expression conjunct : read.conjuncts()) {
+      if (!covers(read.table(), index, conjunct)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   static boolean covers(TableLayout table, IndexLayout index, int ordinal) {
@@ -307,7 +324,8 @@ final class AccessPaths {
 
   /// Whether an entry is enough to test a condition over the ordinals.
   static boolean covers(TableLayout table, IndexLayout index, Expression conjunct) {
-    return ExpressionTree.columns(conjunct).stream()
-        .allMatch(ordinal -> covers(table, index, ordinal));
+    return !ExpressionTree.any(
+        conjunct,
+        node -> node instanceof Expression.Column column && !covers(table, index, column.index()));
   }
 }

@@ -13,7 +13,11 @@ final class Calls {
   private Calls() {}
 
   static Expression call(String name, List<Expression> arguments) {
-    ResolvedFunction resolved = resolve(name, arguments.stream().map(Expression::type).toList());
+    List<SqlType> types = new ArrayList<>(arguments.size());
+    for (Expression argument : arguments) {
+      types.add(argument.type());
+    }
+    ResolvedFunction resolved = resolve(name, types);
     return new Expression.Call(
         resolved.function(), cast(arguments, resolved.arguments()), resolved.result());
   }

@@ -127,6 +127,9 @@ final class CardinalityEstimator {
   /// Entries of an index between the spans.
   double spanRows(IndexLayout index, SpanTemplate spans) {
     double tableRows = statistics.rowCount(index.tableId());
+    if (spans.isAll()) {
+      return Math.max(1, tableRows);
+    }
     if (index.unique() && spans.isPoints(index.keyColumns().size())) {
       return Math.min(tableRows, pointCount(spans));
     }

@@ -66,16 +66,17 @@ final class ConstantFolder {
   /// A strict function of a constant NULL is NULL whatever its other arguments, which are not even
   /// computed: so PostgreSQL folds `overflowing BETWEEN NULL AND NULL` before anything overflows.
   private static boolean isNullByArgument(Call call) {
-    return call.function().kind() == Function.Kind.SCALAR
-        && call.function().isStrict()
-        && call.arguments().stream()
-            .anyMatch(
-                argument -> argument instanceof Constant constant && constant.value() == null);
+    for (Expression argument : call.arguments()) {
+      if (argument instanceof Constant constant && constant.value() == null) {
+        return call.function().kind() == Function.Kind.SCALAR && call.function().isStrict();
+      }
+    }
+    return false;
   }
 
   private static Expression evaluate(Expression node) {
     List<Expression> children = node.children();
-    if (children.isEmpty() || !children.stream().allMatch(child -> child instanceof Constant)) {
+    if (children.isEmpty() || !ExpressionTree.areConstants(children)) {
       return node;
     }
     try {

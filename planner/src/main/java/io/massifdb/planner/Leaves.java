@@ -1,5 +1,6 @@
 package io.massifdb.planner;
 
+import com.google.common.collect.MapMaker;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.ResolvedFunction;
 import io.massifdb.expression.SqlException;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.RelOptTable;
@@ -44,6 +46,10 @@ final class Leaves {
   /// What a scan of a table costs beyond its rows when some of them are to be locked: it conflicts
   /// with all who change others. Lookups are better then, however small the table is.
   private static final double CONFLICT_COST = 50 * JoinCosts.REQUEST;
+
+  /// By the identity of descriptors, which never change. Plans share them, too.
+  private static final ConcurrentMap<TableDescriptor, TableLayout> LAYOUTS =
+      new MapMaker().weakKeys().makeMap();
 
   private final CatalogSnapshot catalog;
   private final CardinalityEstimator estimator;
@@ -84,7 +90,8 @@ final class Leaves {
 
   TableLayout layout(TableDescriptor table) {
     String schema = catalog.schema(table.schemaId()).map(SchemaDescriptor::name).orElse("");
-    return TableLayout.of(table, schema);
+    TableLayout layout = LAYOUTS.computeIfAbsent(table, _ -> TableLayout.of(table, schema));
+    return layout.schemaName().equals(schema) ? layout : TableLayout.of(table, schema);
   }
 
   static boolean isStored(TableScan scan) {

@@ -9,11 +9,11 @@ import org.apache.calcite.plan.hep.HepProgram;
 import org.apache.calcite.plan.hep.HepProgramBuilder;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.rel.logical.LogicalValues;
 import org.apache.calcite.rel.rules.CoreRules;
 import org.apache.calcite.rel.rules.SubQueryRemoveRule;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
@@ -101,7 +101,7 @@ final class LogicalRewrites {
   }
 
   /// What a tree holds.
-  private static final class Contents extends RelHomogeneousShuttle {
+  private static final class Contents {
     private boolean subqueries;
     private boolean correlations;
 
@@ -110,8 +110,16 @@ final class LogicalRewrites {
           @Override
           public RexNode visitSubQuery(RexSubQuery subQuery) {
             subqueries = true;
-            subQuery.rel.accept(Contents.this);
+            visit(subQuery.rel);
             return subQuery;
+          }
+
+          @Override
+          public RexNode visitCall(RexCall call) {
+            for (RexNode operand : call.operands) {
+              operand.accept(this);
+            }
+            return call;
           }
 
           @Override
@@ -123,17 +131,14 @@ final class LogicalRewrites {
 
     static Contents of(RelNode root) {
       Contents contents = new Contents();
-      root.accept(contents);
+      contents.visit(root);
       return contents;
     }
 
-    @Override
-    public RelNode visit(RelNode node) {
+    private void visit(RelNode node) {
       node.accept(expressions);
-      for (CorrelationId _ : node.getVariablesSet()) {
-        correlations = true;
-      }
-      return super.visit(node);
+      correlations |= !node.getVariablesSet().isEmpty();
+      node.getInputs().forEach(this::visit);
     }
   }
 }

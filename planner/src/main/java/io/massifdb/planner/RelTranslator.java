@@ -42,6 +42,7 @@ import org.apache.calcite.rel.core.TableFunctionScan;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.core.Values;
+import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
@@ -79,9 +80,11 @@ final class RelTranslator {
   }
 
   static List<SqlType> types(RelNode node) {
-    return node.getRowType().getFieldList().stream()
-        .map(field -> RelTypes.toSqlType(field.getType()))
-        .toList();
+    List<SqlType> types = new ArrayList<>();
+    for (RelDataTypeField field : node.getRowType().getFieldList()) {
+      types.add(RelTypes.toSqlType(field.getType()));
+    }
+    return types;
   }
 
   Piece complete(RelNode node, List<Expression> conditions, List<String> names) {

@@ -5,7 +5,6 @@ import io.massifdb.expression.Expression.Or;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.SpanTemplate;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -41,6 +40,9 @@ final class SpanBuilder {
   /// @param keyColumns columns, as the conjuncts count them, of the index key
   Spans spans(List<Integer> keyColumns) {
     List<Branch> branches = branches(keyColumns, List.of());
+    if (branches.size() == 1 && branches.getFirst().columns().isEmpty()) {
+      return new Spans(SpanTemplate.ALL, Set.of());
+    }
     Set<Expression> used = new LinkedHashSet<>(branches.getFirst().used());
     branches.forEach(branch -> used.retainAll(branch.used()));
     return new Spans(new SpanTemplate(branches.stream().map(Branch::columns).toList()), used);
@@ -59,14 +61,30 @@ final class SpanBuilder {
     known.addAll(facts);
     Branch whole = branch(keyColumns, known);
     for (List<SpanBuilder> operands : disjunctions) {
-      List<Branch> parts = new ArrayList<>();
-      operands.forEach(operand -> parts.addAll(operand.branches(keyColumns, known)));
-      if (parts.stream().noneMatch(part -> part.columns().equals(whole.columns()))
-          && parts.stream().mapToLong(Branch::combinations).sum() <= COMBINATIONS_MAX) {
+      List<Branch> parts = narrower(whole, operands, keyColumns, known);
+      if (parts != null) {
         return parts;
       }
     }
     return List.of(whole);
+  }
+
+  /// The branches of an OR's operands; null when one leaves as much as the whole, or they are too
+  /// many.
+  private static @Nullable List<Branch> narrower(
+      Branch whole, List<SpanBuilder> operands, List<Integer> keyColumns, List<ColumnFact> known) {
+    List<Branch> parts = new ArrayList<>();
+    long combinations = 0;
+    for (SpanBuilder operand : operands) {
+      for (Branch part : operand.branches(keyColumns, known)) {
+        combinations += part.combinations();
+        if (part.columns().equals(whole.columns()) || combinations > COMBINATIONS_MAX) {
+          return null;
+        }
+        parts.add(part);
+      }
+    }
+    return parts;
   }
 
   private static Branch branch(List<Integer> keyColumns, List<ColumnFact> facts) {
@@ -74,10 +92,17 @@ final class SpanBuilder {
     Set<Expression> used = new LinkedHashSet<>();
     long combinations = 1;
     for (int column : keyColumns) {
-      List<ColumnFact> own = facts.stream().filter(fact -> fact.column() == column).toList();
+      List<ColumnFact> own = new ArrayList<>();
+      boolean bounded = false;
+      for (ColumnFact fact : facts) {
+        if (fact.column() == column) {
+          own.add(fact);
+          bounded |= fact.span() instanceof ColumnSpan.Range;
+        }
+      }
       ColumnFact points = points(own, combinations);
       if (points == null) {
-        if (own.stream().anyMatch(fact -> fact.span() instanceof ColumnSpan.Range)) {
+        if (bounded) {
           spans.add(range(own, used));
         }
         break;
@@ -92,11 +117,15 @@ final class SpanBuilder {
   }
 
   private static @Nullable ColumnFact points(List<ColumnFact> facts, long combinations) {
-    return facts.stream()
-        .filter(fact -> !(fact.span() instanceof ColumnSpan.Range))
-        .filter(fact -> combinations * fact.span().count() <= COMBINATIONS_MAX)
-        .min(Comparator.comparingInt(fact -> fact.span().count()))
-        .orElse(null);
+    ColumnFact fewest = null;
+    for (ColumnFact fact : facts) {
+      if (!(fact.span() instanceof ColumnSpan.Range)
+          && combinations * fact.span().count() <= COMBINATIONS_MAX
+          && (fewest == null || fact.span().count() < fewest.span().count())) {
+        fewest = fact;
+      }
+    }
+    return fewest;
   }
 
   /// Of several bounds on one side the first counts.

@@ -88,7 +88,7 @@ public final class ExpressionTree {
     return transform(
         expression,
         node ->
-            node instanceof Column column
+            node instanceof Column column && map.applyAsInt(column.index()) != column.index()
                 ? new Column(map.applyAsInt(column.index()), column.type())
                 : node);
   }
@@ -168,7 +168,7 @@ public final class ExpressionTree {
     if (isVolatile(expression)) {
       return false;
     }
-    return !any(expression, node -> hasColumns(node) && !isSessionFree(node));
+    return !any(expression, node -> !isSessionFree(node) && hasColumns(node));
   }
 
   private static boolean isSessionFree(Expression node) {
@@ -202,5 +202,14 @@ public final class ExpressionTree {
       case DATE, TIME, TIMETZ, TIMESTAMP, TIMESTAMPTZ, INTERVAL, ARRAY, RECORD -> false;
       default -> !kind.isRegistered();
     };
+  }
+
+  public static boolean areConstants(List<Expression> expressions) {
+    for (Expression expression : expressions) {
+      if (!(expression instanceof Constant)) {
+        return false;
+      }
+    }
+    return true;
   }
 }

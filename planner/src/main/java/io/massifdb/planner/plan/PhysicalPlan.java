@@ -27,7 +27,11 @@ public sealed interface PhysicalPlan {
   List<PhysicalPlan> children();
 
   default List<SqlType> types() {
-    return columns().stream().map(OutputColumn::type).toList();
+    List<SqlType> types = new ArrayList<>();
+    for (OutputColumn column : columns()) {
+      types.add(column.type());
+    }
+    return types;
   }
 
   // ---- reading tables

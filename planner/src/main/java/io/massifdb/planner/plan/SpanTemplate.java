@@ -38,11 +38,13 @@ public record SpanTemplate(List<List<ColumnSpan>> branches) {
 
   /// Whether every column of the key is bound to points, so that rows can be fetched by key.
   public boolean isPoints(int keyColumnCount) {
-    return IntStream.range(0, keyColumnCount)
-        .allMatch(place ->
-            all(
-                place,
-                span -> span instanceof ColumnSpan.Points || span instanceof ColumnSpan.Elements));
+    return !isAll()
+        && IntStream.range(0, keyColumnCount)
+            .allMatch(place ->
+                all(
+                    place,
+                    span ->
+                        span instanceof ColumnSpan.Points || span instanceof ColumnSpan.Elements));
   }
 
   /// Whether all entries have the same value in the key column at that place.

@@ -13,6 +13,7 @@ import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.parser.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -189,6 +190,12 @@ final class Dependencies {
   }
 
   private static boolean names(String sql, Relation relation, CatalogSnapshot catalog) {
+    // Most texts need not be parsed; in U&"…" a name may be spelled otherwise.
+    if (!sql.toLowerCase(Locale.ROOT)
+            .contains(relation.name().replace("\"", "\"\"").toLowerCase(Locale.ROOT))
+        && !sql.contains("&\"")) {
+      return false;
+    }
     ParsedStatement parsed = SqlParser.parseOne(sql);
     if (!(parsed.statement() instanceof Statement.Query(SqlNode node))) {
       return false;

@@ -60,7 +60,7 @@ public final class PlanCache {
   /** What is known of the statements that differ in their constants only. */
   private sealed interface Shape {
     /** One of them was planned, and gives these columns. */
-    record Seen(List<Column> columns, long catalogVersion) implements Shape {}
+    record Seen(List<Column> columns, long catalogVersion, int constants) implements Shape {}
 
     /** Their constants mean more than values. */
     record Unfit() implements Shape {}
@@ -101,13 +101,17 @@ public final class PlanCache {
   /**
    * A statement of the shape was planned as it stands.
    *
+   * @param constants a hash of them: a text that comes again has its own plan
    * @param planner plans the shape
    */
-  void learnShape(Key key, PlannedStatement planned, Supplier<PlannedStatement> planner) {
+  void learnShape(
+      Key key, int constants, PlannedStatement planned, Supplier<PlannedStatement> planner) {
     switch (shapes.getIfPresent(key)) {
-      case null -> shapes.put(key, new Shape.Seen(planned.columns(), planned.catalogVersion()));
+      case null ->
+          shapes.put(key, new Shape.Seen(planned.columns(), planned.catalogVersion(), constants));
       case Shape.Seen seen when seen.catalogVersion() != planned.catalogVersion() ->
-          shapes.put(key, new Shape.Seen(planned.columns(), planned.catalogVersion()));
+          shapes.put(key, new Shape.Seen(planned.columns(), planned.catalogVersion(), constants));
+      case Shape.Seen seen when seen.constants() == constants -> {}
       case Shape.Seen seen -> shapes.put(key, shape(key, seen, planned, planner));
       case Shape.Unfit _, Shape.Known _ -> {}
     }

@@ -86,7 +86,13 @@ final class SessionPlans {
   void learn(Fingerprint shape, PlannedStatement plan) {
     CatalogSnapshot catalog = transaction.catalog();
     PlanCache.Key key = key(shape);
-    services.plans().learnShape(key, plan, () -> plan(key, catalog));
+    services
+        .plans()
+        .learnShape(
+            key,
+            shape.literals().stream().map(Fingerprint.Literal::text).toList().hashCode(),
+            plan,
+            () -> plan(key, catalog));
   }
 
   private PlanCache.Key key(Fingerprint shape) {

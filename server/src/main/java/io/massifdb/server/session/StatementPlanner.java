@@ -25,6 +25,7 @@ import io.massifdb.sqlfrontend.validate.ValidatedQuery;
 import io.massifdb.sqlfrontend.validate.ValidationContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +85,7 @@ public final class StatementPlanner {
         plan,
         columns,
         bound.parameterTypes(),
-        plan.isReadOnly() && !LARGE_OBJECTS.matcher(parsed.sql()).find(),
+        plan.isReadOnly() && !writesLargeObjects(parsed.sql()),
         context.catalog().version(),
         dependencies,
         PointWrite.of(plan),
@@ -160,5 +161,10 @@ public final class StatementPlanner {
       columns.add(new Column(column.name(), 0, 0, column.type(), (short) 0));
     }
     return columns;
+  }
+
+  private static boolean writesLargeObjects(String sql) {
+    String text = sql.toLowerCase(Locale.ROOT);
+    return (text.contains("lo_") || text.contains("lowrite")) && LARGE_OBJECTS.matcher(text).find();
   }
 }

@@ -159,7 +159,12 @@ public record TableDescriptor(
 
   /// The columns that statements can name, the hidden ones included.
   public List<ColumnDescriptor> publicColumns() {
-    return columns.stream().filter(column -> column.state().isPublic()).toList();
+    for (ColumnDescriptor column : columns) {
+      if (!column.state().isPublic()) {
+        return columns.stream().filter(it -> it.state().isPublic()).toList();
+      }
+    }
+    return columns;
   }
 
   /// The columns that `*` stands for.
@@ -170,11 +175,21 @@ public record TableDescriptor(
   }
 
   public Optional<ColumnDescriptor> column(String columnName) {
-    return columns.stream().filter(column -> column.name().equals(columnName)).findFirst();
+    for (ColumnDescriptor column : columns) {
+      if (column.name().equals(columnName)) {
+        return Optional.of(column);
+      }
+    }
+    return Optional.empty();
   }
 
   public Optional<ColumnDescriptor> findColumn(int columnId) {
-    return columns.stream().filter(column -> column.id() == columnId).findFirst();
+    for (ColumnDescriptor column : columns) {
+      if (column.id() == columnId) {
+        return Optional.of(column);
+      }
+    }
+    return Optional.empty();
   }
 
   /// The column with this id, which must exist.
