@@ -29,6 +29,11 @@ public interface DataAccess {
   Chunks scan(
       KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking);
 
+  /// The flows that would read the spans, not yet started; null when the gateway has to read them.
+  default @Nullable FlowSet flows(KeySpans spans) {
+    return null;
+  }
+
   /// Writes, whatever is there.
   void put(Key key, byte[] value);
 

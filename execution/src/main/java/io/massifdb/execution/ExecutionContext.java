@@ -36,4 +36,28 @@ public record ExecutionContext(
       profile.measure(node).spilledBytes += bytes;
     }
   }
+
+  /// For plans that do nothing but read tables.
+  public static ExecutionContext withoutSession(
+      DataAccess data, EvaluationContext evaluation, MemoryBudget memory, SpillSpace spill) {
+    return new ExecutionContext(
+        data,
+        evaluation,
+        memory,
+        spill,
+        () -> {
+          throw new AssertionError("nothing is inserted without a session");
+        },
+        SystemTables.standard(),
+        () -> {
+          throw new AssertionError("no system table is read without a session");
+        },
+        null,
+        new ReferenceEvents());
+  }
+
+  ExecutionContext withProfile(@Nullable PlanProfile other) {
+    return new ExecutionContext(
+        data, evaluation, memory, spill, rowIds, systemTables, system, other, references);
+  }
 }

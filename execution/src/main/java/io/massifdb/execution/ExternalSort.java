@@ -44,14 +44,20 @@ final class ExternalSort implements AutoCloseable {
     finish();
   }
 
-  private void add(Batch batch) {
+  void add(Batch batch) {
     store.append(batch);
     if (store.heldBytes() > context.memory().operatorBytes()) {
       spill();
     }
   }
 
-  private void finish() {
+  /// Rows that are sorted already; the file is closed with the sort.
+  void addRun(SpillFile run) {
+    runs.add(run);
+    run.finish();
+  }
+
+  void finish() {
     if (runs.isEmpty()) {
       order = SortOperator.order(store, rowOrder, context);
       return;
@@ -75,6 +81,7 @@ final class ExternalSort implements AutoCloseable {
       run.append(batch);
       from += batch.size();
     }
+    run.finish();
     spilledBytes += run.bytes();
     store.close();
     store = new RowStore(types, context.memory());
@@ -92,6 +99,7 @@ final class ExternalSort implements AutoCloseable {
         context.evaluation().checkCancelled();
         run.append(batch);
       }
+      run.finish();
       spilledBytes += run.bytes();
       some.forEach(SpillFile::close);
       some.clear();

@@ -33,6 +33,10 @@ public final class MemoryBudget implements MemoryAccount {
     return operatorBytes;
   }
 
+  long limitBytes() {
+    return limitBytes;
+  }
+
   /// @throws SqlException 53200 when query or node would hold more than their limit
   @Override
   public void reserve(long bytes) {

@@ -45,4 +45,17 @@ final class NodeMeasure {
         new Traffic(requests, retries, bytes, ranges.size(), List.copyOf(nodes), waits);
     return new NodeRun(loops, rows, nanosToFirst, nanos, spilledBytes, traffic);
   }
+
+  FlowFrame.Effort toEffort() {
+    return new FlowFrame.Effort(rows, nanosToFirst, nanos, spilledBytes);
+  }
+
+  /// One run in a flow.
+  void addRun(FlowFrame.Effort effort) {
+    loops++;
+    rows += effort.rows();
+    nanosToFirst += effort.nanosToFirst();
+    nanos += effort.nanos();
+    spilledBytes += effort.spilledBytes();
+  }
 }

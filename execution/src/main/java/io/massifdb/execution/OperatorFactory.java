@@ -33,6 +33,7 @@ import io.massifdb.planner.plan.PhysicalPlan.Window;
 import io.massifdb.planner.plan.PhysicalPlan.WithSteps;
 import io.massifdb.planner.plan.PhysicalPlan.WorkingTable;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,6 +45,8 @@ final class OperatorFactory {
   private final ExecutionContext context;
   private final ScopedEvaluation evaluation;
   private final Map<String, RecursionOperator.WorkingRows> recursions = new TreeMap<>();
+
+  private final IdentityHashMap<PhysicalPlan, Operator> given = new IdentityHashMap<>(1);
 
   OperatorFactory(ExecutionContext session) {
     this.evaluation = new ScopedEvaluation(session.evaluation());
@@ -61,8 +64,13 @@ final class OperatorFactory {
   }
 
   Operator create(PhysicalPlan plan) {
+    Operator operator = given.containsKey(plan) ? given.get(plan) : operator(plan);
+    // A broadcast is measured where its rows are collected.
+    return operator instanceof BroadcastOperator ? operator : measured(plan, operator);
+  }
+
+  private Operator measured(PhysicalPlan plan, Operator operator) {
     PlanProfile profile = context.profile();
-    Operator operator = operator(plan);
     return profile == null ? operator : profile.measured(plan, operator);
   }
 
@@ -82,8 +90,13 @@ final class OperatorFactory {
       case ProjectSet project -> new ProjectSetOperator(project, create(project.input()), scope);
       case Aggregate aggregate ->
           new AggregateOperator(aggregate, create(aggregate.input()), context);
+      case PartialAggregate(var _, IndexScan scan, var aggregation) ->
+          new ScanOperator(scan, aggregation, context.data(), scope, context.profile());
       case PartialAggregate partial ->
-          new ScanOperator(partial, context.data(), scope, context.profile());
+          new PartialAggregateOperator(partial, create(partial.input()), context);
+      case PhysicalPlan.Gather gather -> gather(gather);
+      case PhysicalPlan.Broadcast broadcast ->
+          new BroadcastOperator(measured(broadcast, create(broadcast.input())), broadcast.types());
       case Sort sort -> new SortOperator(sort, create(sort.input()), context);
       case TopN top -> new TopNOperator(top, create(top.input()), context);
       case Limit limit -> new LimitOperator(limit, create(limit.input()), scope);
@@ -109,6 +122,22 @@ final class OperatorFactory {
       case Update update -> new UpdateOperator(update, create(update.input()), context);
       case Delete delete -> new DeleteOperator(delete, create(delete.input()), context);
     };
+  }
+
+  /// The node is to have this operator.
+  void give(PhysicalPlan node, Operator operator) {
+    given.put(node, operator);
+  }
+
+  private Operator gather(PhysicalPlan.Gather plan) {
+    List<BroadcastOperator> broadcasts = new ArrayList<>();
+    for (PhysicalPlan stage : plan.stages().reversed()) {
+      if (stage instanceof HashJoin join) {
+        broadcasts.add((BroadcastOperator) operator(join.right()));
+        give(join.right(), broadcasts.getLast());
+      }
+    }
+    return new GatherOperator(plan, create(plan.input()), broadcasts, context);
   }
 
   private @Nullable ConflictUpdate onConflict(Insert insert) {

@@ -12,7 +12,6 @@ import io.massifdb.expression.SqlType;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
-import io.massifdb.planner.plan.PhysicalPlan.PartialAggregate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -55,13 +54,14 @@ final class ScanOperator implements Operator {
 
   /// Delivers the groups of the scan's rows.
   ScanOperator(
-      PartialAggregate plan,
+      IndexScan plan,
+      ScanAggregation aggregation,
       DataAccess data,
       EvaluationContext context,
       @Nullable PlanProfile profile) {
-    this.plan = plan.input();
-    this.aggregation = plan.aggregation();
-    this.restriction = new ScanRestriction(plan.input(), plan.aggregation());
+    this.plan = plan;
+    this.aggregation = aggregation;
+    this.restriction = new ScanRestriction(plan, aggregation);
     this.data = data;
     this.context = context;
     this.profile = profile;

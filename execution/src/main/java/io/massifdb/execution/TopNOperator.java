@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the first `offset + limit` rows of an order: whenever twice as many have come, it sorts
-/// them and drops the rest.
+/// them and drops the rest. When even those are too many for memory, all go through a sort on disk.
 final class TopNOperator implements Operator {
   private final TopN plan;
   private final List<SortKey> keys;
@@ -18,6 +18,9 @@ final class TopNOperator implements Operator {
   private int[] order = new int[0];
   private int next;
   private int end;
+  private @Nullable ExternalSort overflow;
+  private long toSkip;
+  private long toDeliver;
 
   TopNOperator(TopN plan, Operator input, ExecutionContext context) {
     this.plan = plan;
@@ -45,6 +48,13 @@ final class TopNOperator implements Operator {
     long wanted = limit < 0 || offset + limit < 0 ? Long.MAX_VALUE : offset + limit;
     RowStore rows = collect(wanted);
     store = rows;
+    if (overflow != null) {
+      overflow.finish();
+      context.noteSpill(plan, overflow.spilledBytes());
+      toSkip = offset;
+      toDeliver = wanted - offset;
+      return;
+    }
     order = SortOperator.order(rows, new RowOrder(keys), context);
     next = (int) Math.min(offset, order.length);
     end = (int) Math.min(order.length, wanted);
@@ -60,9 +70,18 @@ final class TopNOperator implements Operator {
         if (wanted == 0) {
           break;
         }
+        if (overflow != null) {
+          overflow.add(batch);
+          continue;
+        }
         rows.append(batch);
-        if (rows.size() >= threshold) {
+        if (rows.size() >= threshold || (isFull(rows) && rows.size() / 2 >= wanted)) {
           rows = shrink(rows, (int) wanted);
+        } else if (isFull(rows)) {
+          overflow = new ExternalSort(plan.types(), new RowOrder(keys), context);
+          rows.close();
+          overflow.add(rows.batch());
+          rows.discard();
         }
       }
       return rows;
@@ -70,6 +89,24 @@ final class TopNOperator implements Operator {
       rows.close();
       throw failure;
     }
+  }
+
+  private boolean isFull(RowStore rows) {
+    return rows.heldBytes() > context.memory().operatorBytes();
+  }
+
+  private @Nullable Batch nextOf(ExternalSort sorted) {
+    for (Batch batch = sorted.next(); batch != null && toDeliver > 0; batch = sorted.next()) {
+      context.evaluation().checkCancelled();
+      int from = (int) Math.min(toSkip, batch.size());
+      int count = (int) Math.min(toDeliver, batch.size() - from);
+      toSkip -= from;
+      toDeliver -= count;
+      if (count > 0) {
+        return batch.part(from, from + count);
+      }
+    }
+    return null;
   }
 
   private RowStore shrink(RowStore rows, int wanted) {
@@ -84,6 +121,9 @@ final class TopNOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
+    if (overflow != null) {
+      return nextOf(overflow);
+    }
     RowStore rows = store;
     if (rows == null || next >= end) {
       return null;
@@ -95,6 +135,10 @@ final class TopNOperator implements Operator {
 
   @Override
   public void close() {
+    if (overflow != null) {
+      overflow.close();
+      overflow = null;
+    }
     if (store != null) {
       store.close();
       store = null;

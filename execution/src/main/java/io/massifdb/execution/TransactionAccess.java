@@ -8,6 +8,7 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.ProgramFailedException;
+import io.massifdb.txnlayer.RangePart;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
@@ -21,10 +22,23 @@ import org.jspecify.annotations.Nullable;
 ///   found out by the commit itself, without a round trip of its own
 /// @param guards true for statements that watch over constraints: what they read is validated at
 ///   commit at every isolation level
-public record TransactionAccess(Transaction transaction, boolean checksAtCommit, boolean guards)
+/// @param flows null = everything runs at the gateway
+public record TransactionAccess(
+    Transaction transaction, boolean checksAtCommit, boolean guards, @Nullable Flows flows)
     implements DataAccess {
   public TransactionAccess(Transaction transaction, boolean checksAtCommit) {
-    this(transaction, checksAtCommit, false);
+    this(transaction, checksAtCommit, false, null);
+  }
+
+  /// Own writes are known to the gateway alone.
+  @Override
+  public @Nullable FlowSet flows(KeySpans spans) {
+    if (flows == null || guards || transaction.hasWrites()) {
+      return null;
+    }
+    List<RangePart> parts = transaction.parts(spans);
+    boolean here = parts.size() == 1 && parts.getFirst().node().equals(flows.self());
+    return here ? null : new FlowSet(flows, transaction, parts);
   }
 
   @Override

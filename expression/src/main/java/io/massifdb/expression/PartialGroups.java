@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /// The groups that one part of a scan has met so far, in the order in which it met them.
-final class PartialGroups {
+public final class PartialGroups {
   /// About how many bytes of memory a state has for each byte of its encoded form.
   private static final int HELD_PER_SENT = 4;
 
@@ -45,7 +45,7 @@ final class PartialGroups {
   private long keyBytes;
   private long bytes;
 
-  PartialGroups(ScanAggregation plan, List<SqlType> rowTypes) {
+  public PartialGroups(ScanAggregation plan, List<SqlType> rowTypes) {
     this.columns = plan.groups().stream().mapToInt(column -> column).toArray();
     this.values = Batch.vectors(plan.groups().stream().map(rowTypes::get).toList(), 16);
     for (ScanAggregation.Call call : plan.calls()) {
@@ -53,7 +53,7 @@ final class PartialGroups {
     }
   }
 
-  void add(Batch batch) {
+  public void add(Batch batch) {
     int[] groups = new int[batch.size()];
     if (columns.length == 0) {
       size = 1;
@@ -88,12 +88,12 @@ final class PartialGroups {
   }
 
   /// About how many bytes the groups take when they are sent.
-  long bytes() {
+  public long bytes() {
     return bytes;
   }
 
   /// All groups, in the form of [ScanAggregation#outputTypes].
-  List<Batch> batches() {
+  public List<Batch> batches() {
     Vector[] output = Arrays.copyOf(values, values.length + calls.size());
     for (int i = 0; i < calls.size(); i++) {
       Accumulator states = calls.get(i).states();

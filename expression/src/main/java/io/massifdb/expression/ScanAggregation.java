@@ -43,6 +43,16 @@ public record ScanAggregation(List<Integer> groups, List<Call> calls) {
     return types;
   }
 
+  public byte[] encode() {
+    ByteWriter out = new ByteWriter(64);
+    writeTo(out);
+    return out.toBytes();
+  }
+
+  public static ScanAggregation decode(byte[] bytes) {
+    return readFrom(new ByteReader(bytes));
+  }
+
   void writeTo(ByteWriter out) {
     writeAll(out, groups);
     out.writeVarint(calls.size());

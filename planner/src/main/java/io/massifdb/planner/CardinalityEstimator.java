@@ -197,7 +197,9 @@ final class CardinalityEstimator {
 
   /// Each part of the scan sends the groups that occur in it; they are taken to be spread evenly.
   private double partialGroups(PartialAggregate partial) {
-    IndexScan scan = partial.input();
+    if (!(partial.input() instanceof IndexScan scan)) {
+      return groups(partial);
+    }
     double rows = rows(scan);
     double parts = Math.ceil(spanRows(scan.index(), scan.spans()) / PART_ROWS);
     double groups = groups(partial);

@@ -75,6 +75,8 @@ final class ColumnOrigins {
       }
       case Window window ->
           column < window.input().columns().size() ? column(window.input(), column) : null;
+      case PhysicalPlan.Gather gather -> column(gather.input(), column);
+      case PhysicalPlan.Broadcast broadcast -> column(broadcast.input(), column);
       case Sort sort -> column(sort.input(), column);
       case TopN top -> column(top.input(), column);
       case Limit limit -> column(limit.input(), column);

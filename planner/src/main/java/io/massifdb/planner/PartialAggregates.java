@@ -31,21 +31,36 @@ final class PartialAggregates {
 
   private final CardinalityEstimator estimator;
   private final boolean allowed;
+  private final Exchanges exchanges;
 
-  PartialAggregates(CardinalityEstimator estimator, boolean allowed) {
+  PartialAggregates(CardinalityEstimator estimator, Exchanges exchanges, boolean allowed) {
+    this.exchanges = exchanges;
     this.estimator = estimator;
     this.allowed = allowed;
   }
 
   /// The plan itself when it has to stay whole.
   PhysicalPlan split(Aggregate plan) {
-    IndexScan scan = allowed && isSplittable(plan) ? scan(plan.input()) : null;
-    if (scan == null) {
+    if (!allowed || !isSplittable(plan)) {
       return plan;
+    }
+    IndexScan scan = scan(plan.input());
+    if (scan == null) {
+      return inFlows(plan);
     }
     PartialAggregate partial = partial(plan, scan);
     return estimator.rows(partial) * GAIN_MIN <= estimator.rows(scan)
         ? merging(plan, partial)
+        : plan;
+  }
+
+  /// With joins below it, the lower phase is more than the program of a scan can do.
+  private PhysicalPlan inFlows(Aggregate plan) {
+    PhysicalPlan rows = exchanges.spread(plan.input());
+    return rows != null
+            && (exchanges.areForced()
+                || estimator.rows(plan) * GAIN_MIN * GAIN_MIN <= estimator.rows(rows))
+        ? merging(plan, new PhysicalPlan.Gather(partial(plan, rows)))
         : plan;
   }
 
@@ -91,7 +106,7 @@ final class PartialAggregates {
         scan.locking());
   }
 
-  private static PartialAggregate partial(Aggregate plan, IndexScan scan) {
+  private static PartialAggregate partial(Aggregate plan, PhysicalPlan rows) {
     List<ScanAggregation.Call> calls = new ArrayList<>();
     for (AggregateCall call : plan.calls()) {
       calls.add(
@@ -99,15 +114,15 @@ final class PartialAggregates {
               call.function(), call.arguments(), call.filterColumn(), call.type()));
     }
     ScanAggregation aggregation = new ScanAggregation(plan.groups(), calls);
-    List<SqlType> types = aggregation.outputTypes(scan.types());
+    List<SqlType> types = aggregation.outputTypes(rows.types());
     List<OutputColumn> columns = new ArrayList<>();
     for (int i = 0; i < types.size(); i++) {
       columns.add(new OutputColumn(plan.columns().get(i).name(), types.get(i)));
     }
-    return new PartialAggregate(columns, scan, aggregation);
+    return new PartialAggregate(columns, rows, aggregation);
   }
 
-  private static Aggregate merging(Aggregate plan, PartialAggregate partial) {
+  private static Aggregate merging(Aggregate plan, PhysicalPlan partial) {
     int groups = plan.groups().size();
     List<AggregateCall> calls = new ArrayList<>();
     for (AggregateCall call : plan.calls()) {

@@ -6,8 +6,9 @@ import java.util.Set;
 ///
 /// @param joinReorderLimit up to so many relations a join is ordered by the bushy search; above it
 ///   greedily
+/// @param flowRowsMin a scan of fewer rows gets no flows; 0 asks for them whatever they cost
 
-public record PlannerSettings(int joinReorderLimit, Set<Technique> forbidden) {
+public record PlannerSettings(int joinReorderLimit, int flowRowsMin, Set<Technique> forbidden) {
   public static final PlannerSettings DEFAULT = without();
 
   public PlannerSettings {
@@ -15,7 +16,7 @@ public record PlannerSettings(int joinReorderLimit, Set<Technique> forbidden) {
   }
 
   public static PlannerSettings without(Technique... forbidden) {
-    return new PlannerSettings(8, Set.of(forbidden));
+    return new PlannerSettings(8, 10_000, Set.of(forbidden));
   }
 
   boolean allows(Technique technique) {

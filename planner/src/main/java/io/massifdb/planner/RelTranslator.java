@@ -58,6 +58,7 @@ final class RelTranslator {
   private final JoinTranslator joins;
   private final CardinalityEstimator estimator;
   private final PartialAggregates phases;
+  private final Exchanges exchanges;
 
   RelTranslator(
       RexTranslator rex, Leaves leaves, CardinalityEstimator estimator, PlannerSettings settings) {
@@ -65,7 +66,9 @@ final class RelTranslator {
     this.leaves = leaves;
     this.estimator = estimator;
     this.joins = new JoinTranslator(this, leaves, estimator, settings);
-    this.phases = new PartialAggregates(estimator, settings.allows(Technique.PARTIAL_AGGREGATE));
+    this.exchanges = new Exchanges(estimator, settings);
+    this.phases =
+        new PartialAggregates(estimator, exchanges, settings.allows(Technique.PARTIAL_AGGREGATE));
   }
 
   /// The whole node, its columns in order and under their names. A literal whose type nobody said
@@ -431,12 +434,14 @@ final class RelTranslator {
     FirstRows first =
         new FirstRows(keys, sort.fetch == null ? FirstRows.MANY : count(sort.fetch), offset);
     if (sort.fetch != null) {
-      return filtered(first(sort.getInput(), carried, pushed, first), above);
+      Piece some = first(sort.getInput(), carried, pushed, first);
+      return filtered(
+          new Piece(exchanges.sorted(some.plan()), some.positions(), some.rows()), above);
     }
     Piece input = translate(sort.getInput(), withColumns(carried, first.values()), pushed);
     PhysicalPlan plan =
         SortPlans.create(input.plan(), first.map(input::map).sortKeys(), null, offset);
-    return filtered(new Piece(plan, input.positions(), input.rows()), above);
+    return filtered(new Piece(exchanges.sorted(plan), input.positions(), input.rows()), above);
   }
 
   private Expression count(RexNode node) {

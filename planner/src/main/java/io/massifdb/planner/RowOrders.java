@@ -20,6 +20,7 @@ final class RowOrders {
       case IndexScan scan -> scan.equals(SortPlans.ordered(scan, keys));
       case Sort sort ->
           keys.size() <= sort.keys().size() && keys.equals(sort.keys().subList(0, keys.size()));
+      case PhysicalPlan.Gather(Sort sort) -> has(sort, keys);
       case Compute compute -> computed(compute, keys);
       // Left rows without a partner come behind the others of their batch.
       case MergeJoin join when join.kind() != JoinKind.LEFT ->

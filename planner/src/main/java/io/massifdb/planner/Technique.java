@@ -17,6 +17,8 @@ public enum Technique {
   DECORRELATION,
   /// Ranges aggregate their rows before they answer.
   PARTIAL_AGGREGATE,
+  /// Joins, sorts and aggregations run on the nodes of a large scan.
+  FLOWS,
   /// Plain queries become algebra in one walk; else all go through Calcite's validator.
   DIRECT_BINDING;
 

@@ -240,6 +240,11 @@ public final class NodeProcess implements AutoCloseable {
     return failure.join();
   }
 
+  /** Null until it is a member of a cluster. */
+  public @Nullable Node node() {
+    return node;
+  }
+
   public NodeId nodeId() {
     return ready.join();
   }

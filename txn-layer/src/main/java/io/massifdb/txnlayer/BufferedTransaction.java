@@ -2,13 +2,17 @@ package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.txnlayer.routing.RangeLocation;
 import io.massifdb.txnlayer.routing.RequestCost;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -84,8 +88,8 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public void observe(@Nullable Consumer<RequestCost> observer) {
+    state.gateway.sender().observe(state.id(), state.observer, observer);
     state.observer = observer;
-    state.gateway.sender().observe(state.id(), observer);
   }
 
   @Override
@@ -146,6 +150,23 @@ final class BufferedTransaction implements Transaction {
   @Override
   public void lock(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy) {
     points.get(keys, lock, waitPolicy, false);
+  }
+
+  @Override
+  public List<RangePart> parts(KeySpans spans) {
+    List<RangePart> parts = new ArrayList<>();
+    Key end = spans.hull().end();
+    for (KeySpans rest = spans; rest != null; ) {
+      RangeLocation range = state.locate(rest.hull().start());
+      KeySpan span = range.descriptor().span();
+      parts.add(
+          new RangePart(
+              Objects.requireNonNull(rest.within(span)),
+              range.descriptor().id(),
+              Objects.requireNonNullElse(range.leaseholder(), state.gateway.self())));
+      rest = span.end().compareTo(end) < 0 ? rest.within(new KeySpan(span.end(), end)) : null;
+    }
+    return parts;
   }
 
   @Override

@@ -68,6 +68,11 @@ public final class GatewayTransactions implements TransactionCoordinator {
   }
 
   @Override
+  public Transaction borrow(TransactionHeader lent) {
+    return new BufferedTransaction(new TransactionState(gateway, lent));
+  }
+
+  @Override
   public Fate fate(TransactionToken token) {
     TransactionHeader header =
         new TransactionHeader(token.id(), token.anchor(), gateway.self(), token.id().begin());

@@ -2,6 +2,7 @@ package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
@@ -94,6 +95,9 @@ public interface Transaction {
 
   /** Locks keys, absent ones too, without reading them. */
   void lock(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy);
+
+  /** The spans range by range, in key order, as far as this gateway knows the ranges. */
+  List<RangePart> parts(KeySpans spans);
 
   /** Counts spans that another node read for this transaction at {@link #readTimestamp}. */
   void addReads(List<KeySpan> spans, boolean guard);

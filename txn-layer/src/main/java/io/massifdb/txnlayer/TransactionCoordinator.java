@@ -1,6 +1,7 @@
 package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
 import java.util.function.LongUnaryOperator;
 
 /** Begins transactions at this gateway. Thread-safe. */
@@ -29,4 +30,11 @@ public interface TransactionCoordinator {
 
   /** A fresh timestamp: "now" for {@code now()}, expiry and TTL. */
   Timestamp now();
+
+  /**
+   * Reads for a transaction of any gateway that has written nothing, at its snapshot. That one
+   * counts the spans ({@link Transaction#addReads}) and ends the transaction: what is returned is
+   * neither committed nor rolled back.
+   */
+  Transaction borrow(TransactionHeader lent);
 }

@@ -3,6 +3,7 @@ package io.massifdb.txnlayer;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
@@ -11,8 +12,10 @@ import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.txnlayer.routing.Cancellation;
 import io.massifdb.txnlayer.routing.Deadline;
+import io.massifdb.txnlayer.routing.RangeLocation;
 import io.massifdb.txnlayer.routing.RequestCost;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
+import io.massifdb.txnlayer.routing.RoutingUnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,6 +32,10 @@ final class TransactionState {
   private static final int LOCKED_MAX = 10_000;
 
   final Gateway gateway;
+
+  /** The node that knows whether the transaction is alive. */
+  private NodeId home;
+
   final IsolationLevel isolation;
   final boolean readOnly;
   final WriteBuffer buffer = new WriteBuffer();
@@ -76,6 +83,7 @@ final class TransactionState {
 
   TransactionState(Gateway gateway, IsolationLevel isolation, boolean readOnly) {
     this.gateway = gateway;
+    this.home = gateway.self();
     this.isolation = isolation;
     this.readOnly = readOnly;
     this.reads = new ReadSpans(gateway.limits().readSpansMax());
@@ -87,6 +95,23 @@ final class TransactionState {
     this.id = id;
     this.snapshot = snapshot;
     gateway.registry().register(id, snapshot);
+  }
+
+  /** Reads in the name of a transaction that lives, and is registered, at its own gateway. */
+  TransactionState(Gateway gateway, TransactionHeader lent) {
+    this(gateway, IsolationLevel.SERIALIZABLE, true);
+    this.id = lent.id();
+    this.snapshot = lent.readTimestamp();
+    this.home = lent.gateway();
+  }
+
+  RangeLocation locate(Key key) {
+    try {
+      return gateway.sender().locate(key, deadline(), cancellation);
+    } catch (RoutingUnavailableException e) {
+      failIfCancelled();
+      throw new TransactionUnavailableException(String.valueOf(e.getMessage()));
+    }
   }
 
   @Nullable TransactionId idIfBegun() {
@@ -172,14 +197,14 @@ final class TransactionState {
 
   /** {@code position}: own writes up to it are seen. */
   TransactionHeader header(int position) {
-    return new TransactionHeader(id(), anchor(), gateway.self(), snapshot(), position);
+    return new TransactionHeader(id(), anchor(), home, snapshot(), position);
   }
 
   /** For what needs no particular S: draws nothing. */
   TransactionHeader lastHeader() {
     TransactionId own = id();
     Timestamp last = snapshot;
-    return new TransactionHeader(own, anchor(), gateway.self(), last == null ? own.begin() : last);
+    return new TransactionHeader(own, anchor(), home, last == null ? own.begin() : last);
   }
 
   /** Where the record is or will be. */

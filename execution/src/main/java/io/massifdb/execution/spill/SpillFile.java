@@ -22,7 +22,7 @@ public final class SpillFile implements AutoCloseable {
   private final String name;
   private final AppendFile file;
   private final List<SqlType> types;
-  private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+  private ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
   private long written;
   private long rows;
   private boolean closed;
@@ -82,6 +82,12 @@ public final class SpillFile implements AutoCloseable {
     } catch (IOException e) {
       throw SpillSpace.failed(e);
     }
+  }
+
+  /// Gives the buffer up: a sort may have thousands of finished runs.
+  public void finish() {
+    flush();
+    buffer = ByteBuffer.allocate(0);
   }
 
   /// Reads from the beginning all that was appended before.

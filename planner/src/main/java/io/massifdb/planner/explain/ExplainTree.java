@@ -94,10 +94,15 @@ final class ExplainTree {
       case Compute compute -> compute.projections() == null ? "Filter" : "Project";
       case ProjectSet _ -> "ProjectSet";
       case Aggregate aggregate ->
-          (aggregate.input() instanceof PartialAggregate ? "Finalize " : "")
+          (aggregate.input() instanceof PartialAggregate
+                      || aggregate.input() instanceof PhysicalPlan.Gather(PartialAggregate _)
+                  ? "Finalize "
+                  : "")
               + grouping(aggregate.groups(), aggregate.calls());
       case PartialAggregate(var _, var _, ScanAggregation aggregation) ->
           "Partial " + grouping(aggregation.groups(), aggregation.calls());
+      case PhysicalPlan.Gather gather -> gather.input() instanceof Sort ? "Gather Merge" : "Gather";
+      case PhysicalPlan.Broadcast _ -> "Broadcast";
       case Sort _ -> "Sort";
       case TopN _ -> "Top-N Sort";
       case Limit _ -> "Limit";

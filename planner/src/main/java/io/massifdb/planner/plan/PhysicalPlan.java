@@ -212,7 +212,10 @@ public sealed interface PhysicalPlan {
   /// The lower phase of an aggregation, which runs beside the data: the ranges send groups in place
   /// of the scan's rows, each group once for each part of the scan in which it occurs. The
   /// [Aggregate] above merges them. Output: the columns of the group, then a state for each call.
-  record PartialAggregate(List<OutputColumn> columns, IndexScan input, ScanAggregation aggregation)
+  ///
+  /// @param input a scan, in whose program it runs, or anything else below a [Gather]
+  record PartialAggregate(
+      List<OutputColumn> columns, PhysicalPlan input, ScanAggregation aggregation)
       implements Unary {
     public PartialAggregate {
       columns = List.copyOf(columns);
@@ -424,6 +427,38 @@ public sealed interface PhysicalPlan {
   record WorkingTable(List<OutputColumn> columns, String name) implements Leaf {
     public WorkingTable {
       columns = List.copyOf(columns);
+    }
+  }
+
+  // ---- exchanges
+
+  /// Runs its input once for each range of the scan at its bottom, at the same time and on the
+  /// nodes of the ranges. Delivers their rows one range after the other; those of a [Sort] merged.
+  ///
+  /// @param input a [Sort], [TopN] or [PartialAggregate] of rows in [Distribution#SPANS]
+  record Gather(Unary input) implements Unary {
+    public Gather {
+      if (Distribution.of(input.input()) != Distribution.SPANS) {
+        throw new AssertionError("not spread over ranges: " + input);
+      }
+    }
+
+    @Override
+    public List<OutputColumn> columns() {
+      return input.columns();
+    }
+
+    /// What runs at the ranges, from the input down to the scan.
+    public List<PhysicalPlan> stages() {
+      return Distribution.stages(input);
+    }
+  }
+
+  /// Rows that the gateway computes once and gives to each run of the [Gather] above.
+  record Broadcast(PhysicalPlan input) implements Unary {
+    @Override
+    public List<OutputColumn> columns() {
+      return input.columns();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.massifdb.server.node;
 
+import io.massifdb.execution.Flows;
 import io.massifdb.execution.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.ScanProgramEvaluator;
@@ -236,6 +237,7 @@ public final class Node implements ClusterService, AutoCloseable {
     transport.register(Channel.TRANSACTION_STATUS, liveTransactions.handler());
     transport.register(Channel.STATUS, status.handler());
     transport.register(Channel.BACKENDS, backends.handler());
+    transport.register(Channel.FLOW, services.flows().handler());
     transport.register(Channel.CATALOG, this::serveCatalog);
     transport.register(Channel.NOTIFICATIONS, (_, _, _) -> services.notifications().look());
   }
@@ -292,6 +294,7 @@ public final class Node implements ClusterService, AutoCloseable {
         metrics,
         memory,
         spill,
+        new Flows(seams.transport(), seams.clock(), seams.scheduler(), transactions, memory, spill),
         seams.clock(),
         seams.random().split("sql"));
   }
@@ -343,6 +346,7 @@ public final class Node implements ClusterService, AutoCloseable {
     statistics.close();
     indexJobs.close();
     services.notifications().close();
+    services.flows().close();
     allocator.close();
     dropped.close();
     catalog.close();

@@ -418,7 +418,7 @@ final class SchemaRunner {
     transaction.touch(Set.of(tableId), session::checkCancelled);
     transaction.open().beginStatement();
     return !IndexBackfill.hasRows(
-        new TransactionAccess(transaction.open(), false, true),
+        new TransactionAccess(transaction.open(), false, true, null),
         catalog.table(tableId).orElseThrow());
   }
 
@@ -507,7 +507,7 @@ final class SchemaRunner {
     transaction.open().beginStatement();
     var _ =
         IndexBackfill.runAll(
-            new TransactionAccess(transaction.open(), false, true),
+            new TransactionAccess(transaction.open(), false, true, null),
             table,
             table.findIndex(index.indexId()).orElseThrow(),
             ownStatements.evaluation());

@@ -112,7 +112,10 @@ final class SessionPlans {
         forbidden.add(technique);
       }
     }
-    return new PlannerSettings(Integer.parseInt(settings.get("join_reorder_limit")), forbidden);
+    return new PlannerSettings(
+        Integer.parseInt(settings.get("join_reorder_limit")),
+        Integer.parseInt(settings.get("flow_min_rows")),
+        forbidden);
   }
 
   private PlannedStatement plan(

@@ -208,6 +208,14 @@ record SettingDefinition(
         null,
         "Plain queries may become algebra in one walk");
     define(
+        "enable_flows",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "Joins, sorts and aggregations may run on the nodes of a scan");
+    define("flow_min_rows", Kind.INTEGER, "10000", false, null, "Scans of fewer rows get no flows");
+    define(
         "auto_parameterize",
         Kind.BOOLEAN,
         "on",

@@ -1,5 +1,6 @@
 package io.massifdb.server.session;
 
+import io.massifdb.execution.Flows;
 import io.massifdb.execution.MemoryPool;
 import io.massifdb.execution.RowIdSource;
 import io.massifdb.execution.spill.SpillSpace;
@@ -32,5 +33,6 @@ public record SqlServices(
     Metrics metrics,
     MemoryPool memory,
     SpillSpace spill,
+    Flows flows,
     Clock clock,
     RandomSource random) {}

@@ -494,7 +494,7 @@ final class StatementRunner {
       EvaluationContext evaluation, @Nullable PlanProfile profile, boolean guards) {
     boolean alone = transaction.status() == SessionTransaction.Status.IMPLICIT;
     return new ExecutionContext(
-        new TransactionAccess(transaction.open(), alone, guards),
+        new TransactionAccess(transaction.open(), alone, guards, services.flows()),
         evaluation,
         memoryBudget(),
         services.spill(),

@@ -4,7 +4,6 @@ import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.MemoryBudget;
 import io.massifdb.execution.MemoryPool;
-import io.massifdb.execution.ReferenceEvents;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.spill.SpillSpace;
@@ -22,8 +21,6 @@ import io.massifdb.planner.statistics.StatisticsSample;
 import io.massifdb.planner.statistics.TableStatistics;
 import io.massifdb.sqlfrontend.catalog.SchemaState;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
-import io.massifdb.sqlfrontend.system.SystemContext;
-import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionCoordinator;
@@ -93,23 +90,10 @@ public final class TableSampler {
   }
 
   private ExecutionContext context(Transaction reader) {
-    return new ExecutionContext(
+    return ExecutionContext.withoutSession(
         new TransactionAccess(reader, false),
         EvaluationContext.NONE,
         new MemoryBudget(MemoryBudget.DEFAULT_BYTES, MemoryBudget.DEFAULT_BYTES, memory),
-        spill,
-        TableSampler::noRowIds,
-        SystemTables.standard(),
-        TableSampler::noSystemTables,
-        null,
-        new ReferenceEvents());
-  }
-
-  private static long noRowIds() {
-    throw new AssertionError("reading a table makes no rows");
-  }
-
-  private static SystemContext noSystemTables() {
-    throw new AssertionError("reading a table asks no system table");
+        spill);
   }
 }

@@ -1,13 +1,11 @@
 package io.massifdb.server.embedded;
 
+import static io.massifdb.server.embedded.TestCluster.rows;
 import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,28 +21,13 @@ class AggregatesBesideDataTest {
 
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
 
-  private static List<String> ask(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet result = statement.executeQuery(sql)) {
-      List<String> rows = new ArrayList<>();
-      while (result.next()) {
-        StringBuilder row = new StringBuilder();
-        for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
-          row.append(i == 1 ? "" : "|").append(result.getString(i));
-        }
-        rows.add(row.toString());
-      }
-      return rows;
-    }
-  }
-
   private static void check(Connection connection) throws SQLException {
     for (String query : QUERIES) {
-      assertThat(ask(connection, "EXPLAIN " + query)).anyMatch(line -> line.contains("Partial"));
-      List<String> found = ask(connection, query);
+      assertThat(rows(connection, "EXPLAIN " + query)).anyMatch(line -> line.contains("Partial"));
+      List<String> found = rows(connection, query);
       run(connection, "SET enable_partialaggregate = off");
-      assertThat(ask(connection, "EXPLAIN " + query)).noneMatch(line -> line.contains("Partial"));
-      assertThat(found).as(query).isEqualTo(ask(connection, query));
+      assertThat(rows(connection, "EXPLAIN " + query)).noneMatch(line -> line.contains("Partial"));
+      assertThat(found).as(query).isEqualTo(rows(connection, query));
       run(connection, "RESET enable_partialaggregate");
     }
   }
@@ -63,7 +46,7 @@ class AggregatesBesideDataTest {
       run(one, "ALTER TABLE parts SPLIT AT VALUES (200), (400), (600), (800)");
       check(one);
       check(two);
-      assertThat(ask(two, "EXPLAIN ANALYZE SELECT count(*) FROM parts"))
+      assertThat(rows(two, "EXPLAIN ANALYZE SELECT count(*) FROM parts"))
           .as("one row from each range")
           .anyMatch(line -> line.contains("Partial Aggregate") && line.contains("rows=5 loops=1)"))
           .anyMatch(line -> line.contains("Table Scan") && line.contains("rows=1000 loops=1)"));
@@ -81,10 +64,10 @@ class AggregatesBesideDataTest {
       run(one, "DELETE FROM own WHERE id <= 10");
       run(one, "UPDATE own SET g = 7 WHERE id = 60");
       String query = "SELECT g, count(*) FROM own GROUP BY g ORDER BY g";
-      assertThat(ask(one, "EXPLAIN " + query)).anyMatch(line -> line.contains("Partial"));
-      assertThat(ask(one, query)).containsExactly("0|44", "1|45", "7|2", "null|1");
+      assertThat(rows(one, "EXPLAIN " + query)).anyMatch(line -> line.contains("Partial"));
+      assertThat(rows(one, query)).containsExactly("0|44", "1|45", "7|2", "null|1");
       one.rollback();
-      assertThat(ask(one, query)).containsExactly("0|50", "1|50");
+      assertThat(rows(one, query)).containsExactly("0|50", "1|50");
       one.rollback();
     }
   }

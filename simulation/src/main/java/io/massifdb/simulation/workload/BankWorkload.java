@@ -165,7 +165,7 @@ final class BankWorkload implements Workload {
                     .forEach(row -> balances.put(row.getFirst().intValue(), row.get(1)));
               }
               actor
-                  .numbers("SELECT id, source, target, amount FROM transfers")
+                  .numbers("SELECT id, source, target, amount FROM transfers" + inFlows(actor))
                   .forEach(row ->
                       transfers.add(
                           new Transfer(
@@ -185,4 +185,13 @@ final class BankWorkload implements Workload {
 
   @Override
   public void judge() {}
+
+  /** Sometimes an order that the nodes of the ranges are to produce. */
+  private static String inFlows(Actor actor) {
+    if (actor.random().chance(0.7)) {
+      return "";
+    }
+    actor.expectTag("SET", "SET LOCAL flow_min_rows = 0");
+    return " ORDER BY amount";
+  }
 }

@@ -130,6 +130,9 @@ public final class Fuzz implements Callable<Integer> {
     SchemaGenerator schema = new SchemaGenerator(Choices.of(seed, batch * 1000L));
     Tree.Listed script = schema.script();
     self.create(script, timeZone(batch));
+    if (batch % 2 == 1) {
+      self.spread(schema.tables());
+    }
     for (int i = 0; i < CASES_PER_BATCH && run < queries; i++, run++) {
       Choices choices = Choices.of(seed, batch * 1000L + i + 1);
       QueryGenerator generator = new QueryGenerator(choices, dialect, schema.tables(), false);

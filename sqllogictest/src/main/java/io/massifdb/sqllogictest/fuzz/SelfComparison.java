@@ -26,6 +26,7 @@ final class SelfComparison implements AutoCloseable {
           List.of("enable_decorrelation"),
           List.of("enable_partialaggregate"),
           List.of("enable_directbinding"),
+          List.of("enable_flows"),
           List.of(
               "enable_hashjoin",
               "enable_mergejoin",
@@ -47,6 +48,13 @@ final class SelfComparison implements AutoCloseable {
     server.clear(timeZone);
     schema.items().forEach(statement -> server.run(statement.text()));
     server.run("ANALYZE");
+  }
+
+  /** From now on queries run in flows wherever they can. */
+  void spread(List<TableModel> tables) {
+    tables.forEach(
+        table -> server.run("ALTER TABLE " + table.name() + " SPLIT AT VALUES (3), (7)"));
+    server.run("SET flow_min_rows = 0");
   }
 
   Optional<Finding> metamorphosis(Metamorphosis way, Case parts) {

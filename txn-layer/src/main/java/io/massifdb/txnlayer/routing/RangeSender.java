@@ -57,7 +57,8 @@ public final class RangeSender implements KvSender {
   private final RangeDirectory directory;
   private final Fanout fanout;
   private final Backoff.Source backoffs;
-  private final Map<TransactionId, Consumer<RequestCost>> observers = new ConcurrentHashMap<>();
+  private final Map<TransactionId, List<Consumer<RequestCost>>> observers =
+      new ConcurrentHashMap<>();
 
   public RangeSender(
       NodeId self,
@@ -84,13 +85,22 @@ public final class RangeSender implements KvSender {
     return self.equals(cache.system().leaseholder());
   }
 
-  /** Has the cost of each try for a transaction told; null ends that. */
-  public void observe(TransactionId transaction, @Nullable Consumer<RequestCost> observer) {
-    if (observer == null) {
-      observers.remove(transaction);
-    } else {
-      observers.put(transaction, observer);
-    }
+  /** Replaces one of those who are told the cost of each try for a transaction; null is nobody. */
+  public void observe(
+      TransactionId transaction,
+      @Nullable Consumer<RequestCost> leaving,
+      @Nullable Consumer<RequestCost> coming) {
+    observers.compute(
+        transaction,
+        (_, before) -> {
+          List<Consumer<RequestCost>> all =
+              before == null ? new ArrayList<>() : new ArrayList<>(before);
+          all.remove(leaving);
+          if (coming != null) {
+            all.add(coming);
+          }
+          return all.isEmpty() ? null : all;
+        });
   }
 
   Backoff backoff() {
@@ -328,9 +338,11 @@ public final class RangeSender implements KvSender {
           new BatchRequest(
               range.id(), range.epoch(), transaction, requests, Math.max(1, wait.toMillis()));
       BatchResult result = client.send(node, batch, wait.plus(REPLY_MARGIN));
-      Consumer<RequestCost> observer = transaction == null ? null : observers.get(transaction.id());
-      if (observer != null) {
-        observer.accept(RequestCost.OfRange.of(node, batch, result));
+      List<Consumer<RequestCost>> watching =
+          transaction == null ? null : observers.get(transaction.id());
+      if (watching != null) {
+        RequestCost cost = RequestCost.OfRange.of(node, batch, result);
+        watching.forEach(observer -> observer.accept(cost));
       }
       waitedInRange = false;
       boolean servedHere = readsHere && node.equals(self);

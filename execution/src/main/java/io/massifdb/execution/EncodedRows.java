@@ -1,0 +1,32 @@
+package io.massifdb.execution;
+
+import io.massifdb.expression.Batch;
+import io.massifdb.expression.BatchCodec;
+/// Batches as they travel between nodes, read as rows.
+import io.massifdb.expression.SqlType;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+final class EncodedRows implements Operator {
+  private final List<byte[]> batches;
+  private final List<SqlType> types;
+  private int next;
+
+  EncodedRows(List<byte[]> batches, List<SqlType> types) {
+    this.batches = batches;
+    this.types = types;
+  }
+
+  @Override
+  public void open() {
+    next = 0;
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    return next < batches.size() ? BatchCodec.decode(batches.get(next++), types) : null;
+  }
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,93 @@
+package io.massifdb.execution;
+
+import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.expression.Batch;
+import io.massifdb.expression.BatchCodec;
+/// One run of a [Fragment] for a gateway. [#run] has a thread of its own; the rest is thread-safe.
+import io.massifdb.expression.EvaluationContext;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.routing.RequestCost;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+final class Flow {
+  private static final Logger LOG = LoggerFactory.getLogger(Flow.class);
+
+  final FlowOutbox outbox;
+
+  /// When the gateway last said something.
+  volatile long heardNanos;
+
+  private final FlowRequest.Open task;
+  private final Transaction reader;
+  private final AtomicLong lockWaitNanos = new AtomicLong();
+  private volatile boolean stopped;
+
+  private final EvaluationContext evaluation =
+      new EvaluationContext() {
+        @Override
+        public void checkCancelled() {
+          if (stopped) {
+            throw new SqlException(SqlState.QUERY_CANCELED, "the flow was closed");
+          }
+        }
+      };
+
+  Flow(FlowRequest.Open task, Transaction reader) {
+    this.task = task;
+    this.reader = reader;
+    this.outbox = new FlowOutbox(task.creditBytes());
+  }
+
+  void run(MemoryPool memory, SpillSpace spill, Clock clock) {
+    MemoryBudget budget = new MemoryBudget(task.operatorBytes(), task.limitBytes(), memory);
+    PlanProfile profile = task.measured() ? new PlanProfile(clock::monotonicNanos) : null;
+    ExecutionContext context =
+        ExecutionContext.withoutSession(
+                new TransactionAccess(reader, false), evaluation, budget, spill)
+            .withProfile(profile);
+    try {
+      reader.observe(profile == null ? null : this::note);
+      Fragment fragment = FragmentCodec.decode(task.fragment());
+      produce(fragment.over(task.spans(), context));
+      outbox.finish(profile == null ? List.of() : fragment.efforts(profile), lockWaitNanos.get());
+    } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+      LOG.debug("a flow is left to its gateway", e);
+      outbox.fail();
+    } catch (AssertionError e) {
+      outbox.fail();
+      throw e;
+    } finally {
+      reader.observe(null);
+      budget.release(budget.usedBytes());
+    }
+  }
+
+  private void produce(Operator rows) {
+    try (rows) {
+      rows.open();
+      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+        outbox.add(BatchCodec.encode(batch));
+        evaluation.checkCancelled();
+      }
+    }
+  }
+
+  /// Other flows of the transaction on this node are heard too.
+  private void note(RequestCost cost) {
+    if (cost instanceof RequestCost.OfRange request && task.spans().contains(request.key())) {
+      lockWaitNanos.addAndGet(cost.waits().lockNanos());
+    }
+  }
+
+  void stop() {
+    stopped = true;
+    outbox.fail();
+    reader.cancel();
+  }
+}

@@ -1,0 +1,37 @@
+package io.massifdb.execution;
+
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.Timestamp;
+/// What a gateway says to a flow.
+import io.massifdb.kvapi.TransactionId;
+
+record FlowRequest(Id flow, Action action) {
+  /// Unique in the cluster and for ever, as transactions are.
+  record Id(TransactionId transaction, long number) {}
+
+  sealed interface Action {}
+
+  /// Starts it.
+  ///
+  /// @param creditBytes it stops when so many wait to be pulled
+  /// @param operatorBytes with `limitBytes` its [MemoryBudget]
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Open(
+      Timestamp snapshot,
+      byte[] fragment,
+      KeySpans spans,
+      int creditBytes,
+      long operatorBytes,
+      long limitBytes,
+      boolean measured)
+      implements Action {}
+
+  /// Asks for the [FlowFrame] of this number, from 0 on; taking it gives the credit back.
+  record Pull(int frame) implements Action {}
+
+  /// Its turn will come.
+  record Keep() implements Action {}
+
+  /// Nobody wants more.
+  record Close() implements Action {}
+}

@@ -1,0 +1,191 @@
+package io.massifdb.server.embedded;
+
+import static io.massifdb.server.embedded.TestCluster.rows;
+import static io.massifdb.server.embedded.TestCluster.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.massifdb.server.NodeProcess;
+import io.massifdb.server.session.SqlServices;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Joins, sorts and aggregations on the nodes of the ranges, beside what the gateway alone answers.
+ */
+class FlowsTest {
+  private static final String SORTED = "SELECT id, s FROM facts ORDER BY s";
+
+  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
+
+  @BeforeAll
+  static void fill() throws SQLException {
+    try (Connection one = CLUSTER.connect(0)) {
+      run(
+          one,
+          "CREATE TYPE mood AS ENUM ('z', 'a')",
+          "CREATE TABLE facts (id int PRIMARY KEY, k int, n numeric, s text)",
+          "CREATE TABLE kinds (k int, m mood, at timestamptz)",
+          "INSERT INTO facts SELECT i, nullif(i % 101, 7), i * 0.25, md5((i / 2)::text) FROM"
+              + " generate_series(1, 30000) i",
+          "INSERT INTO kinds SELECT i % 80, (ARRAY['z', 'a'])[1 + i % 2]::mood, to_timestamp(i *"
+              + " 3600) FROM generate_series(1, 100) i",
+          "ALTER TABLE facts SPLIT AT VALUES (100), (10000), (20000), (40000)",
+          "ANALYZE");
+    }
+    try (Connection two = CLUSTER.connect(1)) {
+      run(two, "ANALYZE");
+    }
+  }
+
+  @AfterEach
+  void nothingIsLeft() throws InterruptedException {
+    for (NodeProcess node : CLUSTER.running().nodes()) {
+      SqlServices services = Objects.requireNonNull(node.node()).services();
+      for (int i = 0; i < 300 && services.flows().size() + services.memory().usedBytes() > 0; i++) {
+        Thread.sleep(10);
+      }
+      assertThat(services.flows().size()).isZero();
+      assertThat(services.memory().usedBytes()).isZero();
+    }
+  }
+
+  private static Connection forcing(int node) throws SQLException {
+    Connection connection = CLUSTER.connect(node);
+    run(
+        connection,
+        "SET flow_min_rows = 0",
+        "SET enable_lookupjoin = off",
+        "SET TIME ZONE 'Asia/Tokyo'",
+        "SELECT count(*) FROM facts");
+    return connection;
+  }
+
+  private static String compare(Connection connection, String query) throws SQLException {
+    List<String> found = rows(connection, query);
+    String plan = String.join("\n", rows(connection, "EXPLAIN ANALYZE " + query));
+    run(connection, "SET enable_flows = off");
+    assertThat(rows(connection, "EXPLAIN " + query)).noneMatch(line -> line.contains("Gather"));
+    assertThat(found).isEqualTo(rows(connection, query));
+    run(connection, "RESET enable_flows");
+    return plan;
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        SORTED,
+        "SELECT id FROM facts ORDER BY k DESC, n LIMIT 5 OFFSET 400",
+        "SELECT count(*) FROM facts JOIN kinds USING (k)",
+        "SELECT count(*), sum(n) FROM facts JOIN kinds USING (k) WHERE s LIKE '%x%' OR n < 0 OR n +"
+            + " 1 < 0 OR n * 2 < 0",
+        "SELECT m, count(*), avg(n), min(s) FROM facts LEFT JOIN kinds USING (k) GROUP BY m ORDER"
+            + " BY m",
+        "SELECT max(n) FROM facts f WHERE NOT EXISTS (SELECT FROM kinds WHERE k = f.k)",
+        "SELECT id, b.m FROM facts f LEFT JOIN kinds a USING (k) LEFT JOIN kinds b ON b.k = f.id %"
+            + " 90 AND a.at < now() ORDER BY 2, 1 LIMIT 9"
+      })
+  void answersAreThoseOfTheGateway(String query) throws SQLException {
+    for (int node = 0; node < 2; node++) {
+      try (Connection connection = forcing(node)) {
+        assertThat(compare(connection, query))
+            .contains("Gather")
+            .doesNotContain("never")
+            .containsPattern("on facts.*loops=5");
+      }
+    }
+  }
+
+  @Test
+  void largeScansGetFlowsUnasked() throws SQLException {
+    try (Connection one = CLUSTER.connect(0)) {
+      assertThat(compare(one, SORTED)).contains("Gather Merge");
+      assertThat(compare(one, "SELECT k FROM kinds ORDER BY at")).doesNotContain("Gather");
+    }
+  }
+
+  @Test
+  void whatDependsOnTheSessionStaysWithIt() throws SQLException {
+    try (Connection one = forcing(0)) {
+      assertThat(compare(one, "SELECT max(s || at::text) FROM facts JOIN kinds USING (k)"))
+          .doesNotContain("Gather");
+    }
+  }
+
+  @Test
+  void aBroadcastThatTurnsOutLargeIsJoinedAtTheGateway() throws SQLException {
+    try (Connection one = forcing(0)) {
+      assertThat(
+              compare(
+                  one,
+                  "SELECT count(w) FROM facts LEFT JOIN (SELECT i, repeat('x', 3000) || i AS w FROM"
+                      + " generate_series(1, 4000) i) g ON i = id"))
+          .contains("Broadcast")
+          .containsPattern("on facts.*loops=1");
+    }
+  }
+
+  @Test
+  void ownWritesAreSeen() throws SQLException {
+    try (Connection one = forcing(1)) {
+      run(one, "BEGIN", "INSERT INTO facts VALUES (50000, 1, 1, '')");
+      assertThat(rows(one, SORTED + " LIMIT 1")).containsExactly("50000|");
+    }
+  }
+
+  @Test
+  void whatFlowsReadIsValidatedAtTheCommit() throws SQLException {
+    try (Connection one = forcing(0);
+        Connection two = forcing(1)) {
+      run(one, "BEGIN", SORTED + " LIMIT 1");
+      run(two, "BEGIN", SORTED + " LIMIT 1");
+      run(one, "UPDATE facts SET n = n + 1 WHERE id = 1", "COMMIT");
+      fails(two, "UPDATE facts SET n = n + 1 WHERE id = 25000; COMMIT", "40001");
+    }
+  }
+
+  @Test
+  void errorsAreThoseOfTheQuery() throws SQLException {
+    try (Connection one = forcing(1)) {
+      fails(one, "SELECT sum(kinds.k / (id - 15050)) FROM facts JOIN kinds USING (k)", "22012");
+      fails(one, SORTED + " LIMIT -1", "2201W");
+    }
+  }
+
+  @Test
+  void aTimeoutEndsThemAll() throws SQLException {
+    try (Connection one = forcing(1)) {
+      run(one, "SET statement_timeout = 700");
+      fails(
+          one,
+          "SELECT max(md5(s || i)) FROM facts LEFT JOIN generate_series(1, 50000) i ON i % 2 = id %"
+              + " 2",
+          "57014");
+    }
+  }
+
+  @Test
+  void manyFirstRowsGoThroughTheDisk() throws SQLException {
+    try (Connection one = forcing(0)) {
+      String query = SORTED + " LIMIT 1500 OFFSET 20000";
+      List<String> inMemory = rows(one, query);
+      run(one, "SET work_mem = '128kB'");
+      assertThat(compare(one, query)).containsPattern("Offset: .*\\s+Disk");
+      assertThat(rows(one, query)).hasSize(1500).isEqualTo(inMemory);
+    }
+  }
+
+  private static void fails(Connection connection, String sql, String state) {
+    assertThatThrownBy(() -> run(connection, sql))
+        .isInstanceOfSatisfying(
+            SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo(state));
+  }
+}
