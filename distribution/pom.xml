@@ -60,6 +60,11 @@
                 <copy file="${project.build.directory}/${project.build.finalName}.jar" todir="${project.build.directory}/massif/lib"/>
                 <copy file="${project.basedir}/../massif" todir="${project.build.directory}/massif"/>
                 <chmod file="${project.build.directory}/massif/massif" perm="755"/>
+                <!-- The start-up cache; MASSIF_NO_CACHE=1 goes without. -->
+                <exec executable="bash" osfamily="unix">
+                  <arg file="${project.build.directory}/massif/massif"/>
+                  <arg value="train"/>
+                </exec>
                 <!-- Tells the script that nothing needs to be built. -->
                 <touch file="${project.build.directory}/massif/built"/>
               </target>

@@ -8,6 +8,8 @@ RUN groupadd --system massif \
 COPY lib /opt/massif/lib
 COPY massif /opt/massif/massif
 RUN ln -s /opt/massif/massif /usr/local/bin/massif && chmod 755 /opt/massif/massif
+# The start-up cache fits one JVM and one path, so it is made here.
+RUN massif train
 
 USER massif
 WORKDIR /var/lib/massif

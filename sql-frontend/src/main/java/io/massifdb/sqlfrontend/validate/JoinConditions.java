@@ -1,13 +1,10 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
-import org.apache.calcite.sql.SqlBasicCall;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
@@ -19,6 +16,7 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
+import org.apache.calcite.sql.validate.SqlValidatorUtil;
 import org.jspecify.annotations.Nullable;
 
 /// Joins as Calcite's converter can have them. Sub-queries in ON: Calcite's converter computes them
@@ -26,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The condition of an inner join goes to WHERE, where no outer join stands between. An outer join
 /// becomes one with a LATERAL query over its nullable side, which has the condition as its WHERE:
-/// `a LEFT JOIN b ON c` is `a LEFT JOIN LATERAL (SELECT * FROM b WHERE c) AS b ON true`.
+/// `a LEFT JOIN b ON c` is `a LEFT JOIN LATERAL (SELECT * FROM b WHERE c) AS b ON true`. These
+/// forms may become hash joins; all others are left to [QueriedJoins].
 final class JoinConditions {
   private final List<SqlNode> conditions = new ArrayList<>();
 
@@ -71,19 +70,21 @@ final class JoinConditions {
     return switch (join.getJoinType()) {
       case INNER -> {
         if (!kept) {
-          throw unsupported(join);
+          yield join;
         }
         conditions.add(condition);
         yield join(join, join.getLeft(), JoinType.CROSS, join.getRight(), null);
       }
       case LEFT ->
-          join(
-              join,
-              join.getLeft(),
-              JoinType.LEFT,
-              filtered(join.getRight(), condition),
-              SqlLiteral.createBoolean(true, join.getParserPosition()));
-      default -> throw unsupported(join);
+          join.getRight() instanceof SqlJoin
+              ? join
+              : join(
+                  join,
+                  join.getLeft(),
+                  JoinType.LEFT,
+                  filtered(join.getRight(), condition),
+                  SqlLiteral.createBoolean(true, join.getParserPosition()));
+      default -> join;
     };
   }
 
@@ -156,14 +157,6 @@ final class JoinConditions {
     return join.getConditionType() != JoinConditionType.USING && !join.isNatural();
   }
 
-  private static SqlException unsupported(SqlNode join) {
-    return Errors.at(
-        new SqlException(
-            SqlState.FEATURE_NOT_SUPPORTED,
-            "sub-queries in the condition of this join are not supported"),
-        join);
-  }
-
   private static SqlJoin join(
       SqlJoin join, SqlNode left, JoinType type, SqlNode right, @Nullable SqlNode condition) {
     SqlParserPos pos = join.getParserPosition();
@@ -200,13 +193,8 @@ final class JoinConditions {
   }
 
   private static SqlNode alias(SqlNode item) {
-    if (item instanceof SqlIdentifier table) {
-      return new SqlIdentifier(table.names.getLast(), table.getParserPosition());
-    }
-    if (item instanceof SqlBasicCall call && call.getKind() == SqlKind.AS) {
-      return call.operand(1);
-    }
-    throw unsupported(item);
+
+    return new SqlIdentifier(SqlValidatorUtil.alias(item, 0), item.getParserPosition());
   }
 
   static boolean has(SqlNode node, Set<SqlKind> kinds) {

@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptTable;
 import org.apache.calcite.plan.RelOptUtil;
@@ -26,6 +27,7 @@ import org.apache.calcite.rel.hint.RelHint;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalIntersect;
+import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalMinus;
 import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.rel.type.RelDataType;
@@ -33,6 +35,7 @@ import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
@@ -254,6 +257,10 @@ final class QueryConverter extends SqlToRelConverter {
     OuterRows rows = new OuterRows(cluster, variable, left.getRowType());
     // The bound tree is thrown away: Calcite knows the parts of FROM by their identity.
     rows.ofLeft(right, start);
+    if (RexUtil.SubQueryFinder.find(condition) != null
+        && (rows.read().isEmpty() || !type.generatesNullsOnLeft())) {
+      return joinWithQueries(left, right, condition, type, rows.read().isEmpty() ? null : variable);
+    }
     if (rows.read().isEmpty()) {
       return super.createJoin(board, left, right, condition, type);
     }
@@ -270,6 +277,22 @@ final class QueryConverter extends SqlToRelConverter {
             ? right
             : LogicalFilter.create(right, beside(condition, rows, left.getRowType()));
     return LogicalCorrelate.create(left, filtered, List.of(), variable, rows.read(), type);
+  }
+
+  /// [QueriedJoins] takes it apart when the sub-queries know their rows.
+  ///
+  /// @param lateral by which the right side is to read the left; null when it does not
+  private RelNode joinWithQueries(
+      RelNode left,
+      RelNode right,
+      RexNode condition,
+      JoinRelType type,
+      @Nullable CorrelationId lateral) {
+    if (lateral != null) {
+      lefts.put(lateral, joins.getFirst());
+    }
+    return LogicalJoin.create(
+        left, right, List.of(), condition, lateral == null ? Set.of() : Set.of(lateral), type);
   }
 
   /// The condition of a join over its right side, which is there for one row of the left.

@@ -17,6 +17,7 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
 
 /// Gives every node with sub-queries a correlation variable of its own, by which they read the row
 /// for which they run, and binds what the right sides of joins read of the left, from the outside
@@ -73,18 +74,8 @@ final class SubQueryRows extends RelHomogeneousShuttle {
                 reads.expressions.getFirst(),
                 ImmutableSet.copyOf(reads.variables));
       }
-      case LogicalJoin join -> {
-        Reads reads = new Reads(List.of(join.getCondition()), join, join.getRowType());
-        yield reads.variables.isEmpty()
-            ? join
-            : LogicalJoin.create(
-                join.getLeft(),
-                join.getRight(),
-                join.getHints(),
-                reads.expressions.getFirst(),
-                reads.variables,
-                join.getJoinType());
-      }
+      case LogicalJoin join when RexUtil.SubQueryFinder.containsSubQuery(join) ->
+          bound(new QueriedJoins(join).apart());
       case LogicalCorrelate join -> ofLeft(join);
       default -> node;
     };

@@ -26,10 +26,6 @@ final class KnownDifferences {
   private static final List<Rule> RULES =
       List.of(
           new Rule(
-              "sub-queries in ON",
-              (_, answers) ->
-                  answers.failedHere("0A000", "sub-queries in the condition of this join")),
-          new Rule(
               "LATERAL across an outer join",
               (sql, answers) ->
                   sql.contains("LATERAL")
