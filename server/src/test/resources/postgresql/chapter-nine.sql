@@ -141,7 +141,5 @@ SELECT stddev_pop(x), stddev_samp(x), variance(x), var_samp(x) FROM generate_ser
 SELECT stddev_pop(x), stddev(x) FROM (VALUES (2147483647), (0)) v(x);
 SELECT array_agg(DISTINCT x) FROM (VALUES (2), (1), (2)) v(x);
 SELECT hashtext('a'), hashtextextended('a', 0);
--- differs: not supported yet
 WITH RECURSIVE t(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM t WHERE n < 3) SEARCH DEPTH FIRST BY n SET o SELECT n FROM t ORDER BY o;
--- differs: not supported yet
 WITH RECURSIVE t(n) AS (SELECT 1 UNION ALL SELECT n % 3 + 1 FROM t) CYCLE n SET c USING p SELECT n, c FROM t;

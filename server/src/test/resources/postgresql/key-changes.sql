@@ -1,6 +1,6 @@
 -- Changes of the key under which rows lie.
 -- section: types of keys
-CREATE TABLE k (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, name text UNIQUE, twice int GENERATED ALWAYS AS (length(name) * 2) STORED, CHECK (id < 100));
+CREATE TABLE k (id int GENERATED ALWAYS AS IDENTITY (CACHE 1) PRIMARY KEY, name text UNIQUE, twice int GENERATED ALWAYS AS (length(name) * 2) STORED, CHECK (id < 100));
 CREATE INDEX k_lower ON k (lower(name));
 INSERT INTO k (name) VALUES ('One'), ('Two'), ('Three');
 ALTER TABLE k ALTER COLUMN id TYPE bigint USING id::bigint;

@@ -126,7 +126,8 @@ final class AggregateFunctions {
   }
 
   private static void registerCollectors(FunctionRegistry registry) {
-    registry.aggregate("string_agg(text,text) text", (_, _) -> new StringAccumulator());
+    registry.aggregate("string_agg(text,text) text", (_, _) -> new StringAccumulator(false));
+    registry.aggregate("string_agg(bytea,bytea) bytea", (_, _) -> new StringAccumulator(true));
     registry.aggregate(
         "array_agg(anynonarray) anyarray",
         (types, result) ->

@@ -151,6 +151,7 @@ public final class Comparisons {
   private static int compareRecords(RecordValue left, RecordValue right) {
     int common = Math.min(left.values().size(), right.values().size());
     for (int i = 0; i < common; i++) {
+      requireAlike(left, right, i);
       int order = compareNullable(left.values().get(i), right.values().get(i), left.types().get(i));
       if (order != 0) {
         return order;
@@ -230,5 +231,19 @@ public final class Comparisons {
       }
     }
     return 0;
+  }
+
+  private static void requireAlike(RecordValue left, RecordValue right, int field) {
+    Object one = left.values().get(field);
+    Object other = right.values().get(field);
+    if (one != null && other != null && one.getClass() != other.getClass()) {
+      throw new SqlException(
+          SqlState.DATATYPE_MISMATCH,
+          "cannot compare dissimilar column types %s and %s at record column %d"
+              .formatted(
+                  left.types().get(field).displayName(),
+                  right.types().get(field).displayName(),
+                  field + 1));
+    }
   }
 }

@@ -74,10 +74,7 @@ final class DateTemplate {
         continue;
       }
       if (template.charAt(at) == '"') {
-        int close = template.indexOf('"', at + 1);
-        int end = close < 0 ? template.length() : close;
-        out.append(template, at + 1, end);
-        at = end + 1;
+        at = appendQuoted(template, at + 1, out);
         continue;
       }
       String pattern = patternAt(template, at);
@@ -269,5 +266,16 @@ final class DateTemplate {
             .isDaylightSavings(
                 Instant.ofEpochSecond(Math.floorDiv(instant, DateTimes.MICROS_PER_SECOND)));
     return TimeZone.getTimeZone(where).getDisplayName(summer, TimeZone.SHORT, Locale.ENGLISH);
+  }
+
+  /// Copies the text between quotes, in which a backslash keeps a character; returns the place
+  /// behind.
+  static int appendQuoted(String template, int from, StringBuilder out) {
+    int at = from;
+    for (; at < template.length() && template.charAt(at) != '"'; at++) {
+      at += template.charAt(at) == '\\' && at + 1 < template.length() ? 1 : 0;
+      out.append(template.charAt(at));
+    }
+    return at + 1;
   }
 }

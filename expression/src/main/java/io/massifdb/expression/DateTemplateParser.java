@@ -1,188 +1,259 @@
 package io.massifdb.expression;
 
-import java.time.DateTimeException;
-import java.time.LocalDate;
+import io.massifdb.expression.DateFields.Field;
+/// Reads text by a template, for to_date and to_timestamp, by the rules of section 9.8 of
+/// PostgreSQL's manual: without FX, blanks around fields are passed over, and a blank or separator
+/// of the template takes one of either, or nothing.
+import java.time.DayOfWeek;
+import java.time.Month;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/// Reads text by a template: to_date and to_timestamp. Spaces and punctuation of the template match
-/// any of them in the text.
 final class DateTemplateParser {
-  private static final List<String> MONTHS =
-      List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
+  private static final List<String> MONTHS = Arrays.stream(Month.values()).map(Enum::name).toList();
+  private static final List<String> DAYS =
+      Arrays.stream(DayOfWeek.values()).map(Enum::name).toList();
+  private static final List<String> ROMAN =
+      List.of("I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X", "XI", "XII");
+  private static final Set<String> WORDS =
+      Set.of(
+          "MONTH", "MON", "DAY", "DY", "RM", "AM", "PM", "A.M.", "P.M.", "AD", "BC", "A.D.", "B.C.",
+          "TZH", "FX");
+  private static final Pattern INTEGER = Pattern.compile("[+-]?\\d+");
 
   private final String text;
   private final String template;
+  private final DateFields fields;
   private int at;
-  private int year = 1;
-  private int month = 1;
-  private int day = 1;
-  private int dayOfYear;
-  private long micros;
-  private boolean afternoon;
-  private boolean twelve;
-  private boolean beforeChrist;
+  private int place;
+  private boolean exact;
+
+  /// How many more characters were passed over than the template has asked for.
+  private int surplus;
+
+  /// The field that is being read, and whether a number has to fill exactly its width.
+  private String pattern = "";
+
+  private boolean fixedWidth;
 
   private DateTemplateParser(String text, String template) {
     this.text = text;
     this.template = template;
+    this.fields = new DateFields(text);
   }
 
-  static long parse(String text, String template) {
+  static DateFields parse(String text, String template) {
     return new DateTemplateParser(text, template).parse();
   }
 
-  private long parse() {
-    int place = 0;
-    boolean exact = false;
-    while (place < template.length()) {
-      if (template.regionMatches(true, place, "FM", 0, 2)
-          || template.regionMatches(true, place, "FX", 0, 2)) {
-        exact |= Character.toUpperCase(template.charAt(place + 1)) == 'X';
-        place += 2;
-        continue;
-      }
-      String pattern = DateTemplate.patternAt(template, place);
-      if (pattern == null) {
-        skipLiteral(template.charAt(place++), exact);
-      } else {
-        place += pattern.length();
-        boolean adjacent =
-            place < template.length() && DateTemplate.patternAt(template, place) != null;
-        read(pattern.toUpperCase(Locale.ROOT), adjacent);
-        if (template.regionMatches(true, place, "TH", 0, 2)) {
-          place += 2;
-          at = Math.min(text.length(), at + 2);
+  private DateFields parse() {
+    exact = accept("FX");
+    skipBlanks();
+    while (place < template.length() && at < text.length()) {
+      boolean free = accept("FM");
+      String next = DateTemplate.patternAt(template, place);
+      if (next != null) {
+        field(next, free);
+      } else if (accept("\"")) {
+        while (place < template.length() && !accept("\"")) {
+          accept("\\");
+          place++;
+          character();
         }
+      } else if (place < template.length()) {
+        place += template.startsWith("\\\"", place) ? 1 : 0;
+        literal(template.charAt(place++));
       }
     }
-    return build();
+    return fields;
   }
 
-  private void skipLiteral(char c, boolean exact) {
-    if (Character.isLetterOrDigit(c) || exact) {
-      at = Math.min(text.length(), at + 1);
-      return;
-    }
-    while (at < text.length()
-        && !Character.isLetterOrDigit(text.charAt(at))
-        && text.charAt(at) != '-'
-        && text.charAt(at) != '+') {
-      at++;
-    }
-    if (at < text.length() && text.charAt(at) == c) {
-      at++;
+  private boolean accept(String word) {
+    boolean there = template.regionMatches(true, place, word, 0, word.length());
+    place += there ? word.length() : 0;
+    return there;
+  }
+
+  private void skipBlanks() {
+    for (; !exact && at < text.length() && Character.isWhitespace(text.charAt(at)); at++) {
+      surplus++;
     }
   }
 
-  private int digits(String pattern, int width, boolean adjacent) {
-    while (at < text.length() && text.charAt(at) == ' ') {
+  private void literal(char wanted) {
+    if (exact || Character.isLetterOrDigit(wanted)) {
+      character();
+    } else if (Character.isLetterOrDigit(text.charAt(at))) {
+      surplus--;
+    } else {
       at++;
     }
-    int start = at;
-    int limit = adjacent ? Math.min(text.length(), at + width) : text.length();
-    while (at < limit && Character.isDigit(text.charAt(at))) {
-      at++;
-    }
-    if (start == at || at - start > 9) {
-      String found = text.substring(start, Math.min(text.length(), start + width));
-      throw new SqlException(
-          SqlState.INVALID_DATETIME_FORMAT,
-          "invalid value \"" + found + "\" for \"" + pattern + "\"",
-          "Value must be an integer.",
-          null);
-    }
-    return Integer.parseInt(text.substring(start, at));
   }
 
-  private void read(String pattern, boolean adjacent) {
+  private void character() {
+    if (surplus > 0) {
+      surplus--;
+    } else {
+      at++;
+    }
+  }
+
+  private void field(String next, boolean free) {
+    pattern = next.toUpperCase(Locale.ROOT);
+    place += pattern.length();
+    boolean ordinal = accept("TH");
+    fixedWidth = !free && !ordinal && isNumberNext();
+    skipBlanks();
+    read();
+    at += ordinal ? 2 : 0;
+    surplus = 0;
+    skipBlanks();
+  }
+
+  private boolean isNumberNext() {
+    int from = place + (template.regionMatches(true, place, "FM", 0, 2) ? 2 : 0);
+    String next = DateTemplate.patternAt(template, from);
+    return next == null
+        ? from < template.length() && Character.isDigit(template.charAt(from))
+        : !WORDS.contains(next.toUpperCase(Locale.ROOT));
+  }
+
+  private void read() {
     switch (pattern) {
-      case "YYYY", "IYYY" -> year = digits(pattern, 4, adjacent);
-      case "YYY", "YY", "Y" -> {
-        int value = digits(pattern, pattern.length(), adjacent);
-        year = value < 70 ? 2000 + value : value < 100 ? 1900 + value : value;
+      case "FX" -> exact = true;
+      case "YYYY", "IYYY" -> set(Field.YEAR, number(4));
+      case "YYY", "YY", "Y", "IYY", "IY", "I" -> shortYear();
+      case "Y,YYY" -> {
+        int thousands = number(1);
+        at = Math.min(text.length(), at + 1);
+        set(Field.YEAR, thousands * 1000 + number(3));
       }
-      case "MM" -> month = digits(pattern, 2, adjacent);
-      case "MON", "MONTH" -> readMonth(pattern);
-      case "DD" -> day = digits(pattern, 2, adjacent);
-      case "DDD" -> dayOfYear = digits(pattern, 3, adjacent);
-      case "HH24" -> micros += digits(pattern, 2, adjacent) * DateTimes.MICROS_PER_HOUR;
+      case "CC" -> set(Field.CENTURY, number(2));
+      case "MM" -> set(Field.MONTH, number(2));
+      case "MONTH", "MON" -> set(Field.MONTH, 1 + word(MONTHS, pattern.equals("MON")));
+      case "RM" -> set(Field.MONTH, 1 + word(ROMAN, false));
+      case "DD" -> set(Field.DAY, number(2));
+      case "DDD", "IDDD" -> set(Field.DAY_OF_YEAR, number(3));
+      case "WW", "IW" -> set(Field.WEEK, number(2));
+      case "W" -> set(Field.WEEK_OF_MONTH, number(1));
+      case "ID" -> set(Field.WEEKDAY, number(1));
+      case "DAY", "DY" -> set(Field.WEEKDAY, 1 + word(DAYS, pattern.equals("DY")));
+      case "D", "Q" -> number(1);
+      case "J" -> set(Field.JULIAN, number(7));
+      case "AD", "BC" -> set(Field.BEFORE_CHRIST, word(List.of("AD", "BC"), false));
+      case "A.D.", "B.C." -> set(Field.BEFORE_CHRIST, word(List.of("A.D.", "B.C."), false));
+      default -> readTime();
+    }
+  }
+
+  private void readTime() {
+    switch (pattern) {
+      case "HH24" -> set(Field.HOUR, number(2));
       case "HH12", "HH" -> {
-        twelve = true;
-        micros += digits(pattern, 2, adjacent) % 12 * DateTimes.MICROS_PER_HOUR;
+        set(Field.HOUR, number(2));
+        set(Field.AFTERNOON, 0);
       }
-      case "MI" -> micros += digits(pattern, 2, adjacent) * DateTimes.MICROS_PER_MINUTE;
-      case "SS" -> micros += digits(pattern, 2, adjacent) * DateTimes.MICROS_PER_SECOND;
-      case "MS", "US", "FF1", "FF2", "FF3", "FF4", "FF5", "FF6" -> readFraction(pattern, adjacent);
-      case "AM", "PM", "A.M.", "P.M." -> {
-        afternoon = at < text.length() && Character.toLowerCase(text.charAt(at)) == 'p';
-        at = Math.min(text.length(), at + pattern.length());
+      case "AM", "PM" -> set(Field.AFTERNOON, word(List.of("AM", "PM"), false));
+      case "A.M.", "P.M." -> set(Field.AFTERNOON, word(List.of("A.M.", "P.M."), false));
+      case "MI" -> set(Field.MINUTE, number(2));
+      case "SS" -> set(Field.SECOND, number(2));
+      case "SSSS", "SSSSS" -> set(Field.SECOND_OF_DAY, number(pattern.length()));
+      case "MS" -> set(Field.MILLIS, fraction(3, 3));
+      case "US" -> set(Field.MICROS, fraction(6, 6));
+      case "FF1", "FF2", "FF3", "FF4", "FF5", "FF6" -> {
+        int digits = pattern.charAt(2) - '0';
+        set(Field.PRECISION, digits);
+        set(Field.MICROS, fraction(digits, 6));
       }
-      case "BC", "AD", "B.C.", "A.D." -> {
-        beforeChrist = at < text.length() && Character.toLowerCase(text.charAt(at)) == 'b';
-        at = Math.min(text.length(), at + pattern.length());
+      case "TZH" -> {
+        boolean signed = text.startsWith("-", at) || text.startsWith("+", at);
+        at += signed ? 1 : 0;
+        // The minus may have been taken for a separator.
+        set(Field.WEST, (signed || surplus > 0) && text.charAt(at - 1) == '-' ? 1 : 0);
+        set(Field.ZONE_HOUR, number(2));
       }
-      case "DAY", "DY" -> {
-        while (at < text.length() && Character.isLetter(text.charAt(at))) {
-          at++;
-        }
-      }
+      case "TZM" -> set(Field.ZONE_MINUTE, number(2));
       default ->
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED,
-              "formatting field \"" + pattern + "\" is not supported for input");
+              "formatting field \"" + pattern + "\" is only supported in to_char");
     }
   }
 
-  private void readFraction(String pattern, boolean adjacent) {
+  private void set(Field field, int value) {
+    fields.set(field, value, pattern);
+  }
+
+  /// The nearest to 2020.
+  private void shortYear() {
     int start = at;
-    int width = pattern.equals("MS") ? 3 : pattern.equals("US") ? 6 : pattern.charAt(2) - '0';
-    int value = digits(pattern, width, adjacent);
-    micros += Math.round(value * Math.pow(10, 6.0 - (at - start)));
+    int year = number(pattern.length());
+    set(
+        Field.YEAR,
+        at - start > 3
+            ? year
+            : year + (year < 70 ? 2000 : year < 100 ? 1900 : year < 520 ? 2000 : 1000));
+    set(Field.YEAR_IS_SHORT, pattern.length() <= 2 ? 1 : 0);
   }
 
-  private void readMonth(String pattern) {
-    int index =
-        at + 3 > text.length()
-            ? -1
-            : MONTHS.indexOf(text.substring(at, at + 3).toLowerCase(Locale.ROOT));
-    if (index < 0) {
-      throw new SqlException(
-          SqlState.INVALID_DATETIME_FORMAT,
-          "invalid value \""
-              + text.substring(at, Math.min(text.length(), at + 3))
-              + "\" for \""
-              + pattern
-              + "\"",
-          "The given value did not match any of the allowed values for this field.",
-          null);
-    }
-    month = index + 1;
-    at += 3;
-    while (pattern.equals("MONTH") && at < text.length() && Character.isLetter(text.charAt(at))) {
+  private int fraction(int width, int places) {
+    int start = at;
+    int value = number(width);
+    return value * (int) Math.pow(10, Math.max(0, places - (at - start)));
+  }
+
+  private int number(int width) {
+    while (text.startsWith(" ", at)) {
       at++;
     }
-  }
-
-  private long build() {
+    Matcher digits =
+        INTEGER
+            .matcher(text)
+            .region(at, fixedWidth ? Math.min(text.length(), at + width) : text.length());
+    if (!digits.lookingAt() || (fixedWidth && digits.end() < at + width)) {
+      throw invalid(width, "Value must be an integer.");
+    }
+    at = digits.end();
     try {
-      int astronomical = beforeChrist ? 1 - year : year;
-      LocalDate date =
-          dayOfYear > 0
-              ? LocalDate.ofYearDay(astronomical, dayOfYear)
-              : LocalDate.of(astronomical, month, day);
-      long time = micros + (twelve && afternoon ? 12 * DateTimes.MICROS_PER_HOUR : 0);
-      if (time > DateTimes.MICROS_PER_DAY) {
-        throw outOfRange();
-      }
-      return DateTimes.checkedTimestamp(date.toEpochDay() * DateTimes.MICROS_PER_DAY + time);
-    } catch (DateTimeException _) {
-      throw outOfRange();
+      return Integer.parseInt(digits.group());
+    } catch (NumberFormatException _) {
+      throw new SqlException(
+          SqlState.DATETIME_FIELD_OVERFLOW,
+          "value for \"" + pattern + "\" in source string is out of range");
     }
   }
 
-  private SqlException outOfRange() {
+  /// The place of the longest word that stands here.
+  private int word(List<String> words, boolean abbreviated) {
+    int found = -1;
+    int longest = 0;
+    for (int i = 0; i < words.size(); i++) {
+      int length = abbreviated ? 3 : words.get(i).length();
+      if (length > longest && text.regionMatches(true, at, words.get(i), 0, length)) {
+        found = i;
+        longest = length;
+      }
+    }
+    if (found < 0) {
+      throw invalid(3, "The given value did not match any of the allowed values for this field.");
+    }
+    at += longest;
+    return found;
+  }
+
+  private SqlException invalid(int width, String detail) {
     return new SqlException(
-        SqlState.DATETIME_FIELD_OVERFLOW, "date/time field value out of range: \"" + text + "\"");
+        SqlState.INVALID_DATETIME_FORMAT,
+        "invalid value \""
+            + text.substring(at, Math.min(text.length(), at + width))
+            + "\" for \""
+            + pattern
+            + "\"",
+        detail,
+        null);
   }
 }

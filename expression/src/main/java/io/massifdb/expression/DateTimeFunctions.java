@@ -263,11 +263,11 @@ final class DateTimeFunctions {
       micros -= DateTimes.MICROS_PER_DAY;
       days++;
     }
-    return new Interval(interval.months(), Math.toIntExact(days), micros);
+    return new Interval(interval.months(), fitted(days), micros);
   }
 
   private static Interval justifyDays(Interval interval) {
-    int months = interval.months() + interval.days() / 30;
+    int months = fitted(interval.months() + interval.days() / 30L);
     int days = interval.days() % 30;
     if (months > 0 && days < 0) {
       days += 30;
@@ -312,7 +312,7 @@ final class DateTimeFunctions {
         .with(Flag.STABLE);
     registry.strict(
         "make_timestamptz(int4,int4,int4,int4,int4,float8,text) timestamptz",
-        (a, _) -> DateTimes.fromLocal(timestampOf(a), Zones.parse(text(a, 6))));
+        (a, _) -> DateTimes.fromLocal(timestampOf(a), Zones.parseEast(text(a, 6))));
     registry.strict(
         "make_interval(int4=,int4=,int4=,int4=,int4=,int4=,float8=) interval",
         (a, _) -> {
@@ -522,5 +522,12 @@ final class DateTimeFunctions {
       months--;
     }
     return new Interval(months, days, micros);
+  }
+
+  private static int fitted(long field) {
+    if (field != (int) field) {
+      throw new SqlException(SqlState.DATETIME_FIELD_OVERFLOW, "interval out of range");
+    }
+    return (int) field;
   }
 }

@@ -4,9 +4,9 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.JulianFields;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,39 +19,17 @@ final class DateTimeParser {
   private static final List<String> MONTHS =
       List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
   private static final List<String> DAYS = List.of("sun", "mon", "tue", "wed", "thu", "fri", "sat");
-  private static final Map<String, Integer> ABBREVIATIONS =
-      Map.ofEntries(
-          Map.entry("utc", 0),
-          Map.entry("gmt", 0),
-          Map.entry("z", 0),
-          Map.entry("zulu", 0),
-          Map.entry("est", -5),
-          Map.entry("edt", -4),
-          Map.entry("cst", -6),
-          Map.entry("cdt", -5),
-          Map.entry("mst", -7),
-          Map.entry("mdt", -6),
-          Map.entry("pst", -8),
-          Map.entry("pdt", -7),
-          Map.entry("cet", 1),
-          Map.entry("cest", 2),
-          Map.entry("eet", 2),
-          Map.entry("eest", 3),
-          Map.entry("wet", 0),
-          Map.entry("west", 1),
-          Map.entry("bst", 1),
-          Map.entry("msk", 3),
-          Map.entry("jst", 9));
 
   private static final Pattern ISO_DATE =
       Pattern.compile("(\\d{3,6})-(\\d{1,2})-(\\d{1,2})(?!\\d)");
   private static final Pattern SHORT_DATE =
       Pattern.compile("(\\d{1,2})[-/.](\\d{1,2})[-/.](\\d{1,6})(?![\\d:])");
   private static final Pattern SLASH_DATE =
-      Pattern.compile("(\\d{3,6})/(\\d{1,2})/(\\d{1,2})(?!\\d)");
+      Pattern.compile("(\\d{3,6})[/. ](\\d{1,2})[/. ](\\d{1,2})(?!\\d)");
   private static final Pattern NAMED_DATE =
       Pattern.compile("(\\d{1,6})-([a-z]{3,9})-(\\d{1,6})(?!\\d)");
-  private static final Pattern COMPACT_DATE = Pattern.compile("(\\d{4})(\\d{2})(\\d{2})(?![\\d:])");
+  private static final Pattern COMPACT_DATE =
+      Pattern.compile("(\\d{4}|\\d{2})(\\d{2})(\\d{2})(?![\\d:])");
   private static final Pattern COMPACT_TIME =
       Pattern.compile("(\\d{2})(\\d{2})(\\d{2})(\\.\\d+)?(?!\\d)");
   private static final Pattern SHORT_TIME =
@@ -61,6 +39,12 @@ final class DateTimeParser {
   private static final Pattern OFFSET =
       Pattern.compile("([+-])(\\d{1,2})(?::?(\\d{2}))?(?::?(\\d{2}))?(?!\\d)");
   private static final Pattern WORD = Pattern.compile("[a-z][a-z_]*(?:/[a-z_+\\-0-9/]+)?");
+  private static final Pattern JULIAN = Pattern.compile("j(\\d{1,9})(?!\\d)");
+  private static final Pattern DAY_OF_YEAR = Pattern.compile("(\\d{4})[.-](\\d{3})(?!\\d)");
+  private static final Pattern MONTH_FIRST =
+      Pattern.compile("([a-z]{3,9})[-/](\\d{1,2})[-/](\\d{1,6})(?!\\d)");
+  private static final Pattern POSIX_ZONE =
+      Pattern.compile("[a-z]{3,}(?:[+-]\\d{1,2}(?::\\d{2})?(?!\\d)|\\d[a-z]{3})");
   private static final Pattern NUMBER = Pattern.compile("\\d+(?!\\d)");
 
   private final String original;
@@ -94,7 +78,9 @@ final class DateTimeParser {
     parser.parse();
     Long special = parser.special;
     if (special != null) {
-      return DateTimes.timestampToDate(DateTimes.toLocal(special, context.timeZone()));
+      return DateTimes.timestampToDate(
+          DateTimes.toLocal(
+              special, parser.text.equals("epoch") ? ZoneOffset.UTC : context.timeZone()));
     }
     return parser.days();
   }
@@ -279,20 +265,62 @@ final class DateTimeParser {
       }
       setOffset(match);
     } else {
-      Matcher match = take(WORD);
-      if (match == null) {
-        throw invalid();
-      }
-      setWord(match.group());
+      parseWord();
     }
+  }
+
+  private void parseWord() {
+    Matcher match = take(JULIAN);
+    if (match != null) {
+      setDay(LocalDate.EPOCH.with(JulianFields.JULIAN_DAY, number(match, 1)));
+      return;
+    }
+    match = take(MONTH_FIRST);
+    if (match != null) {
+      setDate(fullYear(match.group(3)), monthOf(match.group(1)), number(match, 2));
+      return;
+    }
+    // In `GMT+8` the sign counts west.
+    match = take(POSIX_ZONE);
+    if (match != null) {
+      zone = Zones.parse(match.group());
+      return;
+    }
+    match = take(WORD);
+    if (match == null) {
+      throw invalid();
+    }
+    setWord(match.group());
+  }
+
+  private void setDay(LocalDate date) {
+    beforeChrist = date.getYear() < 1;
+    setDate(
+        beforeChrist ? 1 - date.getYear() : date.getYear(),
+        date.getMonthValue(),
+        date.getDayOfMonth());
+  }
+
+  private LocalDate today() {
+    return LocalDate.ofEpochDay(
+        DateTimes.timestampToDate(
+            DateTimes.toLocal(context.transactionMicros(), context.timeZone())));
   }
 
   private void parseDatePart() {
     Matcher match = take(ISO_DATE);
     match = match == null ? take(SLASH_DATE) : match;
-    match = match == null ? take(COMPACT_DATE) : match;
+    match = match == null && month == 0 ? take(COMPACT_DATE) : match;
     if (match != null) {
-      setDate(number(match, 1), number(match, 2), number(match, 3));
+      setDate(fullYear(match.group(1)), number(match, 2), number(match, 3));
+      return;
+    }
+    match = take(DAY_OF_YEAR);
+    if (match != null) {
+      if (number(match, 2) < 1 || number(match, 2) > 366) {
+        throw fieldOutOfRange();
+      }
+      setDay(LocalDate.of(number(match, 1), 1, 1).plusDays(number(match, 2) - 1L));
       return;
     }
     match = take(SHORT_DATE);
@@ -344,9 +372,11 @@ final class DateTimeParser {
     return Integer.parseInt(match.group(group));
   }
 
-  private static int fullYear(String digits) {
+  private int fullYear(String digits) {
     int value = Integer.parseInt(digits);
-    return digits.length() > 2 ? value : value < 70 ? 2000 + value : 1900 + value;
+    return digits.length() > 2 || text.endsWith("bc")
+        ? value
+        : value < 70 ? 2000 + value : 1900 + value;
   }
 
   private void setDate(int newYear, int newMonth, int newDay) {
@@ -408,6 +438,9 @@ final class DateTimeParser {
 
   private void setWord(String word) {
     switch (word) {
+      case "today" -> setDay(today());
+      case "tomorrow" -> setDay(today().plusDays(1));
+      case "yesterday" -> setDay(today().minusDays(1));
       case "am" -> forenoon = true;
       case "pm" -> afternoon = true;
       case "bc" -> beforeChrist = true;
@@ -421,9 +454,9 @@ final class DateTimeParser {
   }
 
   private void setName(String word) {
-    Integer hours = ABBREVIATIONS.get(word);
-    if (hours != null) {
-      zone = ZoneOffset.ofHours(hours);
+    ZoneId abbreviated = Zones.abbreviated(word);
+    if (abbreviated != null) {
+      zone = abbreviated;
     } else if (word.length() >= 3 && MONTHS.contains(word.substring(0, 3)) && isMonth(word)) {
       month = monthOf(word);
     } else if (!(word.length() >= 3 && DAYS.contains(word.substring(0, 3)))) {

@@ -8,6 +8,7 @@ import io.massifdb.expression.Function.SetReturning;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Functions that follow from others and that SQL reaches by its syntax only; their names have a
@@ -21,6 +22,26 @@ final class DerivedFunctions {
   static final String ROWS = "?rows";
   static final String VARIADIC = "?variadic";
 
+  /// The operators of jsonb as functions, for clients to which a question mark is a parameter.
+  private static final Map<String, String> OF_JSONB =
+      Map.of(
+          "?",
+          "jsonb_exists",
+          "?|",
+          "jsonb_exists_any",
+          "?&",
+          "jsonb_exists_all",
+          "@>",
+          "jsonb_contains",
+          "<@",
+          "jsonb_contained",
+          "||",
+          "jsonb_concat",
+          "-",
+          "jsonb_delete",
+          "#-",
+          "jsonb_delete_path");
+
   private DerivedFunctions() {}
 
   static boolean isOne(String name) {
@@ -31,6 +52,20 @@ final class DerivedFunctions {
   static List<Function> of(List<Function> functions) {
     List<Function> derived = new ArrayList<>();
     for (Function function : functions) {
+      if (function.isOperator()
+          && function.arguments().getFirst().equals(SqlType.JSONB)
+          && OF_JSONB.containsKey(function.name())) {
+        derived.add(
+            new Function(
+                OF_JSONB.get(function.name()),
+                function.arguments(),
+                0,
+                function.result(),
+                Kind.SCALAR,
+                false,
+                function.flags(),
+                function.implementation()));
+      }
       switch (function.implementation()) {
         case SetReturning rows -> derived.add(asArray(function, rows));
         case Scalar scalar when function.variadic() -> derived.add(overArray(function, scalar));
@@ -81,7 +116,9 @@ final class DerivedFunctions {
             all.addAll(array.values());
             types.addAll(Collections.nCopies(array.values().size(), array.element()));
           }
-          boolean none = function.isStrict() && all.contains(null);
+          boolean none =
+              (function.isStrict() && all.contains(null))
+                  || (array == null && !function.name().equals("format"));
           return none
               ? null
               : scalar.call(all.toArray(), new CallSite(site.context(), types, site.result()));

@@ -105,6 +105,11 @@ public interface EvaluationContext {
     throw gatewayOnly("massif_transaction_status");
   }
 
+  /// Unique in the cluster, and larger for a transaction that began later.
+  default long transactionId() {
+    throw gatewayOnly("txid_current");
+  }
+
   default SequenceAccess sequences() {
     throw gatewayOnly("nextval");
   }

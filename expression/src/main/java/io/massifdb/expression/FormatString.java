@@ -78,8 +78,7 @@ final class FormatString {
       width = digits();
       if (width < 0 && peek() == '*') {
         at++;
-        Object given = argument(next++);
-        width = given == null ? 0 : Integer.parseInt(given.toString());
+        width = widthArgument();
         left |= width < 0;
         width = Math.abs(width);
       }
@@ -96,6 +95,24 @@ final class FormatString {
     int index = position >= 0 ? position : next;
     next = index + 1;
     append(text(kind, argument(index), index), width, left);
+  }
+
+  /// Behind `*`, which may have a position of its own.
+  private int widthArgument() {
+    int position = digits();
+    if (position == 0 || (position > 0 && peek() != '$')) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "width argument position must be a number from 1 ended by \"$\"");
+    }
+    if (position > 0) {
+      at++;
+      next = position;
+    }
+    Object given = argument(next++);
+    return given == null
+        ? 0
+        : ((Long) TextParser.parse(given.toString(), SqlType.INT4, site.context())).intValue();
   }
 
   private @Nullable Object argument(int index) {

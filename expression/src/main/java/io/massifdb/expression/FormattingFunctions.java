@@ -24,28 +24,40 @@ final class FormattingFunctions {
         (a, _) -> DateTemplate.format(Arguments.interval(a, 0), text(a, 1)));
     registry.strict(
         "to_char(int4,text) text",
-        (a, _) -> NumberTemplate.format(BigDecimal.valueOf(integer(a, 0)), text(a, 1)));
+        (a, _) ->
+            TemplateTexts.around(
+                text(a, 1),
+                template -> NumberTemplate.format(BigDecimal.valueOf(integer(a, 0)), template)));
     registry.strict(
         "to_char(int8,text) text",
-        (a, _) -> NumberTemplate.format(BigDecimal.valueOf(integer(a, 0)), text(a, 1)));
+        (a, _) ->
+            TemplateTexts.around(
+                text(a, 1),
+                template -> NumberTemplate.format(BigDecimal.valueOf(integer(a, 0)), template)));
     registry.strict(
         "to_char(numeric,text) text",
-        (a, _) -> NumberTemplate.format(Arguments.numeric(a, 0), text(a, 1)));
+        (a, _) ->
+            TemplateTexts.around(
+                text(a, 1), template -> NumberTemplate.format(Arguments.numeric(a, 0), template)));
     registry.strict(
         "to_char(float4,text) text",
-        (a, _) -> NumberTemplate.format(Arguments.real(a, 0), 6, text(a, 1)));
+        (a, _) ->
+            TemplateTexts.around(
+                text(a, 1), template -> NumberTemplate.format(Arguments.real(a, 0), 6, template)));
     registry.strict(
         "to_char(float8,text) text",
-        (a, _) -> NumberTemplate.format(Arguments.real(a, 0), 15, text(a, 1)));
+        (a, _) ->
+            TemplateTexts.around(
+                text(a, 1), template -> NumberTemplate.format(Arguments.real(a, 0), 15, template)));
     registry.strict(
         "to_date(text,text) date",
-        (a, _) -> DateTimes.timestampToDate(DateTemplateParser.parse(text(a, 0), text(a, 1))));
+        (a, _) -> DateTemplateParser.parse(text(a, 0), text(a, 1)).date());
     registry
         .strict(
             "to_timestamp(text,text) timestamptz",
             (a, site) ->
-                DateTimes.fromLocal(
-                    DateTemplateParser.parse(text(a, 0), text(a, 1)), site.context().timeZone()))
+                DateTemplateParser.parse(text(a, 0), text(a, 1))
+                    .timestamp(site.context().timeZone()))
         .with(Flag.STABLE);
     registry.strict(
         "to_number(text,text) numeric", (a, _) -> NumberTemplate.parse(text(a, 0), text(a, 1)));

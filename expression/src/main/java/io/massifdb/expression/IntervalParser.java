@@ -11,9 +11,10 @@ import java.util.regex.Pattern;
 final class IntervalParser {
   private static final Pattern TOKEN =
       Pattern.compile(
-          "\\s*(?:([+-]?)(\\d+):(\\d+)(?::(\\d+(?:\\.\\d*)?))?|([+-]?)(\\d+)-(\\d+)(?!\\d)"
+          "\\s*(?:([+-]?)(\\d+):(\\d{1,9}(?:\\.\\d*(?![\\d:]))?)(?::(\\d+(?:\\.\\d*)?))?|([+-]?)(\\d+)-(\\d+)(?!\\d)"
               + "|([+-]?(?:\\d+(?:\\.\\d*)?|\\.\\d+))\\s*([a-z]*)|(@)|(ago))\\s*");
-  private static final Pattern ISO_PART = Pattern.compile("([+-]?\\d+(?:\\.\\d*)?)([ymwdhs])");
+  private static final Pattern ISO_PART =
+      Pattern.compile("([+-]?(?:\\d+(?:\\.\\d*)?|\\.\\d+))([ymwdhs])");
 
   /// The other form of ISO 8601, `P0001-02-03T04:05:06`.
   private static final Pattern ISO_DATE = Pattern.compile("(\\d+)-(\\d+)-(\\d+)");
@@ -43,7 +44,8 @@ final class IntervalParser {
   }
 
   private Interval parse() {
-    String text = TextParser.trim(original).toLowerCase(Locale.ROOT);
+    String text =
+        TextParser.trim(original).toLowerCase(Locale.ROOT).replace("- ", "-").replace("+ ", "+");
     if (text.startsWith("p") && text.length() > 1) {
       parseIso(text);
       return build(false);
@@ -69,8 +71,7 @@ final class IntervalParser {
         any = true;
       } else if (matcher.group(8) != null) {
         String unit = matcher.group(9);
-        boolean dayBeforeTime =
-            unit.isEmpty() && Pattern.compile("[+-]?\\d+:").matcher(text.substring(at)).lookingAt();
+        boolean dayBeforeTime = unit.isEmpty() && isDay(text.substring(at));
         addUnit(
             new BigDecimal(matcher.group(8)),
             dayBeforeTime ? "day" : unit.isEmpty() ? IntervalFields.finest(fields) : unit);
@@ -85,11 +86,21 @@ final class IntervalParser {
     return build(ago);
   }
 
+  /// Whether a number without a unit counts days, by what follows it.
+  private boolean isDay(String rest) {
+    boolean bare = rest.matches("[+-]?[\\d.]+");
+    if (bare && !IntervalFields.finest(fields).startsWith("h")) {
+      throw invalid();
+    }
+    return bare || rest.matches("[+-]?\\d+(:| *h).*");
+  }
+
   private void addTime(Matcher matcher) {
     String hours = matcher.group(2);
-    long minutes = Long.parseLong(matcher.group(3));
+    long minutes = new BigDecimal(matcher.group(3)).longValue();
     String seconds = matcher.group(4);
-    if (seconds == null && IntervalFields.isMinuteToSecond(fields)) {
+    if (seconds == null
+        && (IntervalFields.isMinuteToSecond(fields) || matcher.group(3).contains("."))) {
       seconds = matcher.group(3);
       minutes = Long.parseLong(hours);
       hours = "0";

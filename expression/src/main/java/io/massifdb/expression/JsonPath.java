@@ -26,6 +26,12 @@ record JsonPath(boolean strict, Node root) {
   /// `.key`; null for `.*`.
   record Member(Node of, @Nullable String key) implements Node {}
 
+  /// `.**{from to until}`: the item and all that is in it, by depth. `{last}` alone means the
+  /// scalars.
+  record Descendants(Node of, int from, int until) implements Node {
+    static final int LAST = Integer.MAX_VALUE;
+  }
+
   /// `[0, 2 to last]`; an empty list for `[*]`.
   record Elements(Node of, List<Range> ranges) implements Node {}
 
@@ -75,6 +81,7 @@ record JsonPath(boolean strict, Node root) {
           Literal _,
           Last _,
           Member _,
+          Descendants _,
           Elements _,
           Filter _,
           Method _,

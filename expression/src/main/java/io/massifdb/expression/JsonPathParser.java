@@ -165,7 +165,7 @@ final class JsonPathParser {
     if (accept("-")) {
       return new JsonPath.Negative(unary());
     }
-    return accept("+") ? unary() : steps(primary());
+    return accept("+") ? new JsonPath.Negative(new JsonPath.Negative(unary())) : steps(primary());
   }
 
   private Node primary() {
@@ -262,8 +262,7 @@ final class JsonPathParser {
 
   private Node member(Node of) {
     if (accept("**")) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "the jsonpath accessor .** is not supported");
+      return descendants(of);
     }
     if (accept("*")) {
       return new JsonPath.Member(of, null);
@@ -280,6 +279,24 @@ final class JsonPathParser {
       return new JsonPath.Method(of, name);
     }
     return new JsonPath.Member(of, name);
+  }
+
+  private Node descendants(Node of) {
+    if (!accept("{")) {
+      return new JsonPath.Descendants(of, 0, JsonPath.Descendants.LAST);
+    }
+    int from = level();
+    int until = word("to") ? level() : from;
+    expect("}");
+    return new JsonPath.Descendants(of, from, until);
+  }
+
+  private int level() {
+    return switch (primary()) {
+      case JsonPath.Last _ -> JsonPath.Descendants.LAST;
+      case JsonPath.Literal(Numeric number) -> number.value().intValue();
+      default -> throw error();
+    };
   }
 
   private String name() {

@@ -4,6 +4,7 @@ import io.massifdb.expression.JsonPath.Node;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,7 +56,13 @@ final class JsonPathSteps {
         }
         yield List.of(Numeric.of(last.longValue()));
       }
-      case JsonPath.Member(Node of, String key) -> members(items(of, current, last), key);
+      case JsonPath.Member(Node of, String key) ->
+          members(items(of, current, last), key, lax || isDescended(of));
+      case JsonPath.Descendants levels -> {
+        List<Object> found = new ArrayList<>();
+        items(levels.of(), current, last).forEach(item -> descend(item, 0, levels, found));
+        yield found;
+      }
       case JsonPath.Elements elements -> elements(elements, current, last);
       case JsonPath.Filter(Node of, Node condition) ->
           unwrapped(items(of, current, last)).stream()
@@ -118,11 +125,32 @@ final class JsonPathSteps {
     return all;
   }
 
-  private List<Object> members(List<Object> items, @Nullable String key) {
+  private static void descend(
+      Object item, int depth, JsonPath.Descendants levels, List<Object> found) {
+    Collection<?> parts =
+        item instanceof Map<?, ?> object
+            ? object.values()
+            : item instanceof List<?> list ? list : null;
+    if (depth >= levels.from()
+        || (levels.from() == JsonPath.Descendants.LAST && parts == null && depth > 0)) {
+      found.add(item);
+    }
+    if (parts != null && depth < levels.until()) {
+      parts.forEach(part -> descend(Objects.requireNonNull(part), depth + 1, levels, found));
+    }
+  }
+
+  /// Behind `.**` even a strict path passes over what has no such member.
+  private static boolean isDescended(Node node) {
+    return node instanceof JsonPath.Descendants
+        || (node instanceof JsonPath.Member member && isDescended(member.of()));
+  }
+
+  private List<Object> members(List<Object> items, @Nullable String key, boolean lenient) {
     List<Object> found = new ArrayList<>();
     for (Object item : unwrapped(items)) {
       if (!(item instanceof Map<?, ?> object)) {
-        if (!lax) {
+        if (!lenient) {
           throw new SqlException(
               key == null ? OBJECT_NOT_FOUND : MEMBER_NOT_FOUND,
               key == null
@@ -138,7 +166,7 @@ final class JsonPathSteps {
       Object value = object.get(key);
       if (value != null) {
         found.add(value);
-      } else if (!lax) {
+      } else if (!lenient) {
         throw new SqlException(
             MEMBER_NOT_FOUND, "JSON object does not contain key \"" + key + "\"");
       }
@@ -312,6 +340,7 @@ final class JsonPathSteps {
           JsonPath.Literal _,
           JsonPath.Last _,
           JsonPath.Member _,
+          JsonPath.Descendants _,
           JsonPath.Elements _,
           JsonPath.Filter _,
           JsonPath.Method _,
@@ -342,7 +371,10 @@ final class JsonPathSteps {
   private @Nullable List<Object> quietly(Node node, Object current, @Nullable Integer last) {
     try {
       return items(node, current, last);
-    } catch (SqlException _) {
+    } catch (SqlException e) {
+      if (!e.state().code().startsWith("22")) {
+        throw e;
+      }
       return null;
     }
   }
@@ -354,18 +386,19 @@ final class JsonPathSteps {
   private @Nullable Boolean anyMatch(
       Node operand, Object current, @Nullable Integer last, Test test) {
     List<Object> items = quietly(operand, current, last);
-    if (items == null) {
-      return null;
-    }
+    return items == null ? null : any(unwrapped(items), test);
+  }
+
+  /// Lax: a match decides; strict: an item that cannot be tested does.
+  private @Nullable Boolean any(List<Object> items, Test test) {
+    boolean found = false;
     boolean unknown = false;
-    for (Object item : unwrapped(items)) {
+    for (Object item : items) {
       Boolean result = test.of(item);
-      if (Boolean.TRUE.equals(result)) {
-        return true;
-      }
+      found |= Boolean.TRUE.equals(result);
       unknown |= result == null;
     }
-    return unknown ? null : (Boolean) false;
+    return unknown && !(lax && found) ? null : (Boolean) found;
   }
 
   private @Nullable Boolean compared(
@@ -379,17 +412,7 @@ final class JsonPathSteps {
         comparison.left(),
         current,
         last,
-        left -> {
-          boolean unknown = false;
-          for (Object right : all) {
-            Boolean result = compared(comparison.symbol(), left, right);
-            if (Boolean.TRUE.equals(result)) {
-              return true;
-            }
-            unknown |= result == null;
-          }
-          return unknown ? null : (Boolean) false;
-        });
+        left -> any(all, right -> compared(comparison.symbol(), left, right)));
   }
 
   private static @Nullable Boolean compared(String symbol, Object left, Object right) {

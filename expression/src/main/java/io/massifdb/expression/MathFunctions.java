@@ -208,8 +208,8 @@ final class MathFunctions {
     function(registry, "radians", x -> x / 180 * Math.PI);
     function(registry, "sind", x -> degreeSine(finite(x)));
     function(registry, "cosd", x -> degreeSine(finite(x) % 360 + 90));
-    function(registry, "tand", x -> degreeSine(finite(x)) / degreeSine(finite(x) % 360 + 90));
-    function(registry, "cotd", x -> degreeSine(finite(x) % 360 + 90) / degreeSine(finite(x)));
+    function(registry, "tand", x -> exactAt45(x, degreeSine(finite(x)) / degreeSine(x % 360 + 90)));
+    function(registry, "cotd", x -> exactAt45(x, degreeSine(finite(x) % 360 + 90) / degreeSine(x)));
     function(registry, "asind", x -> degrees(Math.asin(unit(x))));
     function(registry, "acosd", x -> degrees(Math.acos(unit(x))));
     function(registry, "atand", x -> degrees(Math.atan(x)));
@@ -432,5 +432,10 @@ final class MathFunctions {
   /// PostgreSQL's, for which NaN has none.
   private static double sign(double value) {
     return value > 0 ? 1 : value < 0 ? -1 : 0;
+  }
+
+  /// Adding zero takes the sign from a zero.
+  private static double exactAt45(double degrees, double ratio) {
+    return degrees % 45 == 0 ? Math.rint(ratio) + 0.0 : ratio;
   }
 }

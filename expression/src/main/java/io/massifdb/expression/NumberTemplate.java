@@ -131,7 +131,8 @@ final class NumberTemplate {
     if (!template.matches("[90]*[.D]?[90]*EEEE")) {
       throw new SqlException(SqlState.SYNTAX_ERROR, "\"EEEE\" is incompatible with other formats");
     }
-    String text = String.format(Locale.ROOT, "%." + decimals(template) + "e", value);
+    String text =
+        String.format(Locale.ROOT, "%." + decimals(template) + "e", value.stripTrailingZeros());
     return value.signum() < 0 ? text : " " + text;
   }
 
@@ -147,11 +148,6 @@ final class NumberTemplate {
           || rest.startsWith("TH")) {
         appendWord(rest.substring(0, 2));
         i++;
-      } else if (c == '"') {
-        int close = template.indexOf('"', i + 1);
-        int end = close < 0 ? template.length() : close;
-        out.append(template, i + 1, end);
-        i = end;
       } else {
         appendCharacter(c, brackets);
       }

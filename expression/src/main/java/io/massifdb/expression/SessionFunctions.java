@@ -120,6 +120,11 @@ final class SessionFunctions {
             "massif_transaction_status(text) text",
             (a, site) -> site.context().transactionStatus(text(a, 0)))
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+    for (String name : List.of("txid_current", "pg_current_xact_id")) {
+      registry
+          .strict(name + "() int8", (_, site) -> site.context().transactionId())
+          .with(Flag.STABLE, Flag.GATEWAY_ONLY);
+    }
   }
 
   private static void registerSleep(

@@ -28,7 +28,12 @@ final class SimilarPattern {
   /// the first group, and what is before it matches as little as it can.
   static String translateParts(String pattern, String escape) {
     String[] parts = pattern.split(java.util.regex.Pattern.quote(escape + '"'), -1);
-    if (parts.length != 3) {
+    if (parts.length > 3) {
+      throw new SqlException(
+          new SqlState("2200C"),
+          "SQL regular expression may not contain more than two escape-double-quote separators");
+    }
+    if (parts.length == 1) {
       return "(" + translate(pattern, escape) + ")";
     }
     return "^"
@@ -36,7 +41,7 @@ final class SimilarPattern {
         + "("
         + middle(parts[1], escape)
         + ")"
-        + middle(parts[2], escape)
+        + middle(parts.length > 2 ? parts[2] : "", escape)
         + "$";
   }
 

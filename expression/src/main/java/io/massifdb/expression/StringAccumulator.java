@@ -1,5 +1,6 @@
 package io.massifdb.expression;
 
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /// string_agg: the delimiter of a value stands before it, except for the first. It cannot be split
@@ -15,10 +16,21 @@ final class StringAccumulator extends BoxedAccumulator<StringAccumulator.Text> {
     }
   }
 
+  /// Bytes are kept as the characters of their numbers.
+  private final boolean binary;
+
+  StringAccumulator(boolean binary) {
+    this.binary = binary;
+  }
+
+  private static @Nullable Object text(@Nullable Object value) {
+    return value instanceof byte[] bytes ? new String(bytes, StandardCharsets.ISO_8859_1) : value;
+  }
+
   @Override
   public void addRow(int group, @Nullable Object[] arguments) {
-    if (arguments[0] instanceof String value) {
-      String delimiter = arguments[1] instanceof String given ? given : "";
+    if (text(arguments[0]) instanceof String value) {
+      String delimiter = text(arguments[1]) instanceof String given ? given : "";
       getOrMake(group, () -> new Text(delimiter.length())).text.append(delimiter).append(value);
       kept(value);
     }
@@ -51,6 +63,7 @@ final class StringAccumulator extends BoxedAccumulator<StringAccumulator.Text> {
   @Override
   public @Nullable Object result(int group) {
     Text state = get(group);
-    return state == null ? null : state.text.substring(state.delimiterLength);
+    String all = state == null ? null : state.text.substring(state.delimiterLength);
+    return binary && all != null ? all.getBytes(StandardCharsets.ISO_8859_1) : all;
   }
 }

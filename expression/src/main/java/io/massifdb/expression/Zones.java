@@ -5,6 +5,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +30,55 @@ public final class Zones {
           Map.entry("cest", 2),
           Map.entry("eest", 3),
           Map.entry("bst", 1),
-          Map.entry("jst", 9));
+          Map.entry("jst", 9),
+          Map.entry("cet", 1),
+          Map.entry("eet", 2),
+          Map.entry("wet", 0),
+          Map.entry("west", 1),
+          Map.entry("met", 1),
+          Map.entry("mest", 2),
+          Map.entry("ut", 0),
+          Map.entry("akst", -9),
+          Map.entry("akdt", -8),
+          Map.entry("hst", -10),
+          Map.entry("ast", -4),
+          Map.entry("adt", -3),
+          Map.entry("brt", -3),
+          Map.entry("wat", 1),
+          Map.entry("sast", 2),
+          Map.entry("eat", 3),
+          Map.entry("ist", 2),
+          Map.entry("pkt", 5),
+          Map.entry("ict", 7),
+          Map.entry("hkt", 8),
+          Map.entry("sgt", 8),
+          Map.entry("kst", 9),
+          Map.entry("awst", 8),
+          Map.entry("aest", 10),
+          Map.entry("aedt", 11),
+          Map.entry("nzst", 12),
+          Map.entry("nzdt", 13));
+
+  /// As the zone of a session they have summer time.
+  private static final Set<String> ALSO_REGIONS = Set.of("cet", "eet", "wet", "met");
 
   private Zones() {}
+
+  /// @param name in lower case
+  static @Nullable ZoneId abbreviated(String name) {
+    Integer hours = HOURS.get(name);
+    return hours != null
+        ? ZoneOffset.ofHours(hours)
+        : name.equals("msk") ? ZoneId.of("Europe/Moscow") : null;
+  }
+
+  /// As [#parse], but a bare offset counts east, as in a time stamp.
+  static ZoneId parseEast(String name) {
+    ZoneId zone = parse(name);
+    return zone instanceof ZoneOffset west && name.matches("[+-].*")
+        ? ZoneOffset.ofTotalSeconds(-west.getTotalSeconds())
+        : zone;
+  }
 
   /// The zone of this name; 22023 when there is none.
   public static ZoneId parse(String name) {
@@ -46,9 +93,9 @@ public final class Zones {
   /// The zone of this name; null when there is none.
   public static @Nullable ZoneId find(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
-    Integer hours = HOURS.get(lower);
-    if (hours != null) {
-      return ZoneOffset.ofHours(hours);
+    ZoneId abbreviated = abbreviated(lower);
+    if (abbreviated != null && !ALSO_REGIONS.contains(lower)) {
+      return abbreviated;
     }
     String region = REGIONS.get(lower);
     if (region != null) {

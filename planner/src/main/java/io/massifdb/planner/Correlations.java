@@ -1,7 +1,13 @@
 package io.massifdb.planner;
 
+import io.massifdb.expression.FunctionLibrary;
+import io.massifdb.expression.ResolvedFunction;
+import io.massifdb.expression.SqlType;
+import io.massifdb.expression.TypeKind;
 import io.massifdb.sqlfrontend.validate.LockingScan;
+import io.massifdb.sqlfrontend.validate.TypeFactory;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
@@ -23,6 +29,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /// What Calcite's rewrites of sub-queries do not get right by themselves.
@@ -139,6 +146,35 @@ final class Correlations {
     }
   }
 
+  /// Values that differ may be equal in the type in which they are compared; a join with the
+  /// different ones would then find a row twice.
+  private static RelNode asCompared(RelNode rows, List<RexNode> operands) {
+    RexBuilder builder = rows.getCluster().getRexBuilder();
+    List<RexNode> columns = new ArrayList<>(builder.identityProjects(rows.getRowType()));
+    boolean changed = false;
+    for (int i = 0; i < columns.size(); i++) {
+      SqlType own = RelTypes.toSqlType(columns.get(i).getType());
+      ResolvedFunction equal =
+          FunctionLibrary.resolve("=", List.of(RelTypes.toSqlType(operands.get(i).getType()), own));
+      SqlType compared = equal == null ? own : equal.arguments().get(1);
+      if (!compared.sameKind(own)
+          && (compared.kind() == TypeKind.FLOAT8 || compared.kind() == TypeKind.CHAR)) {
+        columns.set(
+            i,
+            builder.makeAbstractCast(
+                ((TypeFactory) builder.getTypeFactory())
+                    .type(compared, columns.get(i).getType().isNullable()),
+                columns.get(i),
+                false));
+        changed = true;
+      }
+    }
+    return changed
+        ? LogicalProject.create(
+            rows, List.of(), columns, rows.getRowType().getFieldNames(), Set.of())
+        : rows;
+  }
+
   private static final class Preparation extends RelHomogeneousShuttle {
     private final RexShuttle inside =
         new RexShuttle() {
@@ -146,7 +182,8 @@ final class Correlations {
           public RexNode visitSubQuery(RexSubQuery subQuery) {
             RelNode prepared = subQuery.rel.accept(Preparation.this);
             RexSubQuery visited = (RexSubQuery) super.visitSubQuery(subQuery);
-            return visited.clone(prepared);
+            return visited.clone(
+                visited.isA(SqlKind.IN) ? asCompared(prepared, visited.operands) : prepared);
           }
         };
 

@@ -119,7 +119,10 @@ final class RelTranslator {
       case Aggregate aggregate ->
           filtered(
               new AggregateTranslator(this, estimator, phases)
-                  .translate(aggregate, withColumns(needed, conditions), conditions),
+                  .translate(
+                      FilteredArguments.guarded(aggregate),
+                      withColumns(needed, conditions),
+                      conditions),
               conditions);
       case org.apache.calcite.rel.core.Sort sort -> sort(sort, needed, conditions);
       case Values values -> filtered(values(values), conditions);

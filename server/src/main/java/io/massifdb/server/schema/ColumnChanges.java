@@ -6,6 +6,7 @@ import static io.massifdb.server.schema.TableAlterations.column;
 import static io.massifdb.server.schema.TableAlterations.store;
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.expression.DomainType;
 import io.massifdb.expression.Quoting;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -66,7 +67,8 @@ final class ColumnChanges {
     TableDescriptor changed = table.withColumns(columns).withVersion(table.version() + 1);
     SchemaChange change = SchemaChange.of(catalog.with(changed));
     change = withValues(change, table, column, context);
-    if (!column.nullable()) {
+    DomainType domain = column.type().domain();
+    if (!column.nullable() || (domain != null && domain.notNull())) {
       change = change.with(notNullCheck(changed, column));
     }
     for (TableConstraint constraint : definition.constraints()) {
@@ -86,7 +88,9 @@ final class ColumnChanges {
    */
   private static SchemaChange withValues(
       SchemaChange change, TableDescriptor table, ColumnDescriptor column, SchemaContext context) {
-    String sql = column.defaultSql();
+    DomainType domain = column.type().domain();
+    String sql =
+        column.defaultSql() == null && domain != null ? domain.defaultSql() : column.defaultSql();
     if (sql == null) {
       return change;
     }
@@ -105,8 +109,7 @@ final class ColumnChanges {
     return change.with(new SchemaChange.NewDefault(table.id(), column.name(), name + " IS NULL"));
   }
 
-  private static SchemaChange.NewCheck notNullCheck(
-      TableDescriptor table, ColumnDescriptor column) {
+  static SchemaChange.NewCheck notNullCheck(TableDescriptor table, ColumnDescriptor column) {
     return new SchemaChange.NewCheck(
         table.id(),
         Names.quoted(column.name()) + " IS NULL",

@@ -13,6 +13,7 @@ import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.IndexColumn;
 import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
 import io.massifdb.sqlfrontend.catalog.SchemaState;
+import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.parser.Statement.AlterAction;
@@ -65,7 +66,10 @@ final class ColumnTypeChange {
           "You might need to specify \"USING %s::%s\"."
               .formatted(column.name(), set.type().sqlName()));
     }
-    return replaced(table, column, set, context);
+    return withConstraints(
+        withSequence(replaced(table, column, set, context), column, set.type(), context),
+        table,
+        column);
   }
 
   private static boolean readsSameBytes(SqlType from, SqlType to) {
@@ -87,11 +91,7 @@ final class ColumnTypeChange {
       ColumnDescriptor column,
       AlterAction.SetType set,
       SchemaContext context) {
-    if (isReferenced(table, column, context)) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "the type of a column of a foreign key cannot be changed yet");
-    }
+
     if (table.primary().columnIds().contains(column.id())) {
       return KeyChange.type(table, column, set, context);
     }
@@ -140,14 +140,44 @@ final class ColumnTypeChange {
     return change;
   }
 
-  private static boolean isReferenced(
-      TableDescriptor table, ColumnDescriptor column, SchemaContext context) {
-    return table.foreignKeys().stream().anyMatch(key -> key.columnIds().contains(column.id()))
-        || context.catalog().tables(table.databaseId()).stream()
-            .flatMap(other -> other.foreignKeys().stream())
-            .anyMatch(key ->
-                key.referencedTableId() == table.id()
-                    && key.referencedColumnIds().contains(column.id()));
+  /** The sequence of an identity column has the type of the column. */
+  private static SchemaChange withSequence(
+      SchemaChange change, ColumnDescriptor column, SqlType type, SchemaContext context) {
+    if (!(change.catalog().relation(column.ownedSequenceId()).orElse(null)
+        instanceof SequenceDescriptor sequence)) {
+      return change;
+    }
+    TableDescriptor table = change.catalog().table(sequence.ownerTableId()).orElse(null);
+    SequenceDescriptor owned =
+        table == null
+                || sequence.ownerColumnId() != column.id()
+                || table.column(column.name()).orElse(column).id() == column.id()
+            ? sequence
+            : sequence.ownedBy(table.id(), table.column(column.name()).orElse(column).id());
+    return change.then(
+        column.filling().isIdentity()
+            ? Sequences.alter(
+                owned,
+                new Statement.SequenceOptions(
+                    type, null, null, null, null, null, null, null, false, null),
+                context.with(change.catalog()))
+            : SchemaChange.of(change.catalog().with(owned)));
+  }
+
+  /** What held of the old values must hold of the new ones. */
+  private static SchemaChange withConstraints(
+      SchemaChange replaced, TableDescriptor before, ColumnDescriptor old) {
+    TableDescriptor table = replaced.catalog().table(before.id()).orElseThrow();
+    ColumnDescriptor column = table.column(old.name()).orElseThrow();
+    SchemaChange change =
+        column.nullable() ? replaced : replaced.with(ColumnChanges.notNullCheck(table, column));
+    for (CheckConstraint check : table.checks()) {
+      if (check.validated() && check.columnIds().contains(column.id())) {
+        change = change.with(ConstraintChanges.violations(table, check));
+      }
+    }
+    return change.then(
+        ForeignKeyDefinition.following(change.catalog(), table, old.id(), column.id()));
   }
 
   private static IndexDescriptor moved(IndexDescriptor index, int newId, int from, int to) {

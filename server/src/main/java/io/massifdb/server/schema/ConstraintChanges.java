@@ -67,7 +67,7 @@ final class ConstraintChanges {
     return notValid ? stored : stored.with(violations(table, check));
   }
 
-  private static SchemaChange.NewCheck violations(TableDescriptor table, CheckConstraint check) {
+  static SchemaChange.NewCheck violations(TableDescriptor table, CheckConstraint check) {
     return new SchemaChange.NewCheck(
         table.id(),
         "NOT (" + check.expressionSql() + ")",

@@ -31,7 +31,7 @@ final class Domains {
     String name = last(create.name());
     TypeDefinitions.requireFree(schema.id(), name, context);
     SqlType given = context.resolve(create.base());
-    if (given.isArray() || given.kind() == TypeKind.RECORD) {
+    if (given.kind() == TypeKind.RECORD) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "a domain over " + given + " is not supported");
     }

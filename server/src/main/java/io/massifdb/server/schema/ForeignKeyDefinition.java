@@ -15,6 +15,7 @@ import io.massifdb.sqlfrontend.parser.Statement.TableConstraint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.IntUnaryOperator;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /** FOREIGN KEY: which key of which table it means, and the query that finds rows without one. */
@@ -62,7 +63,8 @@ final class ForeignKeyDefinition {
             definition.onUpdate(),
             definition.matchFull(),
             definition.timing(),
-            !notValid);
+            !notValid,
+            setOnDelete(columns));
     TableDescriptor changed = table.withForeignKey(key).withVersion(table.version() + 1);
     CatalogSnapshot catalog = context.catalog().with(changed);
     if (parent.id() != table.id()) {
@@ -185,6 +187,43 @@ final class ForeignKeyDefinition {
 
   // ---- existing rows
 
+  /** The keys from and to a column that got another type, and perhaps another id: checked anew. */
+  static SchemaChange following(CatalogSnapshot catalog, TableDescriptor table, int from, int to) {
+    SchemaChange change = SchemaChange.of(catalog);
+    IntUnaryOperator moved = id -> id == from ? to : id;
+    for (TableDescriptor child : catalog.tables(table.databaseId())) {
+      for (ForeignKey key : child.foreignKeys()) {
+        boolean own = child.id() == table.id() && key.columnIds().contains(from);
+        boolean referenced =
+            key.referencedTableId() == table.id() && key.referencedColumnIds().contains(from);
+        if (own || referenced) {
+          change =
+              change.then(
+                  replaced(
+                      change.catalog(),
+                      child.id(),
+                      key.withColumns(own ? moved : id -> id, referenced ? moved : id -> id)));
+        }
+      }
+    }
+    return change;
+  }
+
+  private static SchemaChange replaced(CatalogSnapshot before, long childId, ForeignKey key) {
+    TableDescriptor old = before.table(childId).orElseThrow();
+    TableDescriptor child =
+        old.withForeignKeys(
+                old.foreignKeys().stream().map(it -> it.oid() == key.oid() ? key : it).toList())
+            .withVersion(old.version() + 1);
+    TableDescriptor parent = before.with(child).table(key.referencedTableId()).orElseThrow();
+    requireComparable(
+        key.name(),
+        key.columnIds().stream().map(child::column).toList(),
+        key.referencedColumnIds().stream().map(parent::column).toList());
+    CatalogSnapshot catalog = before.with(child).with(parent.withVersion(parent.version() + 1));
+    return key.validated() ? checked(catalog, child, key) : SchemaChange.of(catalog);
+  }
+
   /** The check of all rows that are there. */
   static SchemaChange checked(CatalogSnapshot catalog, TableDescriptor table, ForeignKey key) {
     TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
@@ -200,7 +239,8 @@ final class ForeignKeyDefinition {
         "NOT EXISTS (SELECT 1 FROM %s.%s AS parent_row WHERE %s)"
             .formatted(
                 Names.quoted(schema), Names.quoted(parent.name()), String.join(" AND ", equal));
-    String violated = "(" + String.join(" AND ", given) + ") AND " + absent;
+    String violated =
+        "(" + String.join(key.matchFull() ? " OR " : " AND ", given) + ") AND " + absent;
     return SchemaChange.of(catalog)
         .with(
             new SchemaChange.NewCheck(
@@ -219,5 +259,19 @@ final class ForeignKeyDefinition {
 
   private static String quoted(TableDescriptor table, int columnId) {
     return Names.quoted(table.column(columnId).name());
+  }
+
+  private List<Integer> setOnDelete(List<ColumnDescriptor> key) {
+    List<ColumnDescriptor> named = columns(table, definition.setOnDelete());
+    for (ColumnDescriptor column : named) {
+      if (!key.contains(column)) {
+        throw new SqlException(
+            SqlState.INVALID_COLUMN_REFERENCE,
+            "column \""
+                + column.name()
+                + "\" referenced in ON DELETE SET action must be part of foreign key");
+      }
+    }
+    return named.stream().map(ColumnDescriptor::id).distinct().toList();
   }
 }

@@ -196,7 +196,7 @@ public record SchemaChange(
   SchemaChange then(SchemaChange next) {
     return new SchemaChange(
         next.catalog,
-        concat(newIndexes, next.newIndexes),
+        concat(newIndexes, next.newIndexes).stream().filter(index -> next.has(index)).toList(),
         concat(newDefaults, next.newDefaults),
         concat(checks, next.checks),
         concat(newValues, next.newValues),
@@ -209,5 +209,13 @@ public record SchemaChange(
     List<T> all = new ArrayList<>(first);
     all.addAll(second);
     return all;
+  }
+
+  /** A later action of the same statement may have dropped or replaced it. */
+  private boolean has(NewIndex index) {
+    return catalog
+        .table(index.tableId())
+        .filter(table -> table.allIndexes().stream().anyMatch(it -> it.id() == index.indexId()))
+        .isPresent();
   }
 }

@@ -161,11 +161,21 @@ final class Sequences {
       throw invalid("INCREMENT must not be zero");
     }
     boolean ascending = increment > 0;
-    boolean limits = fresh || type != null;
+
     long lowest = ascending ? 1 : lowest(type);
     long highest = ascending ? highest(type) : -1;
-    long minimum = or(options.minimum(), limits ? lowest : from.minimum());
-    long maximum = or(options.maximum(), limits ? highest : from.maximum());
+    long minimum =
+        or(
+            options.minimum(),
+            fresh
+                ? lowest
+                : type != null && isHighest(~from.minimum()) ? lowest(type) : from.minimum());
+    long maximum =
+        or(
+            options.maximum(),
+            fresh
+                ? highest
+                : type != null && isHighest(from.maximum()) ? highest(type) : from.maximum());
     if (minimum >= maximum) {
       throw invalid("MINVALUE (%d) must be less than MAXVALUE (%d)".formatted(minimum, maximum));
     }
@@ -179,6 +189,9 @@ final class Sequences {
     if (start > maximum) {
       throw invalid(
           "START value (%d) cannot be greater than MAXVALUE (%d)".formatted(start, maximum));
+    }
+    if (or(options.cache(), 1) < 1) {
+      throw invalid("CACHE (" + options.cache() + ") must be greater than zero");
     }
     Boolean cycle = options.cycle();
     return new SequenceDescriptor(
@@ -197,6 +210,11 @@ final class Sequences {
         fresh ? 1 : from.version() + 1,
         from.owner(),
         from.privileges());
+  }
+
+  /** Such a limit follows the type; one that was stated stays. */
+  private static boolean isHighest(long limit) {
+    return limit == Short.MAX_VALUE || limit == Integer.MAX_VALUE || limit == Long.MAX_VALUE;
   }
 
   private static long highest(@Nullable SqlType type) {

@@ -195,6 +195,9 @@ final class TableAlterations {
 
   private static SchemaChange table(
       TableDescriptor table, AlterAction action, SchemaContext context) {
+    if (table.isView()) {
+      requireOfView(table, action);
+    }
     return switch (action) {
       case AlterAction.AddColumn add -> ColumnChanges.add(table, add, context);
       case AlterAction.DropColumn drop -> ColumnChanges.drop(table, drop, context);
@@ -237,6 +240,22 @@ final class TableAlterations {
       case AlterAction.Ignored _ -> SchemaChange.of(context.catalog());
       case AlterAction.SplitAt _, AlterAction.Unsplit _ -> throw unsupported(action);
     };
+  }
+
+  private static void requireOfView(TableDescriptor view, AlterAction action) {
+    switch (action) {
+      case AlterAction.RenameColumn _,
+          AlterAction.RenameTo _,
+          AlterAction.SetOwner _,
+          AlterAction.SetSchema _ -> {}
+      // Options of views restrict what may be seen or written, so none can be passed over.
+      case AlterAction.SetDefault _, AlterAction.Ignored _ ->
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED, "defaults and options of a view cannot be altered");
+      default ->
+          throw new SqlException(
+              SqlState.WRONG_OBJECT_TYPE, "\"" + view.name() + "\" is not a table");
+    }
   }
 
   /** With the sequences of its columns. */

@@ -104,4 +104,9 @@ final class OwnStatements {
     return statements.open(
         plans.of(sql, types), statements.evaluation(parameters), /* guards= */ true);
   }
+
+  /** For the errors that a statement would meet before it runs. */
+  void planOnly(String sql) {
+    var _ = plans.under(transaction.catalog(), sql);
+  }
 }

@@ -118,7 +118,9 @@ final class ReferentialActions {
 
   private void assign(Reference reference, String value, List<RemovedKey> removed) {
     List<String> set = new ArrayList<>();
-    for (int id : reference.key().columnIds()) {
+    ForeignKey key = reference.key();
+    boolean some = removed.getFirst().after() == null && !key.setOnDelete().isEmpty();
+    for (int id : some ? key.setOnDelete() : key.columnIds()) {
       set.add(Names.quoted(reference.child().column(id).name()) + " = " + value);
     }
     change("UPDATE " + child(reference) + " SET " + String.join(", ", set), reference, removed);

@@ -16,6 +16,7 @@ import io.massifdb.server.schema.Names;
 import io.massifdb.server.schema.SchemaChange;
 import io.massifdb.server.schema.SchemaContext;
 import io.massifdb.server.schema.SchemaStatements;
+import io.massifdb.server.schema.StoredExpressions;
 import io.massifdb.server.schema.Truncation;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
@@ -169,8 +170,11 @@ final class SchemaRunner {
             .toList();
     rewrites.forEach(rewrite -> rewrite.keep(before));
     transaction.change(before, after, work);
+    if (statement instanceof Statement.CreateTable || statement instanceof Statement.Alter) {
+      StoredExpressions.check(before, context(after), ownStatements::planOnly);
+    }
     rewrites.forEach(rewrite -> rewrite.write(transaction.catalog()));
-    change.newValues().forEach(value -> fillValue(value, change.newValues()));
+    new ColumnRewrite(ownStatements, transaction.catalog()).fill(change.newValues());
     change.newDefaults().forEach(this::fillDefault);
     change.newIndexes().stream()
         .filter(index -> own.contains(index.tableId()))
@@ -537,41 +541,6 @@ final class SchemaRunner {
                     SqlState.FEATURE_NOT_SUPPORTED,
                     "an index on an expression needs a table with a plain column"))
             .name());
-  }
-
-  /**
-   * Computes a column from the one that it replaces, under a catalog that shows both.
-   *
-   * @param all of the change: what the others replace must last until their turn
-   */
-  private void fillValue(SchemaChange.NewValue value, List<SchemaChange.NewValue> all) {
-    CatalogSnapshot catalog = transaction.catalog();
-    TableDescriptor table = catalog.table(value.tableId()).orElse(null);
-    if (table == null || table.findColumn(value.columnId()).isEmpty()) {
-      return;
-    }
-    TableDescriptor both =
-        table
-            .withColumn(value.columnId(), column -> column.withName("new_value").withNullable(true))
-            .withColumn(value.old().id(), _ -> value.old())
-            .withChecks(List.of())
-            .withForeignKeys(List.of());
-    for (SchemaChange.NewValue other : all) {
-      if (other.tableId() == value.tableId() && other.columnId() != value.columnId()) {
-        String name = "old_value_" + other.columnId();
-        both = both.withColumn(other.old().id(), _ -> other.old().withName(name));
-      }
-    }
-    var _ =
-        ownStatements.define(
-            "UPDATE "
-                + qualified(value.tableId())
-                + " SET new_value = ("
-                + value.value()
-                + ") WHERE "
-                + Names.quoted(value.old().name())
-                + " IS NOT NULL",
-            catalog.with(both));
   }
 
   private boolean isViolated(SchemaChange.NewCheck check) {

@@ -803,4 +803,8 @@ public final class Session implements SessionPort {
       LOG.warn("temporary tables are left over in schema {}", searchPath.temporarySchema(), e);
     }
   }
+
+  long transactionId() {
+    return transaction.open().id().begin().value();
+  }
 }

@@ -172,6 +172,11 @@ final class SessionEvaluation implements EvaluationContext {
   }
 
   @Override
+  public long transactionId() {
+    return session.transactionId();
+  }
+
+  @Override
   public String transactionStatus(String token) {
     return session.transactionStatus(token);
   }

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.catalog;
 
+import io.massifdb.expression.DomainType;
 import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -20,7 +21,7 @@ public final class CatalogTypes {
       SqlType type, CatalogSnapshot catalog, long databaseId, List<String> searchPath) {
     SqlType element = type.element();
     if (element != null && element.kind() == TypeKind.NAMED) {
-      return SqlType.array(resolve(element, catalog, databaseId, searchPath));
+      return arrayOf(resolve(element, catalog, databaseId, searchPath));
     }
     if (type.user() instanceof RowType row && !row.isNamed()) {
       return SqlType.row(
@@ -60,5 +61,16 @@ public final class CatalogTypes {
       }
     }
     return null;
+  }
+
+  /// The elements of an array have the type below their domain: its conditions would be lost.
+  private static SqlType arrayOf(SqlType element) {
+    DomainType domain = element.domain();
+    if (domain != null && (element.isArray() || domain.notNull() || !domain.checks().isEmpty())) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "an array of domain " + domain.name() + " is not supported");
+    }
+    return SqlType.array(element);
   }
 }

@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The bytes of a descriptor, as the catalog store keeps them.
@@ -352,7 +354,10 @@ public final class DescriptorCodec {
     list(key.columnIds(), (id, to) -> to.writeInt(id), out);
     out.writeLong(key.referencedTableId());
     list(key.referencedColumnIds(), (id, to) -> to.writeInt(id), out);
-    text(key.onDelete().name(), out);
+    text(
+        key.onDelete().name()
+            + key.setOnDelete().stream().map(id -> " " + id).collect(Collectors.joining()),
+        out);
     text(key.onUpdate().name(), out);
     out.writeBoolean(key.matchFull());
     text(key.timing().name(), out);
@@ -360,17 +365,25 @@ public final class DescriptorCodec {
   }
 
   private static ForeignKey readForeignKey(DataInputStream in) throws IOException {
+    long oid = in.readLong();
+    String name = requiredText(in);
+    List<Integer> columns = list(DataInputStream::readInt, in);
+    long parent = in.readLong();
+    List<Integer> referenced = list(DataInputStream::readInt, in);
+    // The action, then the ids of the columns that it sets.
+    String[] onDelete = requiredText(in).split(" ", -1);
     return new ForeignKey(
-        in.readLong(),
-        requiredText(in),
-        list(DataInputStream::readInt, in),
-        in.readLong(),
-        list(DataInputStream::readInt, in),
-        ForeignKey.Action.valueOf(requiredText(in)),
+        oid,
+        name,
+        columns,
+        parent,
+        referenced,
+        ForeignKey.Action.valueOf(onDelete[0]),
         ForeignKey.Action.valueOf(requiredText(in)),
         in.readBoolean(),
         ForeignKey.Timing.valueOf(requiredText(in)),
-        in.readBoolean());
+        in.readBoolean(),
+        Arrays.stream(onDelete).skip(1).map(Integer::valueOf).toList());
   }
 
   private static void writeSequence(SequenceDescriptor sequence, DataOutputStream out)

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.catalog;
 import static java.util.Objects.requireNonNull;
 
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 
 /// A FOREIGN KEY constraint.
 ///
@@ -11,6 +12,7 @@ import java.util.List;
 /// @param matchFull MATCH FULL: either all columns are NULL or none is
 /// @param timing whether it can wait for COMMIT
 /// @param validated false for NOT VALID: rows that were there before may violate it
+/// @param setOnDelete the columns of ON DELETE SET NULL or SET DEFAULT; empty for all
 public record ForeignKey(
     long oid,
     String name,
@@ -21,13 +23,15 @@ public record ForeignKey(
     Action onUpdate,
     boolean matchFull,
     Timing timing,
-    boolean validated) {
+    boolean validated,
+    List<Integer> setOnDelete) {
 
   public ForeignKey {
     requireNonNull(name);
     requireNonNull(onDelete);
     requireNonNull(onUpdate);
     requireNonNull(timing);
+    setOnDelete = List.copyOf(setOnDelete);
     columnIds = List.copyOf(columnIds);
     referencedColumnIds = List.copyOf(referencedColumnIds);
   }
@@ -43,7 +47,8 @@ public record ForeignKey(
         onUpdate,
         matchFull,
         timing,
-        validated);
+        validated,
+        setOnDelete);
   }
 
   public ForeignKey withTiming(Timing newTiming) {
@@ -57,7 +62,8 @@ public record ForeignKey(
         onUpdate,
         matchFull,
         newTiming,
-        validated);
+        validated,
+        setOnDelete);
   }
 
   public ForeignKey withValidated(boolean newValidated) {
@@ -71,7 +77,24 @@ public record ForeignKey(
         onUpdate,
         matchFull,
         timing,
-        newValidated);
+        newValidated,
+        setOnDelete);
+  }
+
+  /// With other ids for its own columns and for the referenced ones.
+  public ForeignKey withColumns(IntUnaryOperator own, IntUnaryOperator referenced) {
+    return new ForeignKey(
+        oid,
+        name,
+        columnIds.stream().map(own::applyAsInt).toList(),
+        referencedTableId,
+        referencedColumnIds.stream().map(referenced::applyAsInt).toList(),
+        onDelete,
+        onUpdate,
+        matchFull,
+        timing,
+        validated,
+        setOnDelete.stream().map(own::applyAsInt).toList());
   }
 
   /// What happens to the referencing row.

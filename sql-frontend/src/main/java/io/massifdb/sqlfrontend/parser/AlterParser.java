@@ -113,6 +113,9 @@ final class AlterParser {
         yield new AlterAction.ValidateConstraint(in.SimpleIdentifier());
       }
       case "reset", "cluster", "replica", "enable", "disable" -> {
+        if (first.is("enable") && in.word(1, "row")) {
+          throw in.unsupported("row-level security", first);
+        }
         skip();
         yield new AlterAction.Ignored(in.textSince(first));
       }

@@ -227,6 +227,11 @@ final class DefinitionParser {
     Map<String, String> options = in.accept(WITH) ? options() : Map.of();
     in.expect(AS);
     SqlToken first = in.peek(1);
+    for (String promise : List.of("security_invoker", "security_barrier")) {
+      if (!Set.of("false", "off", "0").contains(options.getOrDefault(promise, "off"))) {
+        throw in.unsupported(promise, first);
+      }
+    }
     Query query = statements.query();
     String text = in.textSince(first);
     if (recursive) {

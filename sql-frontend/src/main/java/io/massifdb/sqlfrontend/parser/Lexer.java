@@ -355,7 +355,11 @@ final class Lexer {
                 "Unicode escapes must be \\XXXX or \\+XXXXXX.")
             .withPosition(sql.codePointCount(0, start) + 1);
       }
-      result.appendCodePoint(Integer.parseInt(text.substring(from, end), 16));
+      int value = Integer.parseInt(text.substring(from, end), 16);
+      if (value == 0 || value > Character.MAX_CODE_POINT) {
+        throw lexicalError("invalid Unicode escape value", start, start + 1);
+      }
+      result.appendCodePoint(value);
       i = end;
     }
     return result.toString();
@@ -457,6 +461,9 @@ final class Lexer {
         integer = false;
         end = behind;
       }
+    }
+    if (end < sql.length() && (Character.isLetter(sql.charAt(end)) || sql.charAt(end) == '_')) {
+      throw lexicalError("trailing junk after numeric literal", start, end + 1);
     }
     int kind = integer ? MassifGrammarConstants.ICONST : MassifGrammarConstants.NCONST;
     add(kind, sql.substring(start, end), false, start, end);

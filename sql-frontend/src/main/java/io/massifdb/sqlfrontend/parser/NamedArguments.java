@@ -30,6 +30,10 @@ final class NamedArguments {
           Map.entry("make_timestamp", "year month mday hour min sec"),
           Map.entry("make_timestamptz", "year month mday hour min sec timezone?"),
           Map.entry("jsonb_set", "jsonb_in path replacement create_if_missing=true"),
+          Map.entry(
+              "jsonb_set_lax",
+              "jsonb_in path replacement create_if_missing=true"
+                  + " null_value_treatment=use_json_null"),
           Map.entry("jsonb_insert", "jsonb_in path replacement insert_after=false"),
           Map.entry("jsonb_path_exists", "target path vars={} silent=false"),
           Map.entry("jsonb_path_match", "target path vars={} silent=false"),

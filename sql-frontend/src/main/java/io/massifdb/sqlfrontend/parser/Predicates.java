@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;
@@ -28,7 +30,11 @@ final class Predicates {
     if (left.getKind() == SqlKind.ROW && right.getKind() == SqlKind.ROW) {
       List<SqlNode> lefts = ((SqlCall) left).getOperandList();
       List<SqlNode> rights = ((SqlCall) right).getOperandList();
-      if (lefts.size() == rights.size() && !lefts.isEmpty()) {
+      if (lefts.isEmpty() && rights.isEmpty()) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED, "cannot compare rows of zero length");
+      }
+      if (lefts.size() == rights.size()) {
         return switch (symbol) {
           case "=" -> all(symbol, lefts, rights, pos);
           case "<>", "!=" -> SqlStdOperatorTable.NOT.createCall(pos, all("=", lefts, rights, pos));

@@ -21,6 +21,7 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -620,5 +621,10 @@ class QueryParser extends MassifGrammar {
     return change && reader != null
         ? new ChangeNode(reader.read(verb), pos(verb))
         : QueryExpression();
+  }
+
+  @Override
+  protected SqlNode searchAndCycle(SqlWithItem item) throws ParseException {
+    return word(1, "search") || word(1, "cycle") ? new SearchAndCycle(this, item).read() : item;
   }
 }

@@ -277,7 +277,8 @@ public sealed interface Statement {
         ForeignKey.Action onDelete,
         ForeignKey.Action onUpdate,
         boolean matchFull,
-        ForeignKey.Timing timing)
+        ForeignKey.Timing timing,
+        List<SqlIdentifier> setOnDelete)
         implements TableConstraint {}
 
     /// UNIQUE or PRIMARY KEY USING INDEX.

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlBinaryOperator;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
@@ -162,6 +163,12 @@ public final class SyntaxNodes {
 
   public static SqlNode wholeRow(List<String> names, List<SqlNode> columns, SqlParserPos pos) {
     return new WholeRowOperator(names).createCall(pos, columns);
+  }
+
+  /// `ROW(…)` as one value, where Calcite would see several.
+  public static SqlNode record(List<SqlNode> fields, SqlParserPos pos) {
+    return wholeRow(
+        IntStream.rangeClosed(1, fields.size()).mapToObj(i -> "f" + i).toList(), fields, pos);
   }
 
   public static boolean isWholeRow(SqlNode node) {

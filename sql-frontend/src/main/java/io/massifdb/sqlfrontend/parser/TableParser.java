@@ -474,16 +474,20 @@ final class TableParser {
     }
     ForeignKey.Action onDelete = ForeignKey.Action.NO_ACTION;
     ForeignKey.Action onUpdate = ForeignKey.Action.NO_ACTION;
+    List<SqlIdentifier> setOnDelete = List.of();
     while (in.accept(ON)) {
       if (in.accept("delete")) {
         onDelete = action();
+        if (onDelete == ForeignKey.Action.SET_NULL || onDelete == ForeignKey.Action.SET_DEFAULT) {
+          setOnDelete = statements.optionalColumnList();
+        }
       } else {
         in.expect("update");
         onUpdate = action();
       }
     }
     return new TableConstraint.Reference(
-        name, columns, table, referenced, onDelete, onUpdate, matchFull, timing());
+        name, columns, table, referenced, onDelete, onUpdate, matchFull, timing(), setOnDelete);
   }
 
   private ForeignKey.Action action() {

@@ -115,6 +115,18 @@ public final class CatalogFunctionLibrary implements CatalogFunctions {
       case "pg_total_relation_size" ->
           database.state().sizeBytes(oid(arguments, 0)) + indexBytes(oid(arguments, 0));
       case "pg_database_size" -> databaseBytes(arguments.getFirst());
+      case "pg_indexam_has_property" -> IndexProperties.ofMethod(text(arguments, 1));
+      case "pg_index_has_property" ->
+          database
+              .index(oid(arguments, 0))
+              .map(_ -> IndexProperties.ofIndex(text(arguments, 1)))
+              .orElse(null);
+      case "pg_index_column_has_property" ->
+          database
+              .index(oid(arguments, 0))
+              .map(
+                  it -> IndexProperties.ofColumn(it.index(), oid(arguments, 1), text(arguments, 2)))
+              .orElse(null);
       case "pg_tablespace_size" -> 0L;
       case "pg_relation_filenode" ->
           database.relation(oid(arguments, 0)).map(RelationView::oid).orElse(null);
@@ -168,6 +180,14 @@ public final class CatalogFunctionLibrary implements CatalogFunctions {
               .orElse(null);
       case "pg_type_is_visible" -> typeIsVisible(oid);
       case "pg_function_is_visible" -> FunctionCatalog.function(oid) == null ? null : (Object) true;
+      // There are no such objects.
+      case "pg_conversion_is_visible",
+          "pg_statistics_obj_is_visible",
+          "pg_ts_config_is_visible",
+          "pg_ts_dict_is_visible",
+          "pg_ts_parser_is_visible",
+          "pg_ts_template_is_visible" ->
+          null;
       // Everything else lives in pg_catalog, which is always searched.
       default -> true;
     };

@@ -166,6 +166,9 @@ final class ObjectDefinitions {
     if (key.onDelete() != ForeignKey.Action.NO_ACTION) {
       text.append(" ON DELETE ").append(actionText(key.onDelete()));
     }
+    if (!key.setOnDelete().isEmpty()) {
+      text.append(" (").append(columnNames(table, key.setOnDelete())).append(')');
+    }
     if (key.timing().isDeferrable()) {
       text.append(" DEFERRABLE");
     }

@@ -27,6 +27,10 @@ public final class Binder {
   }
 
   static BoundStatement bind(Statement given, ValidationContext asGiven, Parameters parameters) {
+    // First, since the steps of WITH must not get the rights of a view's owner.
+    if (StatementSteps.changes(given)) {
+      return new StatementSteps(asGiven, parameters).bind(given);
+    }
     ViewChanges.OnTables changed = ViewChanges.onTables(given, asGiven);
     Statement statement = changed.statement();
     ValidationContext context = changed.context();
@@ -109,6 +113,7 @@ public final class Binder {
 
   static RowExpressions rowExpressions(
       SqlNode from, List<SqlNode> items, ValidationContext context, Parameters parameters) {
+    items.forEach(item -> SetCalls.refuse(item, "RETURNING"));
     SqlSelect select = QueryTrees.select(items, from, null);
     return new RowExpressions(Validator.validate(select, context, parameters));
   }

@@ -250,7 +250,8 @@ final class CallTyping {
       SqlType known = validator.parameters().known(param.getIndex());
       return known == null ? SqlType.UNKNOWN : known;
     }
-    return TypeFactory.sqlType(single(validator.deriveType(scope, node)));
+    RelDataType type = validator.deriveType(scope, node);
+    return TypeFactory.sqlType(node.getKind() == SqlKind.ROW ? type : single(type));
   }
 
   /// A scalar sub-query has the type of its column.

@@ -198,7 +198,9 @@ final class Convertlets implements SqlRexConvertletTable {
     }
     RelDataType type =
         ((TypeFactory) builder.getTypeFactory()).type(to, value.getType().isNullable());
-    return isNull(value) ? nullOf(builder, type) : builder.makeAbstractCast(type, value, false);
+    return isNull(value) && !isDomain(type)
+        ? nullOf(builder, type)
+        : builder.makeAbstractCast(type, value, false);
   }
 
   private static boolean isNull(RexNode node) {

@@ -93,6 +93,11 @@ final class FromColumns {
     if (name.isSimple() && queries.containsKey(name.getSimple())) {
       return queries.get(name.getSimple());
     }
+    for (StoredRows rows : context.stored()) {
+      if (name.names.equals(rows.identifier().names)) {
+        return rows.columns().stream().map(column -> new Column(column, null)).toList();
+      }
+    }
     List<String> parts = context.withoutDatabase(name);
     Optional<SystemTable> system =
         parts.size() == 1

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.sqlfrontend.parser.LockedName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +14,7 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
@@ -77,6 +79,7 @@ final class JoinConditions {
       }
       case LEFT ->
           join.getRight() instanceof SqlJoin
+                  || SqlUtil.stripAs(join.getRight()) instanceof LockedName
               ? join
               : join(
                   join,

@@ -23,6 +23,7 @@ import org.apache.calcite.rel.RelRoot;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.RelFactories;
+import org.apache.calcite.rel.core.TableFunctionScan;
 import org.apache.calcite.rel.hint.RelHint;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
@@ -261,7 +262,10 @@ final class QueryConverter extends SqlToRelConverter {
         && (rows.read().isEmpty() || !type.generatesNullsOnLeft())) {
       return joinWithQueries(left, right, condition, type, rows.read().isEmpty() ? null : variable);
     }
-    if (rows.read().isEmpty()) {
+    if (rows.read().isEmpty()
+        && !(type.generatesNullsOnLeft()
+            && right instanceof TableFunctionScan
+            && !RelOptUtil.getVariablesUsed(right).isEmpty())) {
       return super.createJoin(board, left, right, condition, type);
     }
     if (type.generatesNullsOnLeft()) {

@@ -109,7 +109,11 @@ final class QueryRewrites extends SqlShuttle {
     if (HypotheticalSets.applies(call)) {
       return HypotheticalSets.asCounts(call).accept(this);
     }
+    if (call instanceof SqlWithItem item && item.recursive.booleanValue()) {
+      RecursionRules.check(item);
+    }
     completeGroups(call);
+    rowsAsValues(call);
     SqlCall present = withoutResults(call);
     SqlNode ties = call instanceof SqlOrderBy order ? WithTies.count(order.fetch) : null;
     if (ties != null) {
@@ -156,7 +160,7 @@ final class QueryRewrites extends SqlShuttle {
     }
     boolean nullTest = call.getKind() == SqlKind.IS_NULL || call.getKind() == SqlKind.IS_NOT_NULL;
     if (nullTest && call.operand(0).getKind() == SqlKind.ROW) {
-      present = (SqlCall) ofEachField(call, call.operand(0));
+      return ofEachField(call, call.operand(0)).accept(this);
     }
     if (RowDistinction.applies(call)) {
       return RowDistinction.ofEachField(call).accept(this);
@@ -210,6 +214,17 @@ final class QueryRewrites extends SqlShuttle {
         && SqlType.VOID.equals(parameters.known(parameter.getIndex()));
   }
 
+  /// `path || ROW(a, b)`.
+  private static void rowsAsValues(SqlCall call) {
+    for (int i = 0;
+        call.getOperator() instanceof SyntaxNodes.UnresolvedOperator && i < call.operandCount();
+        i++) {
+      if (call.operand(i) instanceof SqlCall row && row.getKind() == SqlKind.ROW) {
+        call.setOperand(i, SyntaxNodes.record(row.getOperandList(), row.getParserPosition()));
+      }
+    }
+  }
+
   /// `ARRAY[]` has no type of its own; the one that it is cast to reads it as text.
   private static boolean isEmptyArray(SqlNode node) {
     return node.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR
@@ -258,7 +273,7 @@ final class QueryRewrites extends SqlShuttle {
               ? one
               : SqlStdOperatorTable.AND.createCall(test.getParserPosition(), all, one);
     }
-    return all == null ? test : all;
+    return all == null ? SqlLiteral.createBoolean(true, test.getParserPosition()) : all;
   }
 
   private static boolean isSimple(SqlNode count) {

@@ -2,6 +2,8 @@ package io.massifdb.sqlfrontend.validate;
 
 import io.massifdb.expression.Function;
 import io.massifdb.expression.FunctionLibrary;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TypeKind;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
@@ -92,5 +94,16 @@ final class SetCalls {
         || select.getHaving() != null
         || QueryTrees.hasOutsideQueries(
             select.getSelectList(), call -> call.getKind() == SqlKind.OVER || isAggregate(call));
+  }
+
+  /// 0A000 when there is one.
+  static void refuse(SqlNode tree, String place) {
+    if (areIn(tree)) {
+      throw Errors.at(
+          new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "set-returning functions are not allowed in " + place),
+          tree);
+    }
   }
 }

@@ -1,7 +1,5 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +33,13 @@ final class SetReturningRewrite extends SqlShuttle {
   static void rewrite(SqlSelect select) {
     if (!SetCalls.areIn(select.getSelectList())) {
       return;
+    }
+    if (QueryTrees.hasOutsideQueries(
+        select.getSelectList(),
+        call ->
+            (call.getKind() == SqlKind.OVER || SetCalls.isAggregate(call))
+                && SetCalls.areIn(call))) {
+      SetCalls.refuse(select.getSelectList(), "aggregate and window functions");
     }
     GroupedSets.moveBelow(select);
     SetReturningRewrite search = new SetReturningRewrite();
@@ -118,13 +123,8 @@ final class SetReturningRewrite extends SqlShuttle {
       return ExpandArray.field(
           array, note(array, 0), ((SqlIdentifier) call.operand(1)).getSimple());
     }
-    if ((call.getKind() == SqlKind.CASE || call.getKind() == SqlKind.COALESCE)
-        && SetCalls.areIn(call)) {
-      throw Errors.at(
-          new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED,
-              "set-returning functions are not allowed in " + call.getKind()),
-          call);
+    if (call.getKind() == SqlKind.CASE || call.getKind() == SqlKind.COALESCE) {
+      SetCalls.refuse(call, call.getKind().name());
     }
     if (!SetCalls.isOne(call)) {
       return super.visit(call);

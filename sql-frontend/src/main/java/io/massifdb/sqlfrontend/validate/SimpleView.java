@@ -4,9 +4,11 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.sqlfrontend.parser.DistinctOn;
 import io.massifdb.sqlfrontend.parser.LockedName;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.parser.Statement;
+import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,13 +18,16 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
 
 /// A view through which rows can be changed: it selects from one relation, with a condition
-/// perhaps, and neither groups nor orders nor cuts.
+/// perhaps, and neither groups nor cuts.
 ///
 /// @param base the relation below
 /// @param expressions what each column of the view is over the relation below, by the view's name
@@ -37,7 +42,7 @@ record SimpleView(
     String sql = view.viewSql();
     if (sql == null
         || !(SqlParser.parseOne(sql).statement() instanceof Statement.Query query)
-        || !(query.node() instanceof SqlSelect select)
+        || !(unordered(query.node()) instanceof SqlSelect select)
         || !isPlain(select)) {
       return null;
     }
@@ -55,10 +60,17 @@ record SimpleView(
     return expressions == null ? null : new SimpleView(view, base, expressions, select.getWhere());
   }
 
+  private static SqlNode unordered(SqlNode query) {
+    return query instanceof SqlOrderBy order && order.fetch == null && order.offset == null
+        ? order.query
+        : query;
+  }
+
   private static boolean isPlain(SqlSelect select) {
     return !select.isDistinct()
-        && select.getGroup() == null
-        && select.getHaving() == null
+        && !(select instanceof DistinctOn)
+        && !SetCalls.isGrouped(select)
+        && !SetCalls.areIn(select.getSelectList())
         && select.getWindowList().isEmpty()
         && select.getFrom() != null;
   }
@@ -140,7 +152,7 @@ record SimpleView(
               @Override
               public @Nullable SqlNode visit(SqlCall call) {
                 // Names of its own tables cannot be told from ours there.
-                if (call.isA(SqlKind.QUERY) && renames()) {
+                if (call.isA(SqlKind.QUERY) && (renames() || namesRow(call, alias))) {
                   throw subQuery();
                 }
                 if (call.isA(SqlKind.QUERY)) {
@@ -156,7 +168,45 @@ record SimpleView(
             }));
   }
 
+  /// The whole row of the view must not become that of the table, which may have more in it.
+  private boolean isRow(SqlIdentifier id, String alias) {
+    return id.isStar()
+        ? id.names.contains(alias)
+        : id.isSimple() && id.getSimple().equals(alias) && !alias.equals(baseColumn(alias));
+  }
+
+  private boolean namesRow(SqlNode node, String alias) {
+    return switch (node) {
+      case SqlIdentifier id -> isRow(id, alias);
+      case SqlNodeList list ->
+          list.stream().anyMatch(each -> each != null && namesRow(each, alias));
+      case SqlCall call ->
+          call.getOperandList().stream()
+              .anyMatch(each -> each != null && !isTableOf(call, each) && namesRow(each, alias));
+      default -> false;
+    };
+  }
+
+  private static boolean isTableOf(SqlCall call, SqlNode part) {
+    return call instanceof SqlSelect select
+        && part.equals(select.getFrom())
+        && SqlUtil.stripAs(part) instanceof SqlIdentifier;
+  }
+
+  /// What else of a statement is passed on as it stands.
+  void requireNoRow(@Nullable SqlNode part, String alias) {
+    if (part != null && namesRow(part, alias)) {
+      throw subQuery();
+    }
+  }
+
   private SqlNode column(SqlIdentifier id, String alias) {
+    if (isRow(id, alias) && (id.isStar() || !has(alias))) {
+      return SyntaxNodes.wholeRow(
+          List.copyOf(expressions.keySet()),
+          expressions.values().stream().map(it -> qualified(it, alias)).toList(),
+          id.getParserPosition());
+    }
     boolean ours = id.isSimple() || id.names.getFirst().equals(alias);
     SqlNode found = ours ? expressions.get(id.names.getLast()) : null;
     return found == null || id.isStar() ? id : qualified(found, alias);

@@ -43,7 +43,7 @@ final class StatementSteps {
         || (statement instanceof Change change && hasSubQuery(change.returning()));
   }
 
-  private static boolean changes(Statement statement) {
+  static boolean changes(Statement statement) {
     SqlNodeList with = with(statement);
     return with != null && with.stream().anyMatch(it -> stepOf((SqlWithItem) it) != null);
   }

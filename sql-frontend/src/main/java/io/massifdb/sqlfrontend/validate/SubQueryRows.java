@@ -116,7 +116,9 @@ final class SubQueryRows extends RelHomogeneousShuttle {
         bound.accept(search);
         expressions.add(bound);
       }
-      variables = correlated[0] ? Set.of(variable) : Set.of();
+      // The query of a view was bound before.
+      boolean boundBefore = !node.getVariablesSet().isEmpty() && rows.read().isEmpty();
+      variables = correlated[0] && !boundBefore ? Set.of(variable) : Set.of();
     }
   }
 }

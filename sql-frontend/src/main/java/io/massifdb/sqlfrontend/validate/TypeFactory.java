@@ -115,9 +115,11 @@ public final class TypeFactory extends SqlTypeFactoryImpl {
 
   @Override
   public RelDataType createArrayType(RelDataType elementType, long maxCardinality) {
-    return elementType instanceof ScalarType scalar
-        ? type(SqlType.array(scalar.sqlType()), false)
-        : super.createArrayType(elementType, maxCardinality);
+    if (!(elementType instanceof ScalarType) && !elementType.isStruct()) {
+      return super.createArrayType(elementType, maxCardinality);
+    }
+    SqlType element = sqlType(elementType);
+    return type(element.isArray() ? element : SqlType.array(element), false);
   }
 
   @Override

@@ -34,6 +34,7 @@ final class UpdateBinder {
     List<ColumnDescriptor> assigned = new ArrayList<>();
     List<SqlNode> values = new ArrayList<>();
     Assignments.flatten(table, update.assignments(), assigned, values);
+    values.forEach(value -> SetCalls.refuse(value, "UPDATE"));
     context.scope().changes(table, "update", assigned);
     List<ColumnDescriptor> old = table.publicColumns();
     List<SqlNode> items = oldColumns(table, update.alias());

@@ -28,6 +28,12 @@ final class ViewAccess {
       case Statement.Insert insert -> {
         scope.changes(view, "insert", columns(insert.columns(), view));
         insert.returning().forEach(add);
+        Statement.OnConflict conflict = insert.onConflict();
+        if (conflict != null && conflict.update() != null) {
+          conflict
+              .update()
+              .forEach(it -> scope.changes(view, "update", columns(it.columns(), view)));
+        }
       }
       case Statement.Update update -> {
         List<SqlIdentifier> assigned = new ArrayList<>();

@@ -38,10 +38,15 @@ final class ViewChanges {
   static OnTables onTables(Statement given, ValidationContext context) {
     OnTables result = new OnTables(given, context);
     boolean cascaded = false;
+    boolean first = true;
     while (true) {
       TableDescriptor view = view(result.statement(), context);
       if (view == null) {
         return result;
+      }
+      if (first) {
+        new ViewReads(view, context).validate(given);
+        first = false;
       }
       CheckOption option = view.properties().checkOption();
       result = onTable(result, view, cascaded || option != CheckOption.NONE);
@@ -132,6 +137,14 @@ final class ViewChanges {
           SqlState.FEATURE_NOT_SUPPORTED,
           "ON CONFLICT on a view that renames columns is not supported");
     }
+    Statement.OnConflict conflict = insert.onConflict();
+    if (conflict != null && conflict.update() != null) {
+      conflict.update().forEach(it -> it.columns().forEach(column -> written(column, "update")));
+      for (String row : List.of(alias.getSimple(), "excluded")) {
+        conflict.update().forEach(it -> view.requireNoRow(it.value(), row));
+        view.requireNoRow(conflict.where(), row);
+      }
+    }
     List<SqlIdentifier> columns = new ArrayList<>();
     if (insert.columns().isEmpty() && insert.source() != null) {
       int width = width(insert.source());
@@ -195,6 +208,7 @@ final class ViewChanges {
   }
 
   private Statement of(Statement.Update update, boolean checked) {
+    requireNoRowIn(update.from());
     List<Statement.Assignment> assignments = new ArrayList<>();
     for (Statement.Assignment assignment : update.assignments()) {
       assignments.add(
@@ -214,6 +228,7 @@ final class ViewChanges {
   }
 
   private Statement of(Statement.Delete delete) {
+    requireNoRowIn(delete.using());
     return new Statement.Delete(
         view.base(),
         alias,
@@ -252,5 +267,9 @@ final class ViewChanges {
       }
     }
     return result;
+  }
+
+  private void requireNoRowIn(@Nullable SqlNode from) {
+    view.requireNoRow(QueryTrees.select(List.of(), from, null), alias.getSimple());
   }
 }

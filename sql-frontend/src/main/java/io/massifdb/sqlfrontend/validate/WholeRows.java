@@ -145,7 +145,7 @@ final class WholeRows extends SqlShuttle {
       ((SqlBasicCall) call).setOperand(0, changed(call.operand(0)));
       return call;
     }
-    SqlNode visited = super.visit(call);
+    SqlNode visited = super.visit(call.getKind() == SqlKind.ROW ? withoutStars(call) : call);
     if (visited instanceof SqlCall test && RowDistinction.applies(test)) {
       return RowDistinction.ofEachField(test);
     }
@@ -163,6 +163,22 @@ final class WholeRows extends SqlShuttle {
     return changed.getOperator() instanceof SyntaxNodes.FieldOperator field
         ? SyntaxNodes.fieldOfWholeRow(row, field.field())
         : visited;
+  }
+
+  /// In `ROW(1, t.*)` each column is a field.
+  private SqlCall withoutStars(SqlCall row) {
+    List<SqlNode> fields = new ArrayList<>();
+    for (SqlNode field : row.getOperandList()) {
+      SqlNode whole = field instanceof SqlIdentifier name && name.isStar() ? row(name) : null;
+      SqlNode present = whole instanceof SqlCase choice ? choice.getElseOperand() : whole;
+      fields.addAll(
+          present != null && SyntaxNodes.isWholeRow(present)
+              ? ((SqlCall) present).getOperandList()
+              : List.of(field));
+    }
+    return fields.equals(row.getOperandList())
+        ? row
+        : row.getOperator().createCall(row.getParserPosition(), fields);
   }
 
   /// The row that a name means; null when it means something else.

@@ -55,7 +55,8 @@ final class DescriptorCodecTest {
                     ForeignKey.Action.SET_NULL,
                     true,
                     ForeignKey.Timing.INITIALLY_DEFERRED,
-                    false)))
+                    false,
+                    List.of(1))))
         .withVersion(9);
   }
 

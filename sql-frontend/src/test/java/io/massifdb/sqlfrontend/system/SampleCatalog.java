@@ -153,7 +153,8 @@ final class SampleCatalog {
                     ForeignKey.Action.NO_ACTION,
                     false,
                     ForeignKey.Timing.NOT_DEFERRABLE,
-                    true)));
+                    true,
+                    List.of())));
   }
 
   private static TableDescriptor view() {

@@ -140,7 +140,7 @@ public final class Fuzz implements Callable<Integer> {
       Optional<SelfComparison.Finding> finding =
           i % 2 == 0
               ? self.metamorphosis(ways[i / 2 % ways.length], generator.parts())
-              : self.plans(i / 2, generator.top());
+              : i % 6 == 1 ? self.throughView(generator.top()) : self.plans(i / 2, generator.top());
       if (finding.isPresent()) {
         SelfComparison.Finding found = finding.get();
         different.merge(found.name() + ": " + found.kind(), 1, Integer::sum);

@@ -87,6 +87,24 @@ final class SelfComparison implements AutoCloseable {
         parts);
   }
 
+  /**
+   * A query gives the same rows through a view, which is planned on its own and within another
+   * query.
+   */
+  Optional<Finding> throughView(Case query) {
+    return smallest(query.statements(), tree -> throughView(query, tree.text()));
+  }
+
+  private Optional<Finding> throughView(Case query, String text) {
+    if (text.contains(";")
+        || server.run("CREATE VIEW seen AS " + text) instanceof Outcome.Failure) {
+      return Optional.empty();
+    }
+    Outcome second = server.run("SELECT * FROM seen");
+    server.run("DROP VIEW seen");
+    return finding("through a view", text, server.run(text), second, query);
+  }
+
   /** The query under one of the sets of settings. */
   Optional<Finding> plans(int choice, Case query) {
     List<String> without = PLANS.get(choice % PLANS.size());

@@ -1,0 +1,55 @@
+package io.massifdb.server.session;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.server.schema.Names;
+import io.massifdb.server.schema.SchemaChange;
+import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
+import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
+import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Computes columns from those that they replace: in one pass, under a catalog that shows the old
+ * ones under their names and the new ones beside them.
+ */
+record ColumnRewrite(OwnStatements statements, CatalogSnapshot catalog) {
+  /**
+   * @param values of one table
+   */
+  void fill(List<SchemaChange.NewValue> values) {
+    if (values.isEmpty()) {
+      return;
+    }
+    TableDescriptor both =
+        catalog
+            .table(values.getFirst().tableId())
+            .orElseThrow()
+            .withChecks(List.of())
+            .withForeignKeys(List.of());
+    List<String> assignments = new ArrayList<>();
+    for (SchemaChange.NewValue value : values) {
+      if (values.stream().anyMatch(other -> other.old().id() == value.columnId())) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "cannot alter type of column \"" + value.old().name() + "\" twice");
+      }
+      String name = "?new?" + value.columnId();
+      both =
+          both.withColumn(
+                  value.columnId(),
+                  column ->
+                      column
+                          .withName(name)
+                          .withNullable(true)
+                          .withFilling(ColumnDescriptor.Filling.DEFAULT))
+              .withColumn(value.old().id(), _ -> value.old());
+      assignments.add(Names.quoted(name) + " = (" + value.value() + ")");
+    }
+    var _ =
+        statements.define(
+            "UPDATE " + Names.qualified(both, catalog) + " SET " + String.join(", ", assignments),
+            catalog.with(both));
+  }
+}

@@ -1,0 +1,52 @@
+package io.massifdb.server.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.expression.FunctionLibrary;
+import java.io.IOException;
+/// Each function of the library is called in a statement whose answer by PostgreSQL is on record.
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+final class FunctionCoverageTest {
+  /// Reached by syntax: subscripts, fields, SIMILAR.
+  private static final Set<String> UNNAMED =
+      Set.of(
+          "array_get", "array_set", "array_set_slice", "array_slice", "record_field", "similar_to");
+
+  /// PostgreSQL 15 has no answer.
+  private static final Pattern OURS =
+      Pattern.compile("massif_.*|follower_read_timestamp|any_value|uuid_generate_v4|crc32");
+
+  @Test
+  void noFunctionIsWithoutRecordedAnswer() throws IOException {
+    StringBuilder asked =
+        new StringBuilder(
+            Files.readString(
+                Path.of("../expression/src/test/resources/io/massifdb/expression/functions.txt")));
+    for (Script script : Script.all(Path.of("src/test/resources/postgresql"))) {
+      script.steps().stream()
+          .filter(step -> step.differs().isEmpty())
+          .forEach(step -> asked.append(' ').append(step.sql()));
+    }
+    Set<String> words =
+        Pattern.compile("\\W+")
+            .splitAsStream(asked.toString().toLowerCase(Locale.ROOT))
+            .collect(Collectors.toSet());
+    assertThat(
+            FunctionLibrary.functions().stream()
+                .map(function -> function.name())
+                .distinct()
+                .filter(name ->
+                    name.matches("\\w+")
+                        && !words.contains(name)
+                        && !UNNAMED.contains(name)
+                        && !OURS.matcher(name).matches()))
+        .isEmpty();
+  }
+}

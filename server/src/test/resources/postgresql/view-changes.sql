@@ -1,0 +1,37 @@
+-- section: views that cannot be changed
+CREATE TABLE t (id int PRIMARY KEY, shown text, secret text);
+INSERT INTO t VALUES (1, 'a', 'hidden'), (2, 'a', 'hidden');
+CREATE VIEW counted AS SELECT count(*) FROM t;
+CREATE VIEW firsts AS SELECT DISTINCT ON (shown) id FROM t;
+CREATE VIEW ranked AS SELECT id, rank() OVER () FROM t;
+DELETE FROM counted;
+DELETE FROM firsts;
+DELETE FROM ranked;
+ALTER TABLE ranked DROP COLUMN id;
+-- section: a change of a view sees the view alone
+CREATE VIEW v AS SELECT id, shown FROM t ORDER BY id;
+CREATE ROLE through_view;
+GRANT SELECT, INSERT, UPDATE ON v TO through_view;
+SET ROLE through_view;
+UPDATE v SET shown = 'b' WHERE id = 1 RETURNING *;
+UPDATE v SET shown = secret;
+UPDATE v SET shown = 'b' WHERE secret > '';
+UPDATE v SET shown = 'b' RETURNING secret;
+UPDATE v SET shown = 'b' WHERE id = 1 RETURNING v::text, to_json(v.*);
+UPDATE v SET shown = (SELECT max(secret) FROM t);
+UPDATE v SET shown = o.secret FROM t o;
+UPDATE v SET shown = (SELECT max(shown) FROM v) WHERE id IN (SELECT w.id FROM v w);
+INSERT INTO v SELECT id + 10, secret FROM t;
+INSERT INTO v VALUES (1, 'c') ON CONFLICT (id) DO UPDATE SET shown = v.secret;
+INSERT INTO v VALUES (1, 'c') ON CONFLICT (id) DO UPDATE SET secret = 'mine';
+INSERT INTO v VALUES (1, 'c'), (3, DEFAULT) ON CONFLICT (id) DO UPDATE SET shown = excluded.shown;
+WITH gone AS (DELETE FROM t WHERE id = 2) UPDATE v SET shown = 'd' WHERE id = 1;
+WITH added AS (INSERT INTO v VALUES (4, 'e')) UPDATE v SET shown = 'd' WHERE id = 1;
+RESET ROLE;
+REVOKE UPDATE ON v FROM through_view;
+SET ROLE through_view;
+INSERT INTO v VALUES (1, 'f') ON CONFLICT (id) DO UPDATE SET shown = 'f';
+RESET ROLE;
+SELECT * FROM t ORDER BY id;
+DROP OWNED BY through_view;
+DROP ROLE through_view;
