@@ -31,7 +31,8 @@ postgres_query "$port" "ALTER DATABASE postgres SET jit = off" >/dev/null
 postgres_stop "$work/pg"
 massif_start 3
 status=0
-"$massif" sqllogictest --share "$share" --url "jdbc:massif://$hosts/massif?user=massif" \
+# Through one node: each script connects anew, and the driver would go on to the next host half way.
+"$massif" sqllogictest --share "$share" --url "jdbc:massif://${hosts%%,*}/massif?user=massif" \
   --expected-failures "$work/expected" | tee "$work/massif.txt" || status=$?
 massif_stop
 

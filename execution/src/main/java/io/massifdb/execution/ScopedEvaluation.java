@@ -168,4 +168,9 @@ final class ScopedEvaluation implements EvaluationContext {
   public void checkCancelled() {
     session.checkCancelled();
   }
+
+  @Override
+  public long transactionId() {
+    return session.transactionId();
+  }
 }

@@ -73,14 +73,16 @@ public final class ExpressionTree {
     if (children.isEmpty()) {
       return change.apply(expression);
     }
-    List<Expression> changed = new ArrayList<>(children.size());
-    boolean same = true;
-    for (Expression child : children) {
+    List<Expression> changed = null;
+    for (int i = 0; i < children.size(); i++) {
+      Expression child = children.get(i);
       Expression other = transform(child, change);
-      same &= other == child;
-      changed.add(other);
+      if (other != child) {
+        changed = changed == null ? new ArrayList<>(children) : changed;
+        changed.set(i, other);
+      }
     }
-    return change.apply(same ? expression : withChildren(expression, changed));
+    return change.apply(changed == null ? expression : withChildren(expression, changed));
   }
 
   /// The same expression over renumbered columns.

@@ -20,6 +20,9 @@ public final class CachedScan {
   /** A block has at least this part of the usual rows, unless it closes a gap. */
   private static final int SMALLEST_PART = 8;
 
+  /** Keys so short hardly hold more than the ids of a table and an index. */
+  private static final int INDEX_PREFIX_BYTES = 5;
+
   private final MvccReader versions;
   private final RowCache cache;
   private final RowCache.Filling filling;
@@ -163,13 +166,19 @@ public final class CachedScan {
       if (from.equals(to)) {
         return;
       }
-      boolean isWorthIt = keys.size() * SMALLEST_PART >= cache.blockRows() || closesGap(to);
+      boolean isWorthIt =
+          keys.size() * SMALLEST_PART >= cache.blockRows() || closesGap(to) || isWholeIndex(to);
       if (isWorthIt && !newest.isAfter(at)) {
         filling.keep(from, to, keys, values, newest);
       }
       keys.clear();
       values.clear();
       from = to;
+    }
+
+    /** Of a small table, opening the engine's iterator is most of a scan. */
+    private boolean isWholeIndex(Key to) {
+      return from.length() <= INDEX_PREFIX_BYTES && to.length() <= INDEX_PREFIX_BYTES;
     }
 
     /** Then it spares the next scan a visit to the engine, however few the rows. */

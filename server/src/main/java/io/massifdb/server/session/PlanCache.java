@@ -55,7 +55,13 @@ public final class PlanCache {
       long databaseId,
       List<String> searchPath,
       List<@Nullable SqlType> parameterTypes,
-      PlannerSettings settings) {}
+      PlannerSettings settings) {
+    /** The rest is nearly always the same, and dear to hash. */
+    @Override
+    public int hashCode() {
+      return sql.hashCode() * 31 + Long.hashCode(databaseId) + searchPath.hashCode();
+    }
+  }
 
   /** What is known of the statements that differ in their constants only. */
   private sealed interface Shape {

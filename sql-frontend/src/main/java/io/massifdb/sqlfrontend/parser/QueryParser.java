@@ -276,8 +276,11 @@ class QueryParser extends MassifGrammar {
   @Override
   protected SqlNode number(Token token) {
     String text = ((SqlToken) token).value;
-    BigDecimal value = new BigDecimal(text);
     boolean integer = token.kind == ICONST;
+    if (integer && text.length() < 10) {
+      return SqlLiteral.createExactNumeric(text, pos(token));
+    }
+    BigDecimal value = new BigDecimal(text);
     if (integer ? value.toBigInteger().bitLength() < Long.SIZE : value.scale() > 0) {
       return SqlLiteral.createExactNumeric(value.toPlainString(), pos(token));
     }

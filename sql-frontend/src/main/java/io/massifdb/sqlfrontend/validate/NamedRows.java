@@ -40,8 +40,9 @@ record NamedRows(RelNode node, List<Name> names, List<Name> origins) {
   /// @throws NotPlain when there are several
   static int find(List<Name> names, SqlIdentifier name) {
     int found = -1;
+    String column = name.names.getLast();
     for (int i = 0; i < names.size(); i++) {
-      if (names.get(i).answers(name)) {
+      if (names.get(i).column().equals(column) && names.get(i).answers(name)) {
         NotPlain.unless(found < 0);
         found = i;
       }

@@ -3,13 +3,13 @@ package io.massifdb.sqlfrontend.validate;
 import io.massifdb.expression.CommonType;
 import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlType;
+import io.massifdb.expression.TypeKind;
 import io.massifdb.sqlfrontend.parser.ColumnNames;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rel.type.RelDataTypeSystem;
@@ -23,9 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// factory per statement, since types of one query are compared by identity after interning.
 public final class TypeFactory extends SqlTypeFactoryImpl {
   /// Most types are nothing but their kind, and interning one takes its text and a lock.
-  private static final Map<Plain, RelDataType> PLAIN = new ConcurrentHashMap<>();
-
-  private record Plain(SqlType type, boolean nullable) {}
+  private static final AtomicReferenceArray<@Nullable RelDataType> PLAIN =
+      new AtomicReferenceArray<>(2 * TypeKind.values().length);
 
   public TypeFactory() {
     super(new TypeSystem());
@@ -35,11 +34,18 @@ public final class TypeFactory extends SqlTypeFactoryImpl {
     return new TypeSystem();
   }
 
+  @SuppressWarnings("EnumOrdinal") // a place in a table
   public RelDataType type(SqlType type, boolean nullable) {
-    boolean plain = type.user() == null && !type.isArray() && type.precision() < 0;
-    return plain
-        ? PLAIN.computeIfAbsent(new Plain(type, nullable), _ -> interned(type, nullable))
-        : interned(type, nullable);
+    if (type.user() != null || type.isArray() || type.precision() >= 0 || type.scale() != -1) {
+      return interned(type, nullable);
+    }
+    int place = 2 * type.kind().ordinal() + (nullable ? 1 : 0);
+    RelDataType known = PLAIN.get(place);
+    if (known == null) {
+      known = interned(type, nullable);
+      PLAIN.set(place, known);
+    }
+    return known;
   }
 
   private RelDataType interned(SqlType type, boolean nullable) {
