@@ -105,7 +105,6 @@ SELECT current_user = session_user, current_database() IS NOT NULL, current_sche
 -- differs: not supported yet
 SELECT pg_typeof(1), pg_typeof('x'), pg_typeof(1.5), pg_typeof(now()), format_type(23, -1), format_type(1043, 14), to_regclass('nosuch'), to_regtype('int4');
 SELECT has_schema_privilege('public', 'USAGE'), has_database_privilege(current_database(), 'CONNECT'), pg_has_role(current_user, 'USAGE');
--- differs: not supported yet
 SELECT pg_size_pretty(123456789::bigint), pg_size_bytes('10 MB'), pg_column_size(1) > 0, pg_is_in_recovery(), pg_encoding_to_char(6), txid_current() > 0;
 SELECT pg_sleep(0), gen_random_uuid() IS NOT NULL, obj_description(1, 'pg_class'), quote_ident('a'), pg_postmaster_start_time() IS NOT NULL;
 -- section: sizes and times of the server

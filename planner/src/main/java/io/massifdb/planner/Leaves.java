@@ -16,6 +16,7 @@ import io.massifdb.planner.plan.PhysicalPlan.StoredScan;
 import io.massifdb.planner.plan.PhysicalPlan.SystemTableScan;
 import io.massifdb.planner.plan.PhysicalPlan.WorkingTable;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
+import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
@@ -120,8 +121,9 @@ final class Leaves {
       @Nullable FirstRows first) {
     TableDescriptor descriptor = scan.getTable().unwrapOrThrow(TableDescriptor.class);
     TableLayout layout = layout(descriptor);
-    int[] ordinals =
-        descriptor.publicColumns().stream().mapToInt(it -> layout.ordinal(it.id())).toArray();
+    List<ColumnDescriptor> columns = descriptor.publicColumns();
+    int[] ordinals = new int[columns.size()];
+    Arrays.setAll(ordinals, i -> layout.ordinal(columns.get(i).id()));
     Locking locking =
         scan instanceof LockingScan locked && !locked.isDeferred()
             ? Locking.of(locked.lock())

@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptTable;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
@@ -75,10 +74,8 @@ final class RelTranslator {
   /// is text for the client.
   PhysicalPlan root(RelNode node, List<String> names) {
     List<Integer> all = all(node).subList(0, names.size());
-    List<SqlType> types =
-        types(node).stream()
-            .map(type -> type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type)
-            .toList();
+    List<SqlType> types = types(node);
+    types.replaceAll(type -> type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type);
     return translate(node, new TreeSet<>(all), List.of()).exactly(all, names, types).plan();
   }
 
@@ -97,14 +94,18 @@ final class RelTranslator {
   }
 
   private static List<Integer> all(RelNode node) {
-    return IntStream.range(0, node.getRowType().getFieldCount()).boxed().toList();
+    List<Integer> all = new ArrayList<>();
+    for (int i = 0; i < node.getRowType().getFieldCount(); i++) {
+      all.add(i);
+    }
+    return all;
   }
 
   /// @param needed columns of the node that must be carried
   /// @param conditions over the node's columns; the piece delivers only rows for which they are
   ///   true
   Piece translate(RelNode node, SortedSet<Integer> needed, List<Expression> conditions) {
-    if (conditions.stream().anyMatch(RelTranslator::isNeverTrue)) {
+    if (excludeAll(conditions)) {
       return nothing(node);
     }
     LateLocks locks = new LateLocks(node, leaves);
@@ -142,7 +143,7 @@ final class RelTranslator {
   /// As [#translate], but only the first rows, in their order.
   Piece first(
       RelNode node, SortedSet<Integer> needed, List<Expression> conditions, FirstRows first) {
-    if (conditions.stream().anyMatch(RelTranslator::isNeverTrue)) {
+    if (excludeAll(conditions)) {
       return first.limited(nothing(node));
     }
     SortedSet<Integer> wide = withColumns(needed, first.values());
@@ -169,6 +170,15 @@ final class RelTranslator {
 
   static boolean isNeverTrue(Expression condition) {
     return condition instanceof Constant constant && !Boolean.TRUE.equals(constant.value());
+  }
+
+  private static boolean excludeAll(List<Expression> conditions) {
+    for (Expression condition : conditions) {
+      if (isNeverTrue(condition)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   static Piece nothing(RelNode node) {

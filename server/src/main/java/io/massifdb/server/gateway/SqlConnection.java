@@ -50,6 +50,8 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   private final Queue<ByteBuffer> inbox = new ArrayDeque<>();
   private final FrontendDecoder decoder = new FrontendDecoder();
   private final PgConnection protocol;
+  private final Lingering lingering;
+  private volatile boolean arrived;
   private int inboxBytes;
   private boolean disconnected;
   private boolean shuttingDown;
@@ -62,6 +64,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   SqlConnection(SqlServer server, SocketChannel channel) {
     this.server = server;
     this.channel = channel;
+    this.lingering = server.lingering();
     this.output = new SocketOutput(channel, false);
     this.protocol = new PgConnection(this, decoder, new MessageWriter(this::send));
   }
@@ -97,6 +100,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     } finally {
       lock.unlock();
     }
+    arrived = true;
   }
 
   @Override
@@ -160,7 +164,11 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   private boolean take() {
     Clock.Timer idle = startIdleTimer();
     try {
-      return waitAndFeed();
+      lingering.await(() -> arrived || session == null);
+      boolean fed = waitAndFeed();
+      arrived = false;
+      lingering.asked();
+      return fed;
     } finally {
       idle.cancel();
     }

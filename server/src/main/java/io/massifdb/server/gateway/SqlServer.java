@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class SqlServer implements AutoCloseable {
   private static final Duration GRACE = Duration.ofSeconds(3);
 
+  private final AtomicReference<@Nullable Lingering> lastBusy = new AtomicReference<>();
   private final boolean trust;
   private final @Nullable SslContext tls;
   private final RandomSource random;
@@ -124,5 +126,14 @@ public final class SqlServer implements AutoCloseable {
     }
     connections.forEach(SqlConnection::abort);
     group.shutdownGracefully(0, 500, TimeUnit.MILLISECONDS);
+  }
+
+  Lingering lingering() {
+    return new Lingering(
+        lastBusy,
+        () -> {
+          SqlServices running = services();
+          return running == null ? 0 : running.clock().monotonicNanos();
+        });
   }
 }

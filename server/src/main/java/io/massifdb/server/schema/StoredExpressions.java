@@ -33,7 +33,12 @@ public final class StoredExpressions {
         try {
           check(old, table, after, planner);
         } catch (SqlException e) {
-          throw e.withPosition(0);
+
+          // A dump has the names of types as they were written, and is restored without a search
+          // path.
+          if (!e.state().equals(SqlState.UNDEFINED_OBJECT)) {
+            throw e.withPosition(0);
+          }
         }
       }
     }
@@ -74,7 +79,10 @@ public final class StoredExpressions {
     }
     RowValues.require(
         value, column.isGenerated() ? "column generation expressions" : "DEFAULT expressions");
-    if (value instanceof SqlCharStringLiteral && column.type().user() == null) {
+    if (value instanceof SqlCharStringLiteral
+        && column.type().user() == null
+        && !column.type().isArray()
+        && !column.type().kind().isRegistered()) {
       var _ = context.values().text(sql, column.type().asRead());
     }
   }

@@ -4,12 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.execution.IndexBackfill;
 import io.massifdb.execution.TransactionAccess;
-import io.massifdb.expression.EvaluationContext;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TextFormat;
 import io.massifdb.server.catalog.SchemaJob;
 import io.massifdb.server.schema.ChangedTables;
 import io.massifdb.server.schema.Names;
@@ -34,7 +31,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs definitions: computes the next catalog, writes it in the session's transaction, and after
@@ -66,9 +62,9 @@ final class SchemaRunner {
   private final OwnStatements ownStatements;
   private final DatabaseUse databaseUse;
 
-  /** Of a CREATE TABLE AS; -1 when it made none. */
   private Arguments arguments = Arguments.NONE;
 
+  /** Of a CREATE TABLE AS; -1 when it made none. */
   private long rowsWritten;
 
   SchemaRunner(
@@ -122,7 +118,9 @@ final class SchemaRunner {
     if (transaction.isReadOnly()) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
-          "cannot execute " + tag(parsed.statement()) + " in a read-only transaction");
+          "cannot execute "
+              + DefinitionTags.of(parsed.statement(), rowsWritten)
+              + " in a read-only transaction");
     }
     rowsWritten = -1;
     switch (parsed.statement()) {
@@ -130,7 +128,7 @@ final class SchemaRunner {
       case Statement.Alter alter when isSplit(alter) -> split(alter);
       case Statement statement -> define(statement, parsed.sql());
     }
-    writer.commandComplete(tag(parsed.statement()));
+    writer.commandComplete(DefinitionTags.of(parsed.statement(), rowsWritten));
   }
 
   private void define(Statement statement, String sql) {
@@ -207,7 +205,7 @@ final class SchemaRunner {
         session.user(),
         session.searchPath().all().stream().filter(name -> !SystemSchemas.isSystem(name)).toList(),
         services.catalog()::newId,
-        valueReader(),
+        new DefinitionValues(session, transaction, services.planner(), ownStatements),
         () -> session.searchPath().makeTemporarySchema(services.catalog()::newId),
         false,
         session.sessionUser().isTrusted());
@@ -221,54 +219,6 @@ final class SchemaRunner {
         .forEach(index -> work.add(new SchemaWork.FillIndex(index, sql)));
     change.restarts().forEach(restart -> work.add(new SchemaWork.Restart(restart)));
     return work;
-  }
-
-  private SchemaContext.ValueReader valueReader() {
-    return new SchemaContext.ValueReader() {
-      @Override
-      public @Nullable String text(String sql, SqlType type) {
-        return constantText(sql, type);
-      }
-
-      @Override
-      public SqlType type(String sql, TableDescriptor table) {
-        // The table may be one that this very statement makes.
-        CatalogSnapshot catalog = transaction.catalog().with(table);
-        String query = "SELECT (" + sql + ") FROM " + Names.qualified(table, catalog);
-        return storable(ownStatements.types(query, catalog)).getFirst().withoutModifiers();
-      }
-
-      @Override
-      public Expression condition(String sql, SqlType type) {
-        return services
-            .planner()
-            .condition(
-                sql, type, transaction.catalog(), session.databaseId(), session.searchPath().all());
-      }
-
-      @Override
-      public String withoutStars(String query) {
-        return services
-            .planner()
-            .withoutStars(
-                query, transaction.catalog(), session.databaseId(), session.searchPath().all());
-      }
-
-      @Override
-      public @Nullable String renamed(
-          String query, TableDescriptor table, int columnId, CatalogSnapshot after) {
-        return services
-            .planner()
-            .renamed(query, table, columnId, after, session.searchPath().all());
-      }
-    };
-  }
-
-  private @Nullable String constantText(String sql, SqlType type) {
-    Object value =
-        ownStatements.value(
-            "SELECT CAST((" + sql + ") AS " + type.sqlName() + ")", transaction.catalog());
-    return value == null ? null : TextFormat.format(value, type, EvaluationContext.NONE);
   }
 
   private SchemaChange change(Statement statement, SchemaContext context) {
@@ -331,7 +281,7 @@ final class SchemaRunner {
     return query.columns().stream().map(Column::name).toList();
   }
 
-  private static List<SqlType> storable(List<SqlType> types) {
+  static List<SqlType> storable(List<SqlType> types) {
     return types.stream().map(type -> type.equals(SqlType.UNKNOWN) ? SqlType.TEXT : type).toList();
   }
 
@@ -528,7 +478,9 @@ final class SchemaRunner {
       String other = touched(table);
       set = other + " = " + other;
     }
-    var _ = ownStatements.define("UPDATE " + qualified(column.tableId()) + " SET " + set);
+    var _ =
+        ownStatements.define(
+            "UPDATE " + qualified(column.tableId()) + " SET " + set, asTable(table));
   }
 
   private static String touched(TableDescriptor table) {
@@ -646,35 +598,5 @@ final class SchemaRunner {
 
   private IndexSteps steps() {
     return new IndexSteps(services, ownStatements.evaluation(), session::checkCancelled);
-  }
-
-  private String tag(Statement statement) {
-    return switch (statement) {
-      case Statement.CreateTable _ -> "CREATE TABLE";
-      case Statement.CreateTableAs create ->
-          rowsWritten >= 0
-              ? "SELECT " + rowsWritten
-              : create.materializedView() ? "CREATE MATERIALIZED VIEW" : "CREATE TABLE AS";
-      case Statement.RefreshMaterializedView _ -> "REFRESH MATERIALIZED VIEW";
-      case Statement.CreateIndex _ -> "CREATE INDEX";
-      case Statement.CreateView _ -> "CREATE VIEW";
-      case Statement.DefineType define -> define.change().tag();
-      case Statement.CreateSchema _ -> "CREATE SCHEMA";
-      case Statement.CreateDatabase _ -> "CREATE DATABASE";
-      case Statement.CreateSequence _ -> "CREATE SEQUENCE";
-      case Statement.AlterSequence _ -> "ALTER SEQUENCE";
-      case Statement.CreateRole _ -> "CREATE ROLE";
-      case Statement.AlterRole _ -> "ALTER ROLE";
-      case Statement.Drop drop -> "DROP " + drop.kind().name().replace('_', ' ');
-      case Statement.Alter alter -> "ALTER " + alter.kind().name().replace('_', ' ');
-      case Statement.Truncate _ -> "TRUNCATE TABLE";
-      case Statement.Comment _ -> "COMMENT";
-      case Statement.Grant grant -> grant.revoke() ? "REVOKE" : "GRANT";
-      case Statement.GrantRole grant -> grant.revoke() ? "REVOKE ROLE" : "GRANT ROLE";
-      case Statement.AlterSettings alter -> "ALTER " + alter.kind();
-      case Statement.GrantByDefault _ -> "ALTER DEFAULT PRIVILEGES";
-      case Statement.Owned owned -> owned.newOwner() == null ? "DROP OWNED" : "REASSIGN OWNED";
-      default -> throw new AssertionError("not a definition: " + statement);
-    };
   }
 }

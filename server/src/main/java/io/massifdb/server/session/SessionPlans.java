@@ -22,6 +22,8 @@ final class SessionPlans {
   private final Session session;
   private final SqlServices services;
   private final SessionTransaction transaction;
+  private PlannerSettings limits = PlannerSettings.DEFAULT;
+  private long limitsVersion = -1;
 
   SessionPlans(Session session, SqlServices services, SessionTransaction transaction) {
     this.session = session;
@@ -106,6 +108,14 @@ final class SessionPlans {
 
   private PlannerSettings limits() {
     SessionSettings settings = session.settings();
+    if (limitsVersion != settings.version()) {
+      limits = limitsOf(settings);
+      limitsVersion = settings.version();
+    }
+    return limits;
+  }
+
+  private static PlannerSettings limitsOf(SessionSettings settings) {
     Set<Technique> forbidden = EnumSet.noneOf(Technique.class);
     for (Technique technique : Technique.values()) {
       if (!settings.get(technique.setting()).equals("on")) {

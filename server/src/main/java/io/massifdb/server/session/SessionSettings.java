@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionSettings {
   private final Map<String, String> startup = new HashMap<>();
   private final Map<String, String> values = new HashMap<>();
+  private long version;
 
   /** What to restore if the transaction rolls back, and what if it commits (SET LOCAL). */
   private final Map<String, @Nullable String> onRollback = new LinkedHashMap<>();
@@ -37,12 +38,14 @@ final class SessionSettings {
     String shown = definition == null ? value : definition.normalise(value);
     startup.put(key(name), shown);
     values.put(key(name), shown);
+    version++;
   }
 
   /** A fact of the session, such as {@code is_superuser}; not changeable by SET. */
   void fix(String name, String value) {
     startup.put(key(name), value);
     values.put(key(name), value);
+    version++;
   }
 
   String get(String name) {
@@ -150,7 +153,13 @@ final class SessionSettings {
     restore.forEach(this::change);
   }
 
+  /** Grows whenever a value changes. */
+  long version() {
+    return version;
+  }
+
   private void change(String key, @Nullable String value) {
+    version++;
     if (value == null) {
       values.remove(key);
     } else {

@@ -17,12 +17,14 @@ final class Answers {
   /// How statements are sent.
   enum Protocol {
     SIMPLE,
-    EXTENDED;
+    EXTENDED,
+    /// Simple, and even plain queries go through Calcite's validator.
+    VALIDATED;
 
     /// Only a simple query holds several statements.
     WireClient.Answer ask(WireClient client, Script.Step step) throws IOException {
       boolean several = step.sql().strip().matches("(?s).*;.+");
-      return this == SIMPLE || several
+      return this != EXTENDED || several
           ? client.query(step.sql(), step.copyLines())
           : client.execute(step.sql(), step.copyLines());
     }
@@ -42,6 +44,9 @@ final class Answers {
     }
     List<String> answers = new ArrayList<>();
     try (WireClient client = new WireClient(host, port, user, database)) {
+      if (protocol == Protocol.VALIDATED) {
+        client.query("SET enable_directbinding = off", List.of());
+      }
       for (Script.Step step : script.steps()) {
         answers.add(protocol.ask(client, step).text());
       }

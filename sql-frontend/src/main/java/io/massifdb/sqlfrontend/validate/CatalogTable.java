@@ -1,11 +1,13 @@
 package io.massifdb.sqlfrontend.validate;
 
+import com.google.common.collect.MapMaker;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.Relation;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.system.SystemColumn;
 import io.massifdb.sqlfrontend.system.SystemTable;
 import java.util.List;
+import java.util.concurrent.ConcurrentMap;
 import org.apache.calcite.plan.RelOptTable;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalTableScan;
@@ -19,6 +21,10 @@ import org.jspecify.annotations.Nullable;
 /// the hidden ones under names that no statement can write. `RelOptTable.unwrap` gives the {@link
 /// TableDescriptor} or the {@link SystemTable}.
 final class CatalogTable extends AbstractTable implements TranslatableTable {
+  /// By the identity of descriptors, which never change.
+  private static final ConcurrentMap<TableDescriptor, RelDataType> ROW_TYPES =
+      new MapMaker().weakKeys().makeMap();
+
   private final RelDataType rowType;
   private final Object source;
   private final @Nullable ValidationContext context;
@@ -77,8 +83,8 @@ final class CatalogTable extends AbstractTable implements TranslatableTable {
       ValidationContext context,
       List<Relation> read,
       boolean withTableOid) {
-    RelDataTypeFactory.Builder row = types.builder();
     if (table.isView()) {
+      RelDataTypeFactory.Builder row = types.builder();
       // The query's own row type, since NULLs must be as the conversion sees them.
       RelDataType query = RelConversion.validateView(table, context, read).rowType();
       for (int i = 0; i < table.columns().size(); i++) {
@@ -86,11 +92,18 @@ final class CatalogTable extends AbstractTable implements TranslatableTable {
       }
       return new CatalogTable(row.build(), table, context);
     }
+    CatalogTable found =
+        new CatalogTable(
+            ROW_TYPES.computeIfAbsent(table, _ -> rowType(table, types)), table, context);
+    return withTableOid ? found.withTableOid(types) : found;
+  }
+
+  private static RelDataType rowType(TableDescriptor table, TypeFactory types) {
+    RelDataTypeFactory.Builder row = types.builder();
     for (ColumnDescriptor column : table.publicColumns()) {
       row.add(columnName(table, column), types.type(column.type(), column.nullable()));
     }
-    CatalogTable found = new CatalogTable(row.build(), table, context);
-    return withTableOid ? found.withTableOid(types) : found;
+    return row.build();
   }
 
   /// The name of a column within Calcite.

@@ -52,6 +52,8 @@ final class Parameters {
 
   /// All types; a parameter that nothing restricts is text.
   List<SqlType> all() {
-    return types.stream().map(type -> type == null ? SqlType.TEXT : type).toList();
+    return types.isEmpty()
+        ? List.of()
+        : types.stream().map(type -> type == null ? SqlType.TEXT : type).toList();
   }
 }

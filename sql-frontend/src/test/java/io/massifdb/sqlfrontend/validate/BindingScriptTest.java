@@ -34,7 +34,7 @@ final class BindingScriptTest {
     ScriptRunner.run(Path.of("src/test/resources/validate", script), BindingScriptTest::interpret);
   }
 
-  private static CatalogSnapshot catalog() {
+  static CatalogSnapshot catalog() {
     TableDescriptor t =
         table(
             20_000,
