@@ -2,8 +2,6 @@ package io.massifdb.execution;
 
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.BatchCodec;
-/// The right side of a join in flows. Its rows are collected for them; when they turn out too many,
-/// the join runs at the gateway and gets those that were collected, then the rest.
 import io.massifdb.expression.KeyFilter;
 import io.massifdb.expression.SqlType;
 import java.util.ArrayDeque;
@@ -11,6 +9,8 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/// The right side of a join in flows. Its rows are collected for them; when they turn out too many,
+/// the join runs at the gateway and gets those that were collected, then the rest.
 final class BroadcastOperator implements Operator {
   private final Operator input;
   private final List<SqlType> types;

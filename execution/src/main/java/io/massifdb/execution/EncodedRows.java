@@ -2,11 +2,11 @@ package io.massifdb.execution;
 
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.BatchCodec;
-/// Batches as they travel between nodes, read as rows.
 import io.massifdb.expression.SqlType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/// Batches as they travel between nodes, read as rows.
 final class EncodedRows implements Operator {
   private final List<byte[]> batches;
   private final List<SqlType> types;

@@ -3,7 +3,6 @@ package io.massifdb.execution;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.BatchCodec;
-/// One run of a [Fragment] for a gateway. [#run] has a thread of its own; the rest is thread-safe.
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -15,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/// One run of a [Fragment] for a gateway. [#run] has a thread of its own; the rest is thread-safe.
 final class Flow {
   private static final Logger LOG = LoggerFactory.getLogger(Flow.class);
 

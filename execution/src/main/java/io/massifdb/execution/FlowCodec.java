@@ -1,7 +1,6 @@
 package io.massifdb.execution;
 
 import com.google.protobuf.ByteString;
-/// The messages of channel FLOW. What is malformed is an [IllegalArgumentException].
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.massifdb.execution.proto.FlowProto;
 import io.massifdb.kvapi.Key;
@@ -11,6 +10,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import java.util.List;
 
+/// The messages of channel FLOW. What is malformed is an [IllegalArgumentException].
 final class FlowCodec {
   private FlowCodec() {}
 

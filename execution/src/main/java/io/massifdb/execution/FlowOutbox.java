@@ -1,13 +1,13 @@
 package io.massifdb.execution;
 
 import java.util.ArrayList;
-/// The rows of a flow that wait to be pulled, and its credit. Thread-safe; only [#add] blocks.
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
+/// The rows of a flow that wait to be pulled, and its credit. Thread-safe; only [#add] blocks.
 final class FlowOutbox {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition taken = lock.newCondition();

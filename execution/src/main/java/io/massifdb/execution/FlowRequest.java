@@ -2,9 +2,9 @@ package io.massifdb.execution;
 
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
-/// What a gateway says to a flow.
 import io.massifdb.kvapi.TransactionId;
 
+/// What a gateway says to a flow.
 record FlowRequest(Id flow, Action action) {
   /// Unique in the cluster and for ever, as transactions are.
   record Id(TransactionId transaction, long number) {}
@@ -15,7 +15,7 @@ record FlowRequest(Id flow, Action action) {
   ///
   /// @param creditBytes it stops when so many wait to be pulled
   /// @param operatorBytes with `limitBytes` its [MemoryBudget]
-  @SuppressWarnings("ArrayRecordComponent") // never compared
+
   record Open(
       Timestamp snapshot,
       byte[] fragment,

@@ -12,12 +12,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-/// The flows of one Gather, seen from the gateway: one for each range, of which a window runs at a
-/// time. They are read in key order, so rows come as they would from one scan. Confined to the
-/// query's thread.
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
+/// The flows of one Gather, seen from the gateway: one for each range, of which a window runs at a
+/// time. They are read in key order, so rows come as they would from one scan. Confined to the
+/// query's thread.
 public final class FlowSet implements AutoCloseable {
   private static final int CREDIT_BYTES = 256 << 10;
   private static final int FLOWS_PER_NODE = 2;

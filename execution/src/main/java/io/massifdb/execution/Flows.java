@@ -9,6 +9,13 @@ import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.txnlayer.TransactionCoordinator;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
 /// The flows that run on this node, and the way to those of others (ADR 0038). Thread-safe.
 ///
 /// ```
@@ -21,18 +28,10 @@ import java.time.Duration;
 ///   Close                           ->
 /// ```
 ///
-/// A flow only reads, at the snapshot of a transaction that its gateway keeps alive. It reads as
-/// a gateway would, so a range that splits or moves is followed from the key that was reached. It
-// has
+/// A flow only reads, at the snapshot of a transaction that its gateway keeps alive. It reads as a
+/// gateway would, so a range that splits or moves is followed from the key that was reached. It has
 /// one way to fail, whatever the cause: pulls get no frame. Then the gateway computes that part
 /// itself ([GatherOperator]), and meets the error if it is one of the query.
-import java.util.Map;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
-
 public final class Flows implements AutoCloseable {
   /// Either side shows so often that it is alive.
   static final Duration BEAT = Duration.ofMillis(500);

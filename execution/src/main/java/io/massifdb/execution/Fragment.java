@@ -4,14 +4,14 @@ import io.massifdb.expression.ScanProgram;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.planner.plan.Distribution;
 import io.massifdb.planner.plan.PhysicalPlan;
-/// What stands below a Gather, as another node gets it: without parameters, session or catalog.
-///
-/// @param root its leaves tell nothing but their columns
-/// @param broadcasts the batches of the right sides of the joins, from the lowest to the highest
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
 import java.util.Iterator;
 import java.util.List;
 
+/// What stands below a Gather, as another node gets it: without parameters, session or catalog.
+///
+/// @param root its leaves tell nothing but their columns
+/// @param broadcasts the batches of the right sides of the joins, from the lowest to the highest
 record Fragment(PhysicalPlan root, ScanProgram scan, List<List<byte[]>> broadcasts) {
   /// The operators for some of the scan's spans.
   Operator over(KeySpans spans, ExecutionContext context) {

@@ -1,7 +1,6 @@
 package io.massifdb.execution;
 
 import com.google.protobuf.ByteString;
-/// The bytes of a [Fragment].
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.massifdb.execution.proto.FlowProto;
 import io.massifdb.expression.EvaluationContext;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
+/// The bytes of a [Fragment].
 final class FragmentCodec {
   private final ProgramBinder binder;
   private final Iterator<List<byte[]>> broadcasts;

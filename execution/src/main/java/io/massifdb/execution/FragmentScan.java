@@ -7,13 +7,13 @@ import io.massifdb.expression.ScanOutput;
 import io.massifdb.expression.ScanProgram;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.planner.plan.Locking;
-/// The scan at the bottom of a [Fragment]: a finished program over the spans of one flow.
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/// The scan at the bottom of a [Fragment]: a finished program over the spans of one flow.
 final class FragmentScan implements Operator {
   private final ScanProgram program;
   private final KeySpans spans;

@@ -6,18 +6,18 @@ import io.massifdb.expression.KeyFilter;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.planner.plan.PhysicalPlan;
-/// Has its input computed by [Flows], or runs it here: when the scan lies in one range of this
-// node,
-/// the transaction has written, a join above has keys for the scan, or too much would be broadcast.
-///
-/// No row of a flow is passed on before its last frame has come; more than one frame waits on disk.
-/// So the part of a flow that fails can be computed again, and no row is lost or doubled.
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
 import io.massifdb.planner.plan.PhysicalPlan.Sort;
 import io.massifdb.txnlayer.RangePart;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/// Has its input computed by [Flows], or runs it here: when the scan lies in one range of this
+/// node, the transaction has written, a join above has keys for the scan, or too much would be
+/// broadcast.
+///
+/// No row of a flow is passed on before its last frame has come; more than one frame waits on disk.
+/// So the part of a flow that fails can be computed again, and no row is lost or doubled.
 final class GatherOperator implements Operator {
   private static final long BROADCAST_BYTES_MAX = 4 << 20;
 

@@ -2,8 +2,6 @@ package io.massifdb.execution;
 
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.KeyFilter;
-/// The lower phase of an aggregation over any rows. When the groups grow many it delivers them and
-/// begins anew, so it needs no disk.
 import io.massifdb.expression.PartialGroups;
 import io.massifdb.planner.plan.PhysicalPlan.PartialAggregate;
 import java.util.ArrayDeque;
@@ -11,6 +9,8 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/// The lower phase of an aggregation over any rows. When the groups grow many it delivers them and
+/// begins anew, so it needs no disk.
 final class PartialAggregateOperator implements Operator {
   private static final long GROUP_BYTES_MAX = 1 << 20;
 

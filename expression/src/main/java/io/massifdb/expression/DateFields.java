@@ -2,7 +2,6 @@ package io.massifdb.expression;
 
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
-/// What [DateTemplateParser] has read, and the point in time that it means.
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -11,6 +10,7 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 
+/// What [DateTemplateParser] has read, and the point in time that it means.
 final class DateFields {
   enum Field {
     YEAR,

@@ -1,9 +1,6 @@
 package io.massifdb.expression;
 
 import io.massifdb.expression.DateFields.Field;
-/// Reads text by a template, for to_date and to_timestamp, by the rules of section 9.8 of
-/// PostgreSQL's manual: without FX, blanks around fields are passed over, and a blank or separator
-/// of the template takes one of either, or nothing.
 import java.time.DayOfWeek;
 import java.time.Month;
 import java.util.Arrays;
@@ -13,6 +10,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+/// Reads text by a template, for to_date and to_timestamp, by the rules of section 9.8 of
+/// PostgreSQL's manual: without FX, blanks around fields are passed over, and a blank or separator
+/// of the template takes one of either, or nothing.
 final class DateTemplateParser {
   private static final List<String> MONTHS = Arrays.stream(Month.values()).map(Enum::name).toList();
   private static final List<String> DAYS =

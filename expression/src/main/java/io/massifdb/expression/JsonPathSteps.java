@@ -398,7 +398,7 @@ final class JsonPathSteps {
       found |= Boolean.TRUE.equals(result);
       unknown |= result == null;
     }
-    return unknown && !(lax && found) ? null : (Boolean) found;
+    return (unknown && !(lax && found)) ? null : (Boolean) found;
   }
 
   private @Nullable Boolean compared(

@@ -1,15 +1,6 @@
 package io.massifdb.planner;
 
 import java.util.ArrayList;
-/// `x IN (SELECT y …)` becomes a join with the different values of y where the query reads no outer
-/// row and nothing but AND and OR stands between it and WHERE, so that NULL may count as false:
-///
-/// ```
-/// Filter(a, p OR x IN b)  ->  Filter(LeftJoin(a, Distinct(b), x = y), p OR y IS NOT NULL)
-/// ```
-///
-/// Without an OR around it, the join is an inner one. Calcite would run the query a
-/// second time to count its NULLs.
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
@@ -28,6 +19,15 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
 
+/// `x IN (SELECT y …)` becomes a join with the different values of y where the query reads no outer
+/// row and nothing but AND and OR stands between it and WHERE, so that NULL may count as false:
+///
+/// ```
+/// Filter(a, p OR x IN b)  ->  Filter(LeftJoin(a, Distinct(b), x = y), p OR y IS NOT NULL)
+/// ```
+///
+/// Without an OR around it, the join is an inner one. Calcite would run the query a second time to
+/// count its NULLs.
 final class MembershipJoins {
   private final RexBuilder builder;
   private RelNode rows;

@@ -4,13 +4,13 @@ import io.massifdb.expression.Expression;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
-/// Where the rows of a plan node can be computed. No range or node is named, so that plans outlive
-/// splits and moves.
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
+/// Where the rows of a plan node can be computed. No range or node is named, so that plans outlive
+/// splits and moves.
 public enum Distribution {
   /// At the gateway alone.
   SINGLE,

@@ -57,7 +57,7 @@ class DumpTest {
               + " 0))",
           "CREATE INDEX ON orders (person DESC) WHERE amount > 5",
           "CREATE INDEX ON people (lower(mail))",
-          "CREATE TABLE days (m mood DEFAULT 'sad', d date)",
+          "CREATE TABLE days (m mood DEFAULT 'sad'::mood, d date)",
           "CREATE TABLE changed (a int PRIMARY KEY, gone int, b int, c text)",
           "INSERT INTO changed VALUES (1, 2, 3, 'four')",
           "ALTER TABLE changed DROP COLUMN gone",

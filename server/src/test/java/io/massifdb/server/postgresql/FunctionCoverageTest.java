@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.expression.FunctionLibrary;
 import java.io.IOException;
-/// Each function of the library is called in a statement whose answer by PostgreSQL is on record.
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -13,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
+/// Each function of the library is called in a statement whose answer by PostgreSQL is on record.
 final class FunctionCoverageTest {
   /// Reached by syntax: subscripts, fields, SIMILAR.
   private static final Set<String> UNNAMED =

@@ -16,14 +16,14 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.fun.SqlCase;
-/// SEARCH and CYCLE behind a recursive query, written out as further columns of both its parts, as
-/// section 7.8.2 of PostgreSQL's manual has them. Each part becomes a query over itself; the
-/// recursive one passes on what the row before had in these columns.
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.validate.SqlValidatorUtil;
 import org.jspecify.annotations.Nullable;
 
+/// SEARCH and CYCLE behind a recursive query, written out as further columns of both its parts, as
+/// section 7.8.2 of PostgreSQL's manual has them. Each part becomes a query over itself; the
+/// recursive one passes on what the row before had in these columns.
 final class SearchAndCycle {
   private static final SqlParserPos POS = SqlParserPos.ZERO;
 
@@ -41,10 +41,13 @@ final class SearchAndCycle {
   SearchAndCycle(QueryParser in, SqlWithItem item) {
     this.in = in;
     this.item = item;
-    if (item.query.getKind() != SqlKind.UNION
-        || !(((SqlCall) item.query).operand(1) instanceof SqlSelect select)
-        || !(alias(select.getFrom(), item.name.getSimple()) instanceof String alias)
-        || !item.recursive.booleanValue()) {
+    SqlSelect select =
+        item.query.getKind() == SqlKind.UNION
+                && ((SqlCall) item.query).operand(1) instanceof SqlSelect second
+            ? second
+            : null;
+    String alias = select == null ? null : alias(select.getFrom(), item.name.getSimple());
+    if (select == null || alias == null || !item.recursive.booleanValue()) {
       throw in.invalid("WITH query is not recursive", in.peek(1));
     }
     this.union = (SqlCall) item.query;

@@ -4,13 +4,13 @@ import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import java.util.ArrayList;
 import java.util.List;
-/// Algebra with the names by which a query finds its columns.
-///
-/// @param origins of the result of a SELECT, the columns of its FROM that it passes on
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
+/// Algebra with the names by which a query finds its columns.
+///
+/// @param origins of the result of a SELECT, the columns of its FROM that it passes on
 record NamedRows(RelNode node, List<Name> names, List<Name> origins) {
   NamedRows(RelNode node, List<Name> names) {
     this(node, names, names);

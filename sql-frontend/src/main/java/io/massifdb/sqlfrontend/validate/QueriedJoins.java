@@ -7,12 +7,6 @@ import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.JoinRelType;
-/// A join with sub-queries in ON, as nodes whose sub-queries stand in a filter. Calcite would
-// compute
-/// them beside one side alone, though they may read both.
-///
-/// For each row of the side that is kept, the rows of the other are widened by its columns and
-/// filtered. A full join adds the right rows for which that leaves nothing.
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
@@ -22,6 +16,11 @@ import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 
+/// A join with sub-queries in ON, as nodes whose sub-queries stand in a filter. Calcite would
+/// compute them beside one side alone, though they may read both.
+///
+/// For each row of the side that is kept, the rows of the other are widened by its columns and
+/// filtered. A full join adds the right rows for which that leaves nothing.
 final class QueriedJoins {
   private final LogicalJoin join;
   private final RexBuilder builder;

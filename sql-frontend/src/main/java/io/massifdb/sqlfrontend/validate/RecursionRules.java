@@ -2,8 +2,6 @@ package io.massifdb.sqlfrontend.validate;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-/// A recursive query runs on the rows of its last round alone. What would mean something else then,
-/// or never end, is refused as PostgreSQL does it.
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -14,6 +12,8 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWithItem;
 import org.jspecify.annotations.Nullable;
 
+/// A recursive query runs on the rows of its last round alone. What would mean something else then,
+/// or never end, is refused as PostgreSQL does it.
 final class RecursionRules {
   private final SqlIdentifier name;
 

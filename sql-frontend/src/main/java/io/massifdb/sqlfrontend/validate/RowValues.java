@@ -1,11 +1,11 @@
 package io.massifdb.sqlfrontend.validate;
 
 import io.massifdb.expression.SqlException;
-/// What is computed of one row alone, as defaults and constraints are.
 import io.massifdb.expression.SqlState;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 
+/// What is computed of one row alone, as defaults and constraints are.
 public final class RowValues {
   private RowValues() {}
 

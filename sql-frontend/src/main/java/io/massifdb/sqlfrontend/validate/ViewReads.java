@@ -11,13 +11,13 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-/// Validates what a change of a view reads, as a query over the view and in the user's own name.
-/// Once the statement is one on the table below, it sees all of that with the rights of the view's
-/// owner: columns that the view leaves out, and the table itself in a sub-query.
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
+/// Validates what a change of a view reads, as a query over the view and in the user's own name.
+/// Once the statement is one on the table below, it sees all of that with the rights of the view's
+/// owner: columns that the view leaves out, and the table itself in a sub-query.
 final class ViewReads {
   private static final SqlParserPos POS = SqlParserPos.ZERO;
 
