@@ -64,3 +64,28 @@ CREATE MATERIALIZED VIEW m AS SELECT id FROM t;
 CREATE UNIQUE INDEX ON m ((id % 2));
 REFRESH MATERIALIZED VIEW m;
 CREATE UNIQUE INDEX ON m ((id / 9));
+-- section: indexes over expressions follow a new type
+CREATE TABLE retyped (id int PRIMARY KEY, a int, b int NOT NULL CONSTRAINT positive CHECK (b > 0));
+INSERT INTO retyped VALUES (1, 1, 1), (2, 2, 2);
+CREATE UNIQUE INDEX retyped_sum ON retyped ((a + id * 0));
+CREATE UNIQUE INDEX retyped_large ON retyped (b) WHERE a > 10;
+ALTER TABLE retyped ALTER a TYPE numeric USING 5;
+ALTER TABLE retyped ALTER a TYPE numeric USING a + 10.5;
+INSERT INTO retyped VALUES (3, 11.5, 3);
+INSERT INTO retyped VALUES (3, 20, 1);
+INSERT INTO retyped VALUES (3, 1, 1), (4, 11.6, 4);
+SELECT id FROM retyped WHERE a + id * 0 = 12.5;
+SELECT id FROM retyped WHERE a > 10 AND b = 1;
+CREATE UNIQUE INDEX retyped_double ON retyped ((id * 2));
+ALTER TABLE retyped ALTER id TYPE numeric USING id / 100.0;
+
+ALTER TABLE retyped ALTER b TYPE bigint USING nullif(-b, -2), ALTER b DROP NOT NULL, DROP CONSTRAINT positive;
+SELECT * FROM retyped ORDER BY id;
+CREATE TABLE tree (code int UNIQUE, above int REFERENCES tree (code));
+INSERT INTO tree VALUES (1, NULL), (2, 1);
+ALTER TABLE tree ALTER code TYPE text, ALTER above TYPE text;
+INSERT INTO tree VALUES ('3', '4');
+CREATE TABLE divisors (a int);
+CREATE INDEX inverse ON divisors ((1 / a));
+DROP INDEX inverse;
+INSERT INTO divisors VALUES (0);

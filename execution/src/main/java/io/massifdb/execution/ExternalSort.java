@@ -22,6 +22,7 @@ final class ExternalSort implements AutoCloseable {
   private RowStore store;
   private int[] order = new int[0];
   private int next;
+  private int mergedRuns;
   private @Nullable RunMerge merge;
   private long spilledBytes;
 
@@ -55,6 +56,10 @@ final class ExternalSort implements AutoCloseable {
   void addRun(SpillFile run) {
     runs.add(run);
     run.finish();
+    // A table may have more ranges than a process may have open files.
+    if (runs.size() - mergedRuns == FAN_IN_MAX) {
+      mergeFrom(mergedRuns++);
+    }
   }
 
   void finish() {
@@ -89,22 +94,24 @@ final class ExternalSort implements AutoCloseable {
 
   /// Neighbouring runs become one, so that equal rows keep their order.
   private void mergeOnce() {
-    List<SpillFile> merged = new ArrayList<>();
-    while (!runs.isEmpty()) {
-      List<SpillFile> some = runs.subList(0, Math.min(FAN_IN_MAX, runs.size()));
-      SpillFile run = context.spill().create(types);
-      merged.add(run);
-      RunMerge together = new RunMerge(some, types, rowOrder);
-      for (Batch batch = together.next(); batch != null; batch = together.next()) {
-        context.evaluation().checkCancelled();
-        run.append(batch);
-      }
-      run.finish();
-      spilledBytes += run.bytes();
-      some.forEach(SpillFile::close);
-      some.clear();
+    for (int first = 0; first < runs.size(); first++) {
+      mergeFrom(first);
     }
-    runs.addAll(merged);
+  }
+
+  private void mergeFrom(int first) {
+    SpillFile run = context.spill().create(types);
+    runs.add(first, run);
+    List<SpillFile> some = runs.subList(first + 1, Math.min(first + 1 + FAN_IN_MAX, runs.size()));
+    RunMerge together = new RunMerge(some, types, rowOrder);
+    for (Batch batch = together.next(); batch != null; batch = together.next()) {
+      context.evaluation().checkCancelled();
+      run.append(batch);
+    }
+    run.finish();
+    spilledBytes += run.bytes();
+    some.forEach(SpillFile::close);
+    some.clear();
   }
 
   /// The next rows in order, null at the end.

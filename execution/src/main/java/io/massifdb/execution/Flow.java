@@ -53,6 +53,8 @@ final class Flow {
             .withProfile(profile);
     try {
       reader.observe(profile == null ? null : this::note);
+      reader.setLockTimeout(task.lockTimeout());
+      budget.reserve(task.fragment().length);
       Fragment fragment = FragmentCodec.decode(task.fragment());
       produce(fragment.over(task.spans(), context));
       outbox.finish(profile == null ? List.of() : fragment.efforts(profile), lockWaitNanos.get());

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import java.time.Duration;
 import java.util.List;
 
 /// The messages of channel FLOW. What is malformed is an [IllegalArgumentException].
@@ -51,7 +52,8 @@ final class FlowCodec {
             .setCreditBytes(open.creditBytes())
             .setOperatorBytes(open.operatorBytes())
             .setLimitBytes(open.limitBytes())
-            .setMeasured(open.measured());
+            .setMeasured(open.measured())
+            .setLockTimeoutMillis(open.lockTimeout().toMillis());
     for (KeySpan span : open.spans().all()) {
       out.addSpans(
           FlowProto.Span.newBuilder()
@@ -75,7 +77,8 @@ final class FlowCodec {
         in.getCreditBytes(),
         in.getOperatorBytes(),
         in.getLimitBytes(),
-        in.getMeasured());
+        in.getMeasured(),
+        Duration.ofMillis(in.getLockTimeoutMillis()));
   }
 
   static FlowRequest decodeRequest(byte[] bytes) {

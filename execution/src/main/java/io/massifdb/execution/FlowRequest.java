@@ -3,6 +3,7 @@ package io.massifdb.execution;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import java.time.Duration;
 
 /// What a gateway says to a flow.
 record FlowRequest(Id flow, Action action) {
@@ -23,7 +24,8 @@ record FlowRequest(Id flow, Action action) {
       int creditBytes,
       long operatorBytes,
       long limitBytes,
-      boolean measured)
+      boolean measured,
+      Duration lockTimeout)
       implements Action {}
 
   /// Asks for the [FlowFrame] of this number, from 0 on; taking it gives the credit back.

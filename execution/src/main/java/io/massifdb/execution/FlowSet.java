@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
 
 /// The flows of one Gather, seen from the gateway: one for each range, of which a window runs at a
@@ -29,14 +30,14 @@ public final class FlowSet implements AutoCloseable {
   private final Flows flows;
   private final Transaction transaction;
   private final Deque<RangePart> waiting;
-  private final Deque<Started> started = new ArrayDeque<>();
+  private final Deque<Started> started = new ConcurrentLinkedDeque<>();
   private final int window;
 
   /// Nodes on which a flow has failed: one that is cut off shall cost one timeout, not one a range.
   private final Set<NodeId> shunned = new TreeSet<>();
 
   private int frames;
-  private long keptNanos;
+  private volatile boolean closed;
 
   FlowSet(Flows flows, Transaction transaction, List<RangePart> parts) {
     this.flows = flows;
@@ -47,13 +48,14 @@ public final class FlowSet implements AutoCloseable {
             FLOWS_PER_NODE * parts.stream().map(RangePart::node).distinct().count(),
             1,
             Math.min(parts.size(), WINDOW_MAX));
-    this.keptNanos = flows.clock().monotonicNanos();
   }
 
   /// Ends the flow that was read last and turns to the next; null when there is none.
   @Nullable RangePart advance(byte[] fragment, ExecutionContext context) {
     if (!started.isEmpty()) {
       tell(started.removeFirst(), new FlowRequest.Close());
+    } else if (!waiting.isEmpty()) {
+      keepAlive();
     }
     while (started.size() < window && !waiting.isEmpty()) {
       RangePart part = waiting.removeFirst();
@@ -71,7 +73,8 @@ public final class FlowSet implements AutoCloseable {
                 CREDIT_BYTES,
                 Math.min(memory.operatorBytes(), memory.limitBytes() / window / 4),
                 memory.limitBytes() / window,
-                context.profile() != null));
+                context.profile() != null,
+                transaction.lockTimeout()));
       }
     }
     frames = 0;
@@ -110,7 +113,6 @@ public final class FlowSet implements AutoCloseable {
     try {
       do {
         session.checkCancelled();
-        keepAlive();
       } while (!flows.clock().await(frame, LOOK_FOR_CANCEL));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -119,11 +121,11 @@ public final class FlowSet implements AutoCloseable {
     return frame.isCompletedExceptionally() ? null : frame.resultNow();
   }
 
+  /// On the clock's thread: the query's may be busy with rows for long.
   private void keepAlive() {
-    long now = flows.clock().monotonicNanos();
-    if (now - keptNanos >= Flows.BEAT.toNanos()) {
-      keptNanos = now;
+    if (!closed) {
       started.forEach(flow -> tell(flow, new FlowRequest.Keep()));
+      flows.clock().schedule(Flows.BEAT, this::keepAlive);
     }
   }
 
@@ -133,6 +135,7 @@ public final class FlowSet implements AutoCloseable {
 
   @Override
   public void close() {
+    closed = true;
     started.forEach(flow -> tell(flow, new FlowRequest.Close()));
     started.clear();
     waiting.clear();

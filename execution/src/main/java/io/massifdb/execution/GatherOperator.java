@@ -5,10 +5,12 @@ import io.massifdb.expression.Batch;
 import io.massifdb.expression.KeyFilter;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
+import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
 import io.massifdb.planner.plan.PhysicalPlan.Sort;
 import io.massifdb.txnlayer.RangePart;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +63,7 @@ final class GatherOperator implements Operator {
     FlowSet possible =
         restricted || spans.isEmpty() ? null : context.data().flows(new KeySpans(spans));
     restricted = false;
-    if (possible == null || !collectBroadcasts()) {
+    if (possible == null || !collectBroadcasts() || joinsNothing()) {
       whole.open();
       return;
     }
@@ -85,6 +87,19 @@ final class GatherOperator implements Operator {
       left = broadcasts.get(i).collect(left);
     }
     return left >= 0;
+  }
+
+  /// Such a join does not even begin its scan.
+  private boolean joinsNothing() {
+    Iterator<BroadcastOperator> rights = broadcasts.iterator();
+    for (PhysicalPlan stage : plan.stages().reversed()) {
+      if (stage instanceof PhysicalPlan.HashJoin join
+          && rights.next().collected().isEmpty()
+          && (join.kind() == JoinKind.INNER || join.kind() == JoinKind.SEMI)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void mergeAll(FlowSet from, Sort sort) {

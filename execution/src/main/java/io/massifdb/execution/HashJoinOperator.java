@@ -46,8 +46,8 @@ final class HashJoinOperator extends PairingOperator {
   void prepareRight(RowStore rows) {
     KeyTable table = new KeyTable(context.memory());
     keys = table;
+    context.memory().reserve(rows.size() * 8L);
     reservedBytes = rows.size() * 8L;
-    context.memory().reserve(reservedBytes);
     rightEmpty = rows.size() == 0;
     rightHasNull = false;
     firstRow = new int[rows.size()];

@@ -7,6 +7,8 @@ import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.SqlException;
 import io.massifdb.planner.plan.ExpressionTree;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Makes an expression ready for the journey to a range, where there is neither session nor
 /// parameter: whatever has no column in it becomes a constant.
@@ -17,23 +19,26 @@ final class ProgramBinder {
     this.context = context;
   }
 
-  Expression bind(Expression expression) {
-    return ExpressionTree.transform(expression, this::fold);
-  }
-
-  private Expression fold(Expression node) {
+  /// From the top, as `CASE` and `AND` have a value although a part of them has none.
+  Expression bind(Expression node) {
     if (node instanceof Constant || node instanceof Column) {
       return node;
     }
-    if (!ExpressionTree.areConstants(node.children())) {
-      return node;
+    if (ExpressionTree.hasColumns(node)) {
+      return withBoundChildren(node);
     }
     try {
       return new Constant(Evaluator.evaluateConstant(node, context), node.type());
     } catch (SqlException _) {
       // The error belongs to the rows that reach the expression, if there are any: it is raised
       // where it is evaluated.
-      return node;
+      return withBoundChildren(node);
     }
+  }
+
+  private Expression withBoundChildren(Expression node) {
+    List<Expression> children = new ArrayList<>(node.children());
+    children.replaceAll(this::bind);
+    return children.isEmpty() ? node : ExpressionTree.withChildren(node, children);
   }
 }

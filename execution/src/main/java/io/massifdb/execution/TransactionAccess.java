@@ -30,10 +30,13 @@ public record TransactionAccess(
     this(transaction, checksAtCommit, false, null);
   }
 
-  /// Own writes are known to the gateway alone.
+  /// Own writes are known to the gateway alone, and the past is read from its own replicas.
   @Override
   public @Nullable FlowSet flows(KeySpans spans) {
-    if (flows == null || guards || transaction.hasWrites()) {
+    if (flows == null
+        || guards
+        || transaction.hasWrites()
+        || transaction.readTimestamp().isChosen()) {
       return null;
     }
     List<RangePart> parts = transaction.parts(spans);

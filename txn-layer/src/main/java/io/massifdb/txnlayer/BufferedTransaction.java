@@ -75,6 +75,11 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public Duration lockTimeout() {
+    return state.lockTimeout;
+  }
+
+  @Override
   public void limitTo(Supplier<Timestamp> limit) {
     state.limit = limit;
   }

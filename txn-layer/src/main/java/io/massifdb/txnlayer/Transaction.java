@@ -38,6 +38,8 @@ public interface Transaction {
   /** How long a call may wait for a foreign lock; zero means for ever. */
   void setLockTimeout(Duration timeout);
 
+  Duration lockTimeout();
+
   /**
    * Reads and commit are refused at or above what the limit says then (descriptor leases, R5); it
    * never goes back.

@@ -154,7 +154,9 @@ final class ColumnChanges {
     if (column.ownedSequenceId() != 0) {
       catalog = catalog.withoutRelation(column.ownedSequenceId());
     }
-    return store(without(catalog.table(table.id()).orElse(table), column), context.with(catalog));
+    return store(
+        ExpressionColumns.withoutUnused(without(catalog.table(table.id()).orElse(table), column)),
+        context.with(catalog));
   }
 
   private static List<String> dependants(
@@ -200,12 +202,7 @@ final class ColumnChanges {
     }
     int id = column.id();
     List<IndexDescriptor> indexes =
-        result.indexes().stream()
-            .filter(index ->
-                !index.columnIds().contains(id)
-                    && !index.storedColumnIds().contains(id)
-                    && index.conditionColumnId() != id)
-            .toList();
+        result.indexes().stream().filter(index -> !index.uses(id)).toList();
     List<CheckConstraint> checks =
         result.checks().stream().filter(it -> !it.columnIds().contains(id)).toList();
     return result

@@ -19,6 +19,7 @@ import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.parser.Statement.AlterAction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * ALTER COLUMN ... TYPE. Where the new type reads the old bytes (a longer varchar, varchar to text)
@@ -66,10 +67,13 @@ final class ColumnTypeChange {
           "You might need to specify \"USING %s::%s\"."
               .formatted(column.name(), set.type().sqlName()));
     }
-    return withConstraints(
-        withSequence(replaced(table, column, set, context), column, set.type(), context),
-        table,
-        column);
+    SchemaChange change =
+        withSequence(replaced(table, column, set, context), column, set.type(), context);
+    TableDescriptor changed = change.catalog().table(table.id()).orElseThrow();
+    return change.then(
+        SchemaChange.of(
+            ForeignKeyDefinition.following(
+                change.catalog(), changed, column.id(), column(changed, set.column()).id())));
   }
 
   private static boolean readsSameBytes(SqlType from, SqlType to) {
@@ -92,50 +96,69 @@ final class ColumnTypeChange {
       AlterAction.SetType set,
       SchemaContext context) {
 
-    if (table.primary().columnIds().contains(column.id())) {
-      return KeyChange.type(table, column, set, context);
-    }
-    int newId = table.nextColumnId();
+    boolean key = table.primary().columnIds().contains(column.id());
     Statement.Expression using = set.using();
-    String value = using == null ? Names.quoted(column.name()) : using.sql();
-    ColumnDescriptor added =
-        column.withId(newId).withType(set.type()).withNullable(true).withMissing(null);
-    ColumnDescriptor old = ColumnChanges.dropped(column);
-    List<ColumnDescriptor> columns = new ArrayList<>();
-    for (ColumnDescriptor each : table.columns()) {
-      if (each.id() == column.id()) {
-        columns.add(added.withNullable(column.nullable()));
-        columns.add(old);
-      } else {
-        columns.add(each);
-      }
-    }
-    List<IndexDescriptor> kept = new ArrayList<>();
-
-    TableDescriptor changed = table.withColumns(columns);
-    int nextIndexId = table.nextIndexId();
-    List<SchemaChange.NewIndex> rebuilt = new ArrayList<>();
-    for (IndexDescriptor index : table.indexes()) {
-      boolean uses =
-          index.columnIds().contains(column.id()) || index.storedColumnIds().contains(column.id());
-      if (uses) {
-        kept.add(moved(index, nextIndexId, column.id(), newId));
-        rebuilt.add(new SchemaChange.NewIndex(table.id(), nextIndexId));
-        nextIndexId++;
-      } else {
-        kept.add(index);
-      }
-    }
-    changed =
-        changed
-            .withIndexes(kept)
-            .withChecks(
-                table.checks().stream().map(check -> moved(check, column.id(), newId)).toList());
     SchemaChange change =
-        SchemaChange.of(context.catalog().with(changed.withVersion(table.version() + 1)));
-    change = change.with(new SchemaChange.NewValue(table.id(), newId, column, value));
-    for (SchemaChange.NewIndex index : rebuilt) {
-      change = change.with(index);
+        key
+            ? KeyChange.type(table, column, set, context)
+            : succeeded(table, column, set.type(), context)
+                .with(
+                    new SchemaChange.NewValue(
+                        table.id(),
+                        table.nextColumnId(),
+                        column,
+                        using == null ? Names.quoted(column.name()) : using.sql()));
+    for (ColumnDescriptor other : table.columns()) {
+      if (ColumnChanges.reads(other, column)) {
+        change =
+            change.then(
+                recomputed(
+                    change.catalog().table(table.id()).orElseThrow(),
+                    other,
+                    key,
+                    context.with(change.catalog())));
+      }
+    }
+    return change;
+  }
+
+  /** One of the {@link ExpressionColumns} over the column: its type may change too. */
+  private static SchemaChange recomputed(
+      TableDescriptor table,
+      ColumnDescriptor expression,
+      boolean rowsAreRewritten,
+      SchemaContext context) {
+
+    SqlType type = context.values().type(Objects.requireNonNull(expression.defaultSql()), table);
+    return rowsAreRewritten
+        ? store(table.withColumn(expression.id(), it -> it.withType(type)), context)
+        : succeeded(table, expression, type, context)
+            .with(new SchemaChange.NewDefault(table.id(), expression.name(), ""));
+  }
+
+  /** A column with the next id takes name and place of the old one, in checks and indexes too. */
+  private static SchemaChange succeeded(
+      TableDescriptor table, ColumnDescriptor old, SqlType type, SchemaContext context) {
+    int newId = table.nextColumnId();
+    List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
+    int place = columns.indexOf(old);
+    columns.set(place, ColumnChanges.dropped(old));
+    columns.add(place, old.withId(newId).withType(type).withMissing(null));
+    List<IndexDescriptor> indexes = new ArrayList<>();
+    int nextIndexId = table.nextIndexId();
+    for (IndexDescriptor index : table.indexes()) {
+      indexes.add(index.uses(old.id()) ? moved(index, nextIndexId++, old.id(), newId) : index);
+    }
+    SchemaChange change =
+        store(
+            table
+                .withColumns(columns)
+                .withIndexes(indexes)
+                .withChecks(
+                    table.checks().stream().map(check -> moved(check, old.id(), newId)).toList()),
+            context);
+    for (int id = table.nextIndexId(); id < nextIndexId; id++) {
+      change = change.with(new SchemaChange.NewIndex(table.id(), id));
     }
     return change;
   }
@@ -164,11 +187,23 @@ final class ColumnTypeChange {
             : SchemaChange.of(change.catalog().with(owned)));
   }
 
-  /** What held of the old values must hold of the new ones. */
-  private static SchemaChange withConstraints(
-      SchemaChange replaced, TableDescriptor before, ColumnDescriptor old) {
-    TableDescriptor table = replaced.catalog().table(before.id()).orElseThrow();
-    ColumnDescriptor column = table.column(old.name()).orElseThrow();
+  /** The constraints that are left at the end of the statement must hold of all new values. */
+  static SchemaChange withConstraints(SchemaChange whole) {
+    SchemaChange change = whole;
+    for (SchemaChange.NewValue value : whole.newValues()) {
+      change = withConstraints(change, value.tableId(), value.columnId());
+    }
+    for (SchemaChange.Rewrite rewrite : whole.rewrites()) {
+      for (int column : rewrite.values().keySet()) {
+        change = withConstraints(change, rewrite.old().id(), column);
+      }
+    }
+    return change;
+  }
+
+  private static SchemaChange withConstraints(SchemaChange replaced, long tableId, int columnId) {
+    TableDescriptor table = replaced.catalog().table(tableId).orElseThrow();
+    ColumnDescriptor column = table.column(columnId);
     SchemaChange change =
         column.nullable() ? replaced : replaced.with(ColumnChanges.notNullCheck(table, column));
     for (CheckConstraint check : table.checks()) {
@@ -176,8 +211,7 @@ final class ColumnTypeChange {
         change = change.with(ConstraintChanges.violations(table, check));
       }
     }
-    return change.then(
-        ForeignKeyDefinition.following(change.catalog(), table, old.id(), column.id()));
+    return change.then(ForeignKeyDefinition.checkedAnew(change.catalog(), table, columnId));
   }
 
   private static IndexDescriptor moved(IndexDescriptor index, int newId, int from, int to) {
@@ -196,7 +230,7 @@ final class ColumnTypeChange {
         SchemaState.DELETE_ONLY,
         index.constraint(),
         index.predicateSql(),
-        index.conditionColumnId(),
+        index.conditionColumnId() == from ? to : index.conditionColumnId(),
         index.primaryKey(),
         index.nullsNotDistinct());
   }

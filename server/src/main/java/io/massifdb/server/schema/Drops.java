@@ -142,7 +142,9 @@ final class Drops {
     return SchemaChange.of(
         context
             .catalog()
-            .with(table.withoutIndex(found.get().index().id()).withVersion(table.version() + 1)));
+            .with(
+                ExpressionColumns.withoutUnused(table.withoutIndex(found.get().index().id()))
+                    .withVersion(table.version() + 1)));
   }
 
   private static SchemaChange dropSchema(

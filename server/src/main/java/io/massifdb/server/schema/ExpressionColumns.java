@@ -43,4 +43,17 @@ final class ExpressionColumns {
     columns.add(column);
     return new Added(table.withColumns(columns), column, true);
   }
+
+  /** An expression that no index needs any more must not fail a write. */
+  static TableDescriptor withoutUnused(TableDescriptor table) {
+    TableDescriptor result = table;
+    for (ColumnDescriptor column : table.columns()) {
+      if (column.hidden()
+          && column.isGenerated()
+          && table.allIndexes().stream().noneMatch(index -> index.uses(column.id()))) {
+        result = result.withColumn(column.id(), ColumnChanges::dropped);
+      }
+    }
+    return result;
+  }
 }

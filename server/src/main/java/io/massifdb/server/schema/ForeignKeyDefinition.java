@@ -187,41 +187,61 @@ final class ForeignKeyDefinition {
 
   // ---- existing rows
 
-  /** The keys from and to a column that got another type, and perhaps another id: checked anew. */
-  static SchemaChange following(CatalogSnapshot catalog, TableDescriptor table, int from, int to) {
-    SchemaChange change = SchemaChange.of(catalog);
+  /** The keys from and to a column that got another type, and perhaps another id. */
+  static CatalogSnapshot following(
+      CatalogSnapshot before, TableDescriptor table, int from, int to) {
+    CatalogSnapshot catalog = before;
     IntUnaryOperator moved = id -> id == from ? to : id;
+    for (TableDescriptor child : before.tables(table.databaseId())) {
+      for (ForeignKey key : keysWith(table, from, child)) {
+        catalog =
+            replaced(
+                catalog,
+                child.id(),
+                key.withColumns(
+                    child.id() == table.id() ? moved : id -> id,
+                    key.referencedTableId() == table.id() ? moved : id -> id));
+      }
+    }
+    return catalog;
+  }
+
+  /** The keys from and to a column that got other values. */
+  static SchemaChange checkedAnew(CatalogSnapshot catalog, TableDescriptor table, int columnId) {
+    SchemaChange change = SchemaChange.of(catalog);
     for (TableDescriptor child : catalog.tables(table.databaseId())) {
-      for (ForeignKey key : child.foreignKeys()) {
-        boolean own = child.id() == table.id() && key.columnIds().contains(from);
-        boolean referenced =
-            key.referencedTableId() == table.id() && key.referencedColumnIds().contains(from);
-        if (own || referenced) {
-          change =
-              change.then(
-                  replaced(
-                      change.catalog(),
-                      child.id(),
-                      key.withColumns(own ? moved : id -> id, referenced ? moved : id -> id)));
+      for (ForeignKey key : keysWith(table, columnId, child)) {
+        TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
+        requireComparable(
+            key.name(),
+            key.columnIds().stream().map(child::column).toList(),
+            key.referencedColumnIds().stream().map(parent::column).toList());
+        if (key.validated()) {
+          change = change.then(checked(catalog, child, key));
         }
       }
     }
     return change;
   }
 
-  private static SchemaChange replaced(CatalogSnapshot before, long childId, ForeignKey key) {
+  private static List<ForeignKey> keysWith(
+      TableDescriptor table, int columnId, TableDescriptor child) {
+    return child.foreignKeys().stream()
+        .filter(key ->
+            (child.id() == table.id() && key.columnIds().contains(columnId))
+                || (key.referencedTableId() == table.id()
+                    && key.referencedColumnIds().contains(columnId)))
+        .toList();
+  }
+
+  private static CatalogSnapshot replaced(CatalogSnapshot before, long childId, ForeignKey key) {
     TableDescriptor old = before.table(childId).orElseThrow();
     TableDescriptor child =
         old.withForeignKeys(
                 old.foreignKeys().stream().map(it -> it.oid() == key.oid() ? key : it).toList())
             .withVersion(old.version() + 1);
     TableDescriptor parent = before.with(child).table(key.referencedTableId()).orElseThrow();
-    requireComparable(
-        key.name(),
-        key.columnIds().stream().map(child::column).toList(),
-        key.referencedColumnIds().stream().map(parent::column).toList());
-    CatalogSnapshot catalog = before.with(child).with(parent.withVersion(parent.version() + 1));
-    return key.validated() ? checked(catalog, child, key) : SchemaChange.of(catalog);
+    return before.with(child).with(parent.withVersion(parent.version() + 1));
   }
 
   /** The check of all rows that are there. */

@@ -33,6 +33,7 @@ final class TableAlterations {
         name = newName;
       }
     }
+    change = ColumnTypeChange.withConstraints(change);
     if (statement.actions().stream().anyMatch(TableAlterations::moves)) {
       change = MovedRelations.followed(change, context);
     }

@@ -28,6 +28,15 @@ record ColumnRewrite(OwnStatements statements, CatalogSnapshot catalog) {
             .orElseThrow()
             .withChecks(List.of())
             .withForeignKeys(List.of());
+    for (ColumnDescriptor column : both.columns()) {
+      // Expressions of indexes mean the new columns; those that read one are computed afterwards.
+      if (column.hidden() && column.isGenerated()) {
+        both =
+            both.withColumn(
+                column.id(),
+                it -> it.withDefault(null).withFilling(ColumnDescriptor.Filling.DEFAULT));
+      }
+    }
     List<String> assignments = new ArrayList<>();
     for (SchemaChange.NewValue value : values) {
       if (values.stream().anyMatch(other -> other.old().id() == value.columnId())) {

@@ -18,6 +18,7 @@ import io.massifdb.server.schema.Truncation;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
+import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.catalog.SchemaState;
 import io.massifdb.sqlfrontend.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
@@ -26,6 +27,7 @@ import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.protocol.MessageWriter;
 import io.massifdb.sqlfrontend.protocol.MessageWriter.Column;
 import io.massifdb.sqlfrontend.protocol.Passwords;
+import io.massifdb.sqlfrontend.validate.Access;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -316,6 +318,14 @@ final class SchemaRunner {
     ownStatements.runUnwatched("DELETE FROM " + qualified(view.id()), asTable(view));
     String sql = view.viewSql();
     if (statement.withData() && sql != null) {
+      CatalogSnapshot catalog = transaction.catalog();
+      AccessCheck.require(
+          statements.plans().under(catalog, sql).accesses().stream()
+              .filter(Access.OnRelation.class::isInstance)
+              .toList(),
+          catalog,
+          catalog,
+          Rights.of(catalog, view.owner(), /* trusted= */ true));
       insertRows(view, sql);
     }
   }

@@ -11,6 +11,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -130,6 +132,34 @@ class FlowsTest {
                       + " generate_series(1, 4000) i) g ON i = id"))
           .contains("Broadcast")
           .containsPattern("on facts.*loops=1");
+    }
+  }
+
+  @Test
+  void aJoinWithNothingStartsNoFlow() throws SQLException {
+    try (Connection one = forcing(0)) {
+      assertThat(
+              compare(
+                  one,
+                  "SELECT count(*) FROM facts JOIN kinds USING (k) WHERE at::text NOT LIKE '1%'"))
+          .contains("Broadcast")
+          .doesNotContainPattern("on facts.*loops=5");
+    }
+  }
+
+  @Test
+  void moreRangesThanAreMergedAtOnce() throws SQLException {
+    try (Connection one = forcing(0)) {
+      run(
+          one,
+          "CREATE TABLE many (id int PRIMARY KEY, k int)",
+          "INSERT INTO many SELECT i, i % 7 FROM generate_series(1, 300) i",
+          "ALTER TABLE many SPLIT AT VALUES "
+              + IntStream.range(1, 70)
+                  .mapToObj(i -> "(" + 5 * i + ")")
+                  .collect(Collectors.joining(",")),
+          "SELECT count(*) FROM many");
+      assertThat(compare(one, "SELECT id FROM many ORDER BY k")).contains("loops=70");
     }
   }
 

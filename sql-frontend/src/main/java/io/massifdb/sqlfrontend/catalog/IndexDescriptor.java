@@ -153,4 +153,11 @@ public record IndexDescriptor(
         primaryKey,
         notDistinct);
   }
+
+  /// Whether the column is in its key, stored in it, or holds its condition.
+  public boolean uses(int columnId) {
+    return columnIds().contains(columnId)
+        || storedColumnIds.contains(columnId)
+        || conditionColumnId == columnId;
+  }
 }

@@ -259,7 +259,7 @@ final class AlterParser {
 
   private AlterAction setInColumn(SqlIdentifier column, SqlToken first) throws ParseException {
     if (in.accept(DEFAULT_)) {
-      return new AlterAction.SetDefault(column, statements.expression());
+      return new AlterAction.SetDefault(column, statements.expression("DEFAULT expression"));
     }
     if (in.accept(NOT)) {
       in.expect(NULL);
@@ -290,7 +290,8 @@ final class AlterParser {
     if (in.accept(COLLATE)) {
       in.collate(column, in.CollationName());
     }
-    return new AlterAction.SetType(column, type, in.accept(USING) ? statements.expression() : null);
+    return new AlterAction.SetType(
+        column, type, in.accept(USING) ? statements.expression("transform expression") : null);
   }
 
   private List<List<SqlNode>> points() throws ParseException {

@@ -71,7 +71,7 @@ final class ChangeParser {
     if (in.at(LPAREN)) {
       target = new DefinitionParser(statements).indexElements();
       if (in.accept(WHERE)) {
-        predicate = statements.expression();
+        predicate = statements.expression("index predicate");
       }
     } else if (in.accept(ON)) {
       in.expect(CONSTRAINT);

@@ -86,7 +86,7 @@ final class CursorParser {
     List<Statement.Expression> arguments = new ArrayList<>();
     if (in.accept(LPAREN)) {
       do {
-        arguments.add(statements.expression());
+        arguments.add(statements.expression("EXECUTE parameter"));
       } while (in.accept(COMMA));
       in.expect(RPAREN);
     }

@@ -160,7 +160,7 @@ final class DefinitionParser {
     if (in.accept("tablespace")) {
       statements.word();
     }
-    Statement.Expression where = in.accept(WHERE) ? statements.expression() : null;
+    Statement.Expression where = in.accept(WHERE) ? statements.expression("index predicate") : null;
     return new Statement.CreateIndex(
         name,
         table,
@@ -181,7 +181,7 @@ final class DefinitionParser {
     do {
       SqlToken first = in.peek(1);
       SqlNode key = in.CollateExpression();
-      Statement.Expression expression = new Statement.Expression(in.textSince(first), key);
+      Statement.Expression expression = statements.withText(first, key, "index expression");
       SqlIdentifier column =
           key instanceof SqlIdentifier identifier && identifier.isSimple() ? identifier : null;
       if (in.at(IDENT) && !in.word(1, "nulls")) {

@@ -10,8 +10,10 @@ import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWith;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +46,9 @@ final class StatementParser {
 
   Statement.Expression wholeExpression() {
     try {
-      Statement.Expression expression = expression();
+      SqlToken first = in.peek(1);
+      SqlNode node = in.Expression();
+      Statement.Expression expression = new Statement.Expression(in.textSince(first), node);
       end();
       return expression;
     } catch (ParseException e) {
@@ -213,16 +217,24 @@ final class StatementParser {
     return in.at(LPAREN) ? columnList() : List.of();
   }
 
-  Statement.Expression expression() throws ParseException {
+  /// @param place where it stands, for errors
+  Statement.Expression expression(String place) throws ParseException {
     SqlToken first = in.peek(1);
-    SqlNode node = in.Expression();
-    return new Statement.Expression(in.textSince(first), node);
+    return withText(first, in.Expression(), place);
   }
 
-  /// An expression that cannot contain AND, NOT, IN and the like: what may follow DEFAULT.
-  Statement.Expression restrictedExpression() throws ParseException {
+  /// An expression that cannot contain AND, NOT, IN and the like.
+  Statement.Expression defaultValue() throws ParseException {
     SqlToken first = in.peek(1);
-    SqlNode node = in.OperatorExpression();
+    return withText(first, in.OperatorExpression(), "DEFAULT expression");
+  }
+
+  /// The server puts such texts into statements of its own, which ask for no rights. So none may
+  /// read a table.
+  Statement.Expression withText(SqlToken first, SqlNode node, String place) {
+    if (SqlUtil.containsCall(node, call -> call.isA(SqlKind.QUERY))) {
+      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "cannot use subquery in " + place);
+    }
     return new Statement.Expression(in.textSince(first), node);
   }
 

@@ -249,7 +249,7 @@ final class TableParser {
                   + "\"",
               first);
         }
-        column.defaultValue = statements.restrictedExpression();
+        column.defaultValue = statements.defaultValue();
       }
       case PRIMARY -> {
         in.next();
@@ -325,7 +325,7 @@ final class TableParser {
       return;
     }
     in.expect(LPAREN);
-    column.defaultValue = statements.expression();
+    column.defaultValue = statements.expression("column generation expression");
     column.filling = ColumnDescriptor.Filling.GENERATED;
     in.expect(RPAREN);
     in.expect("stored");
@@ -452,7 +452,7 @@ final class TableParser {
   private TableConstraint check(@Nullable SqlIdentifier name) throws ParseException {
     in.expect(CHECK);
     in.expect(LPAREN);
-    Statement.Expression condition = statements.expression();
+    Statement.Expression condition = statements.expression("check constraint");
     in.expect(RPAREN);
     if (in.accept("no")) {
       in.expect("inherit");

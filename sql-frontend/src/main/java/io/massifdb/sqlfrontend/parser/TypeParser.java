@@ -74,7 +74,7 @@ final class TypeParser {
       if (in.accept(COLLATE)) {
         in.collate(name, in.CollationName());
       } else if (in.accept(DEFAULT_)) {
-        defaultValue = statements.restrictedExpression();
+        defaultValue = statements.defaultValue();
       } else {
         SqlIdentifier constraint = in.accept(CONSTRAINT) ? in.SimpleIdentifier() : null;
         if (in.accept(NOT)) {
@@ -95,7 +95,7 @@ final class TypeParser {
       throws ParseException {
     in.expect(CHECK);
     in.expect(LPAREN);
-    Statement.Expression condition = statements.expression();
+    Statement.Expression condition = statements.expression("check constraint");
     in.expect(RPAREN);
     return new TableConstraint.Check(name, condition);
   }
@@ -176,7 +176,7 @@ final class TypeParser {
 
   private TypeChange setInDomain(SqlIdentifier name) throws ParseException {
     if (in.accept(DEFAULT_)) {
-      return new TypeChange.SetDomainDefault(name, statements.expression());
+      return new TypeChange.SetDomainDefault(name, statements.expression("DEFAULT expression"));
     }
     if (in.accept(NOT)) {
       in.expect(NULL);

@@ -9,11 +9,9 @@ import org.apache.calcite.sql.SqlNode;
 public final class RowValues {
   private RowValues() {}
 
-  /// @throws SqlException at a sub-query, an aggregate, a window function or a set
+  /// @throws SqlException at an aggregate, a window function or a set
   public static void require(SqlNode value, String place) {
-    if (QueryTrees.hasQuery(value)) {
-      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "cannot use subquery in " + place);
-    }
+
     if (QueryTrees.hasOutsideQueries(value, call -> call.getKind() == SqlKind.OVER)) {
       throw new SqlException(new SqlState("42P20"), "window functions are not allowed in " + place);
     }

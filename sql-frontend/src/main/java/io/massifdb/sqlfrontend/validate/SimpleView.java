@@ -18,10 +18,8 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
-import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
@@ -176,21 +174,7 @@ record SimpleView(
   }
 
   private boolean namesRow(SqlNode node, String alias) {
-    return switch (node) {
-      case SqlIdentifier id -> isRow(id, alias);
-      case SqlNodeList list ->
-          list.stream().anyMatch(each -> each != null && namesRow(each, alias));
-      case SqlCall call ->
-          call.getOperandList().stream()
-              .anyMatch(each -> each != null && !isTableOf(call, each) && namesRow(each, alias));
-      default -> false;
-    };
-  }
-
-  private static boolean isTableOf(SqlCall call, SqlNode part) {
-    return call instanceof SqlSelect select
-        && part.equals(select.getFrom())
-        && SqlUtil.stripAs(part) instanceof SqlIdentifier;
+    return new NamesInUse(node).values.stream().anyMatch(id -> isRow(id, alias));
   }
 
   /// What else of a statement is passed on as it stands.

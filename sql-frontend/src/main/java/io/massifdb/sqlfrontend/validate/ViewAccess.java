@@ -70,7 +70,9 @@ final class ViewAccess {
           @Override
           public @Nullable Void visit(SqlIdentifier id) {
             for (ColumnDescriptor column : view.columns()) {
-              if (id.isStar() || id.names.getLast().equals(column.name())) {
+              // A bare star further inside is that of count(*) or of a sub-query.
+              if ((id.isStar() && (id.names.size() > 1 || expression instanceof SqlIdentifier))
+                  || id.names.getLast().equals(column.name())) {
                 scope.readsColumn(view, column.id());
               }
             }

@@ -9,13 +9,17 @@ import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.parser.TreeCopy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.validate.SqlValidatorUtil;
 import org.jspecify.annotations.Nullable;
 
 /// INSERT, UPDATE and DELETE of a simple view ([SimpleView]) become those of its table: names of
@@ -38,18 +42,20 @@ final class ViewChanges {
   static OnTables onTables(Statement given, ValidationContext context) {
     OnTables result = new OnTables(given, context);
     boolean cascaded = false;
-    boolean first = true;
+    ViewReads reads = null;
     while (true) {
       TableDescriptor view = view(result.statement(), context);
       if (view == null) {
         return result;
       }
-      if (first) {
-        new ViewReads(view, context).validate(given);
-        first = false;
+      if (reads == null) {
+        reads = new ViewReads(view, context);
+        reads.validate(given);
       }
       CheckOption option = view.properties().checkOption();
       result = onTable(result, view, cascaded || option != CheckOption.NONE);
+      QueryTrees.find(Objects.requireNonNull(target(result.statement())), context)
+          .ifPresent(reads::requireSameMeaning);
       cascaded |= option == CheckOption.CASCADED;
     }
   }
@@ -61,7 +67,7 @@ final class ViewChanges {
     Statement statement = onTable(given.statement(), view, checked, context);
     SqlIdentifier below = target(statement);
     AccessScope scope =
-        QueryTrees.find(java.util.Objects.requireNonNull(below), context)
+        QueryTrees.find(Objects.requireNonNull(below), context)
             .map(table -> context.scope().through(view, table))
             .orElse(context.scope());
     return new OnTables(statement, context.withScope(scope));
@@ -164,7 +170,7 @@ final class ViewChanges {
         insert.source(),
         insert.overriding(),
         insert.onConflict(),
-        returning(insert.returning()),
+        returning(insert.returning(), null),
         insert.with(),
         checks(insert.viewChecks(), checked));
   }
@@ -222,7 +228,7 @@ final class ViewChanges {
         assignments,
         update.from(),
         condition(update.where()),
-        returning(update.returning()),
+        returning(update.returning(), update.from()),
         update.with(),
         checks(update.viewChecks(), checked));
   }
@@ -234,7 +240,7 @@ final class ViewChanges {
         alias,
         delete.using(),
         condition(delete.where()),
-        returning(delete.returning()),
+        returning(delete.returning(), delete.using()),
         delete.with());
   }
 
@@ -247,8 +253,8 @@ final class ViewChanges {
     return SqlStdOperatorTable.AND.createCall(POS, own, where);
   }
 
-  /// `*` means the columns of the view.
-  private List<SqlNode> returning(List<SqlNode> items) {
+  /// `*` means the columns of the view, and those of the other relations.
+  private List<SqlNode> returning(List<SqlNode> items, @Nullable SqlNode others) {
     List<SqlNode> result = new ArrayList<>();
     for (SqlNode item : items) {
       boolean all =
@@ -260,7 +266,10 @@ final class ViewChanges {
           SqlNode name = new SqlIdentifier(column.name(), item.getParserPosition());
           result.add(QueryTrees.named(view.onBase(name, alias.getSimple()), column.name()));
         }
-      } else if (item instanceof SqlIdentifier id) {
+        if (others != null && ((SqlIdentifier) item).names.size() == 1) {
+          addStars(others, item.getParserPosition(), result);
+        }
+      } else if (item instanceof SqlIdentifier id && !id.isStar()) {
         result.add(QueryTrees.named(view.onBase(id, alias.getSimple()), id.names.getLast()));
       } else {
         result.add(view.onBase(item, alias.getSimple()));
@@ -271,5 +280,20 @@ final class ViewChanges {
 
   private void requireNoRowIn(@Nullable SqlNode from) {
     view.requireNoRow(QueryTrees.select(List.of(), from, null), alias.getSimple());
+  }
+
+  private static void addStars(SqlNode from, SqlParserPos position, List<SqlNode> items) {
+    String name = SqlValidatorUtil.alias(from);
+    if (name != null) {
+      items.add(new SqlIdentifier(List.of(name, ""), position));
+    } else if (from instanceof SqlJoin join
+        && !join.isNatural()
+        && join.getConditionType() != JoinConditionType.USING) {
+      addStars(join.getLeft(), position, items);
+      addStars(join.getRight(), position, items);
+    } else {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "this change of a view must name what it returns");
+    }
   }
 }

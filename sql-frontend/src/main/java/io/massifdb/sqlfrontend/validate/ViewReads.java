@@ -1,10 +1,14 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.parser.TreeCopy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -24,6 +28,7 @@ final class ViewReads {
   private final TableDescriptor view;
   private final ValidationContext context;
   private final List<SqlNode> items = new ArrayList<>();
+  private final Set<String> wholeRows = new TreeSet<>();
 
   ViewReads(TableDescriptor view, ValidationContext context) {
     this.view = view;
@@ -53,14 +58,31 @@ final class ViewReads {
       over(null, null, insert.with());
     }
     items.addAll(insert.returning());
-    over(rows(insert.alias(), null), null, insert.with());
     Statement.OnConflict conflict = insert.onConflict();
+    if (conflict != null) {
+      conflict.target().forEach(it -> add(it.expression().node()));
+    }
+    over(rows(insert.alias(), null), null, insert.with());
+
     if (conflict != null && conflict.update() != null) {
       conflict.update().forEach(it -> add(it.value()));
       over(
           rows(insert.alias(), QueryTrees.table(view, new SqlIdentifier("excluded", POS), context)),
           conflict.where(),
           insert.with());
+    }
+  }
+
+  /// A name means a column rather than a whole row, so one that the view hides would be read.
+  void requireSameMeaning(TableDescriptor below) {
+    for (String name : wholeRows) {
+      if (below.column(name).isPresent()) {
+        throw new SqlException(
+            SqlState.AMBIGUOUS_COLUMN,
+            "column reference \"" + name + "\" is ambiguous",
+            null,
+            "Give the relation another alias.");
+      }
     }
   }
 
@@ -85,8 +107,17 @@ final class ViewReads {
 
   private void over(@Nullable SqlNode from, @Nullable SqlNode where, @Nullable SqlNodeList with) {
     items.add(QueryTrees.named(SqlLiteral.createBoolean(true, POS), "?read?"));
-    Validator.validate(
-        TreeCopy.of(QueryTrees.with(with, QueryTrees.select(items, from, where))), context);
+    SqlNode query = QueryTrees.with(with, QueryTrees.select(items, from, where));
+    Validator.validate(TreeCopy.of(query), context);
+    if (from != null) {
+      NamesInUse names = new NamesInUse(query);
+      names.values.stream()
+          .filter(SqlIdentifier::isSimple)
+          .map(SqlIdentifier::getSimple)
+          .filter(names.relations::contains)
+          .filter(name -> view.column(name).isEmpty())
+          .forEach(wholeRows::add);
+    }
     items.clear();
   }
 }
