@@ -39,3 +39,8 @@ SELECT * FROM with_queries ORDER BY x;
 SELECT y, (SELECT sum(c) FROM with_queries WHERE x < y) FROM b ORDER BY y;
 SELECT * FROM with_queries v, LATERAL (SELECT c FROM with_queries w WHERE w.x = v.x + 1) l ORDER BY x;
 SELECT (SELECT max(v) FROM (VALUES ((SELECT x + 1)), (2)) l (v)) FROM a ORDER BY x;
+-- section: rare corners
+SELECT * FROM generate_series(1, 2) s(i), LATERAL (VALUES ((SELECT s.i + 1)), (s.i + 101), (NULL)) v ORDER BY 1, 2;
+SELECT (SELECT sum(x) FROM (VALUES ((SELECT i + 1)), (i)) v(x)) FROM generate_series(1, 2) i ORDER BY 1;
+WITH RECURSIVE x(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM x WHERE n IN (SELECT * FROM x)) SELECT * FROM x;
+SELECT power(-1::float8, 'inf'), power(-1::numeric, 'inf'), to_char(date '0097-02-16 BC', 'CC');

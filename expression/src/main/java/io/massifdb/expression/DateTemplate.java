@@ -199,7 +199,7 @@ final class DateTemplate {
       case "W" -> number((date.getDayOfMonth() - 1L) / 7 + 1, 1);
       case "WW" -> number((date.getDayOfYear() - 1L) / 7 + 1, 2);
       case "IW" -> number(date.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR), 2);
-      case "CC" -> number((year + 99L) / 100, 2);
+      case "CC" -> (date.getYear() > 0 ? "" : "-") + number((year + 99L) / 100, 2);
       case "Q" -> number((date.getMonthValue() - 1L) / 3 + 1, 1);
       case "J" -> number(date.getLong(JulianFields.JULIAN_DAY), 1);
       case "RM", "rm" -> roman(pattern, date.getMonthValue());

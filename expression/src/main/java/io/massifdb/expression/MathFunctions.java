@@ -163,7 +163,7 @@ final class MathFunctions {
           SqlState.INVALID_ARGUMENT_FOR_POWER_FUNCTION,
           "a negative number raised to a non-integer power yields a complex result");
     }
-    if (base == 1 || exponent == 0) {
+    if (base == 1 || exponent == 0 || (base == -1 && Double.isInfinite(exponent))) {
       return 1;
     }
     double value = checked(Math.pow(base, exponent), base, exponent);

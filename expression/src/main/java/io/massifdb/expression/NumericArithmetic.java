@@ -319,6 +319,9 @@ public final class NumericArithmetic {
     if (base.isNaN() || exponent.isNaN()) {
       return Numeric.NAN;
     }
+    if (base.equals(Numeric.of(-1L))) {
+      return Numeric.ONE;
+    }
     return Numeric.of(Math.pow(base.doubleValue(), exponent.doubleValue()));
   }
 }

@@ -106,6 +106,9 @@ final class QueryRewrites extends SqlShuttle {
     if (call instanceof SqlOrderBy order && CountQueries.areIn(order)) {
       return CountQueries.rewrite(order).accept(this);
     }
+    if (CorrelatedValues.applies(call)) {
+      return CorrelatedValues.asUnion(call).accept(this);
+    }
     if (HypotheticalSets.applies(call)) {
       return HypotheticalSets.asCounts(call).accept(this);
     }

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.validate;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import java.util.Arrays;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -45,6 +46,14 @@ final class RecursionRules {
   }
 
   private int inSelect(SqlSelect select) {
+    for (SqlNode part :
+        Arrays.asList(select.getSelectList(), select.getWhere(), select.getHaving())) {
+      if (part != null
+          && QueryTrees.hasOutsideQueries(
+              part, call -> call.isA(SqlKind.QUERY) && references(call) > 0)) {
+        throw misplaced("within a subquery");
+      }
+    }
     SqlNode from = select.getFrom();
     int count = references(from);
     boolean aggregates =
