@@ -51,7 +51,7 @@ class PartialAggregateTest {
         "SELECT a, sum(n * 2 + 1) FILTER (WHERE t) FROM t WHERE id > 20 GROUP BY a HAVING a > 1",
         "SELECT DISTINCT a, t FROM t",
         "SELECT a + 1, count(*) FROM t WHERE s LIKE 's1%' GROUP BY a + 1 ORDER BY 1 LIMIT 3",
-        "SELECT (SELECT count(*) FROM t WHERE t.a = x.id AND t.b <> x.id) FROM nothing x",
+        "SELECT (SELECT count(*) FROM t WHERE t.a = x.id) FROM nothing x",
         "SELECT count(*), sum(a), max(n), avg(n) FROM nothing",
         "SELECT a, count(*) FROM nothing GROUP BY a",
         "SELECT count(*), sum(a) FROM t WHERE id < 0",

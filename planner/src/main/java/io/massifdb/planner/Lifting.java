@@ -1,11 +1,11 @@
 package io.massifdb.planner;
 
-import io.massifdb.planner.GroupedCorrelations.Uncorrelated;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalFilter;
@@ -19,8 +19,8 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the conditions that read an outer row out of a relation made of filters, projections and
-/// inner joins. Columns that they need are carried up behind those that the relation has.
+/// Takes the conditions that read an outer row out of a relation made of filters, projections,
+/// joins and groups. Columns that they need are carried up behind those that the relation has.
 final class Lifting {
   private final CorrelationId outer;
   private final RexBuilder builder;
@@ -32,15 +32,24 @@ final class Lifting {
 
   /// Null where the outer row is read by anything else.
   @Nullable Uncorrelated of(RelNode node) {
-    if (!GroupedCorrelations.reads(node, outer)) {
+    if (!readsOuter(node)) {
       return new Uncorrelated(node, List.of());
     }
     return switch (node) {
       case LogicalFilter filter -> filter(filter);
       case LogicalProject project -> project(project);
       case LogicalJoin join when join.getJoinType() == JoinRelType.INNER -> join(join);
+      case LogicalJoin join when !join.getJoinType().generatesNullsOnLeft() -> keptSide(join);
+      case Aggregate groups when Aggregate.isSimple(groups) && groups.getGroupCount() > 0 -> {
+        Uncorrelated input = of(groups.getInput());
+        yield input == null ? null : KeyedGroups.of(groups, input);
+      }
       default -> null;
     };
+  }
+
+  private boolean readsOuter(RelNode node) {
+    return RelOptUtil.getVariablesUsed(node).contains(outer);
   }
 
   private boolean readsOuter(RexNode node) {
@@ -88,9 +97,7 @@ final class Lifting {
           }
         };
     List<RexNode> conditions = carry.apply(input.conditions());
-    return new Uncorrelated(
-        LogicalProject.create(input.node(), List.of(), columns, (List<String>) null, Set.of()),
-        conditions);
+    return new Uncorrelated(Uncorrelated.projection(input.node(), columns), conditions);
   }
 
   private @Nullable Uncorrelated join(LogicalJoin join) {
@@ -119,12 +126,37 @@ final class Lifting {
     add(order, leftAll + rightOwn, leftAll + rightAll);
     List<RexNode> columns =
         order.stream().map(index -> (RexNode) RexInputRef.of(index, pairs.getRowType())).toList();
-    RelNode ordered =
-        LogicalProject.create(pairs, List.of(), columns, (List<String>) null, Set.of());
+    RelNode ordered = Uncorrelated.projection(pairs, columns);
     List<RexNode> lifted = new ArrayList<>();
     left.conditions().forEach(condition -> lifted.add(moved(condition, order, 0)));
     right.conditions().forEach(condition -> lifted.add(moved(condition, order, leftAll)));
     return new Uncorrelated(split(ordered, join.getCondition(), lifted), lifted);
+  }
+
+  /// The left rows of a left, semi or anti join may be filtered after it as well.
+  private @Nullable Uncorrelated keptSide(LogicalJoin join) {
+    Uncorrelated left = of(join.getLeft());
+    if (left == null || readsOuter(join.getRight()) || readsOuter(join.getCondition())) {
+      return null;
+    }
+    int own = join.getLeft().getRowType().getFieldCount();
+    int all = left.node().getRowType().getFieldCount();
+    RelNode pairs =
+        LogicalJoin.create(
+            left.node(),
+            join.getRight(),
+            join.getHints(),
+            RexUtil.shift(join.getCondition(), own, all - own),
+            Set.of(),
+            join.getJoinType());
+    List<Integer> order = new ArrayList<>();
+    add(order, 0, own);
+    add(order, all, pairs.getRowType().getFieldCount());
+    add(order, own, all);
+    return new Uncorrelated(
+        Uncorrelated.projection(
+            pairs, order.stream().map(index -> builder.makeInputRef(pairs, index)).toList()),
+        left.conditions().stream().map(condition -> moved(condition, order, 0)).toList());
   }
 
   private static void add(List<Integer> order, int from, int end) {

@@ -20,7 +20,7 @@ import org.apache.calcite.util.Optionality;
 
 /// An aggregate of the library by its name. The entry follows from the types of its operands, which
 /// have the types that it takes: `FunctionLibrary.resolve(name, types)` gives it again. `count` is
-/// Calcite's own operator, since Calcite's decorrelation knows it.
+/// Calcite's own operator, since Calcite's rules know it.
 public final class AggregateOperator extends SqlAggFunction {
   AggregateOperator(String name) {
     super(

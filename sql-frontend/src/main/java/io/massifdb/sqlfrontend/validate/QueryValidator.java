@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.calcite.config.NullCollation;
@@ -38,6 +39,7 @@ import org.apache.calcite.sql.validate.SqlValidatorNamespace;
 import org.apache.calcite.sql.validate.SqlValidatorScope;
 import org.apache.calcite.sql.validate.SqlValidatorTable;
 import org.apache.calcite.sql.validate.implicit.TypeCoercion;
+import org.apache.calcite.util.Litmus;
 import org.apache.calcite.util.Pair;
 import org.jspecify.annotations.Nullable;
 
@@ -264,6 +266,32 @@ final class QueryValidator extends SqlValidatorImpl {
   public void validateWindow(SqlNode windowOrId, SqlValidatorScope scope, @Nullable SqlCall call) {
     NamedWindows.resolve(windowOrId, scope);
     super.validateWindow(windowOrId, scope, call);
+  }
+
+  /// Under DISTINCT, Calcite wants the columns of a window function among the results, though the
+  /// function itself is one.
+  @Override
+  protected void validateOrderList(SqlSelect select) {
+    SqlNodeList order = select.getOrderList();
+    boolean valid =
+        order != null
+            && select.isDistinct()
+            && JoinConditions.has(select.getSelectList(), Set.of(SqlKind.OVER))
+            && order.stream().allMatch(key -> isResult(select, key));
+    if (!valid) {
+      super.validateOrderList(select);
+    }
+  }
+
+  private boolean isResult(SqlSelect select, SqlNode key) {
+    if (key.isA(Set.of(SqlKind.DESCENDING, SqlKind.NULLS_FIRST, SqlKind.NULLS_LAST))) {
+      return isResult(select, ((SqlCall) key).operand(0));
+    }
+    SqlNode value = expandOrderExpr(select, key);
+    return Objects.requireNonNull(
+            Objects.requireNonNull(getRawSelectScope(select)).getExpandedSelectList())
+        .stream()
+        .anyMatch(item -> SqlUtil.stripAs(item).equalsDeep(value, Litmus.IGNORE));
   }
 
   /// Calcite refuses two names for windows that are alike.

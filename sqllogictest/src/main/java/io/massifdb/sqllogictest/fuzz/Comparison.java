@@ -123,11 +123,12 @@ final class Comparison {
     if (ordered && !twins && sameInOrder(wanted, given)) {
       return new Verdict.Same();
     }
-    Comparator<List<String>> byText = Comparator.comparing(List::toString);
+    Comparator<List<String>> byText =
+        Comparator.comparing(row -> row.stream().map(Comparison::rounded).toList().toString());
     // Of values that are equal but differ in text either may come first.
     boolean sameOrder = sameInOrder(normal(expected, true), normal(actual, true));
-    wanted.sort(byText);
-    given.sort(byText);
+    wanted.sort(byText.thenComparing(List::toString));
+    given.sort(byText.thenComparing(List::toString));
     if (!sameInOrder(wanted, given)) {
       boolean first = wanted.size() == Server.ROWS_MAX && given.size() == Server.ROWS_MAX;
       return first && !ordered
@@ -207,5 +208,10 @@ final class Comparison {
     }
     BigDecimal stripped = new BigDecimal(text).stripTrailingZeros();
     return stripped.signum() == 0 ? "0" : stripped.toPlainString();
+  }
+
+  /** The last digits of a float must not decide which rows are compared. */
+  private static String rounded(String value) {
+    return value.startsWith("~") ? "~" + Float.parseFloat(value.substring(1)) : value;
   }
 }

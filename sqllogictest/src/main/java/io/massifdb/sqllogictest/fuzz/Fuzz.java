@@ -92,6 +92,13 @@ public final class Fuzz implements Callable<Integer> {
     CommandLine line = new CommandLine(new Fuzz(out));
     line.setOut(new PrintWriter(out, true, StandardCharsets.UTF_8));
     line.setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
+    line.setExecutionExceptionHandler((failure, command, _) -> {
+      if (!(failure instanceof SQLException)) {
+        throw failure;
+      }
+      command.getErr().println("fuzz: " + failure.getMessage());
+      return CommandLine.ExitCode.SOFTWARE;
+    });
     return line.execute(arguments);
   }
 
