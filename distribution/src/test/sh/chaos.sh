@@ -10,6 +10,11 @@
 # and disk are skipped. Delays take netem, or the packages vde-switch and vde-wirefilter.
 # MASSIF names another massif script. MASSIF_KEEP_LOGS=1 keeps the logs of a run that passed.
 set -euo pipefail
+# The bridge gets a network of its own: the host's firewall sees bridged packets, and once Docker has run it drops them.
+if [ -z "${CHAOS_OWN_NETWORK:-}" ] && command -v ip >/dev/null && unshare --net true 2>/dev/null; then
+  "${MASSIF:-$(dirname "${BASH_SOURCE[0]}")/../../../../massif}" build # Maven reaches nothing from there
+  CHAOS_OWN_NETWORK=yes exec unshare --net bash -c 'ip link set lo up && exec bash "$0"' "${BASH_SOURCE[0]}"
+fi
 # shellcheck source=distribution/src/test/sh/cluster.sh
 . "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
 
@@ -132,9 +137,10 @@ now_millis() { date +%s%3N; }
 
 # Each fault begins, lasts, and is over when the function returns.
 fault_kill() { # NODE
-  kill -9 "${pid[$1]}"
+  kill_node "$1"
   sleep "$fault_seconds"
-  restart_node "$1"
+  start_node "$1"
+  wait_ready "$1"
 }
 
 fault_pause() {

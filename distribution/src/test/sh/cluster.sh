@@ -11,15 +11,18 @@ security=(--insecure)
 step_name=start
 step_started=$SECONDS
 export MASSIF_JAVA_OPTS=${MASSIF_JAVA_OPTS:--Xmx640m}
+# A failure is told here, wherever the output of the command that meets it is sent.
+exec 9>&2
 
 cleanup() {
   local status=$?
   trap - EXIT
-  for i in "${nodes[@]}"; do
-    [ -z "${pid[$i]:-}" ] || kill -9 "${pid[$i]}" 2>/dev/null
+  set +e
+  for process in "${pid[@]}" "${load:-}"; do
+    [ -z "$process" ] || { kill -9 "$process"; wait "$process"; } 2>/dev/null
   done
-  [ -z "${load:-}" ] || kill -9 "$load" 2>/dev/null
   if [ "$status" -ne 0 ]; then
+    exec >&9
     for log in "$work"/node*.log; do
       [ -f "$log" ] && { echo "--- $(basename "$log"), its end:"; tail -15 "$log"; }
     done
@@ -35,7 +38,7 @@ trap cleanup EXIT
 trap 'exit 130' INT TERM
 
 fail() {
-  echo "FAILED: $*"
+  echo "FAILED: $*" >&9
   exit 1
 }
 
