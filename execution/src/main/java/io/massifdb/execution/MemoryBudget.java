@@ -14,6 +14,9 @@ public final class MemoryBudget implements MemoryAccount {
 
   private static final long STEP_BYTES = 64 << 10;
 
+  /// So much a query gets even when large ones have taken all that the node has for queries.
+  private static final long SMALL_BYTES = 4 * STEP_BYTES;
+
   private final long limitBytes;
   private final long operatorBytes;
   private final MemoryPool pool;
@@ -46,7 +49,7 @@ public final class MemoryBudget implements MemoryAccount {
     usedBytes += bytes;
     if (usedBytes > takenBytes) {
       long step = Math.max(STEP_BYTES, usedBytes - takenBytes);
-      if (!pool.tryReserve(step)) {
+      if (!pool.tryReserve(step, takenBytes + step <= SMALL_BYTES)) {
         usedBytes -= bytes;
         throw exceeded(
             "All queries of the node together need more than " + pool.limitBytes() + " bytes.");

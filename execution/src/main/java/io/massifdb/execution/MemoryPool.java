@@ -12,8 +12,10 @@ public final class MemoryPool {
   }
 
   /// False, and nothing changed, when the node has no more.
-  boolean tryReserve(long bytes) {
-    if (usedBytes.addAndGet(bytes) <= limitBytes) {
+  ///
+  /// @param small for a query that needs little: those have a quarter more among them
+  boolean tryReserve(long bytes, boolean small) {
+    if (usedBytes.addAndGet(bytes) <= limitBytes + (small ? limitBytes / 4 : 0)) {
       return true;
     }
     usedBytes.addAndGet(-bytes);
