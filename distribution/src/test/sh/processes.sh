@@ -7,7 +7,7 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
 
 bank_seconds=${MASSIF_BANK_SECONDS:-60}
-steps=${MASSIF_STEPS:-demo cluster console psql bank garbage restart sqllogictest tpch dropped members tls}
+steps=${MASSIF_STEPS:-demo cluster console psql bank garbage hungry restart sqllogictest tpch dropped members tls}
 
 wanted() { [[ " $steps " == *" $1 "* ]]; }
 
@@ -170,6 +170,28 @@ garbage() {
     [ "$(query "$i" 'SELECT 1')" = 1 ] || fail "node $i does not answer afterwards"
   done
   passed "random bytes and announced gigabytes: every node serves on"
+}
+
+# A heap that runs out may hit any thread of the node: each of these must be stopped before that.
+hungry() {
+  step "queries that want more memory than there is"
+  local text count=0
+  while read -r text; do
+    query 1 "$text" >"$work/out" 2>&1 && fail "no error: $text"
+    grep -q 'out of memory\|too large' "$work/out" || fail "$text: $(cat "$work/out")"
+    count=$((count + 1))
+  done <<'SQL'
+SELECT count(*) FROM (SELECT repeat('x', 5000000 + i) AS s FROM generate_series(1, 1000) i) q WHERE s LIKE '%y'
+SELECT max(cardinality(array_fill(i, ARRAY[1000000]))) FROM generate_series(1, 1000) i
+SELECT cardinality(string_to_array(repeat('a,', 30000000), ','))
+SELECT jsonb_array_length(('[' || repeat('1,', 20000000) || '1]')::jsonb)
+SELECT length(regexp_replace(repeat('a', 100000), 'a', repeat('b', 100000), 'g'))
+SELECT length(string_agg(repeat('x', 1000), '')) FROM generate_series(1, 5000000)
+WITH RECURSIVE r (s) AS (SELECT 'x'::text UNION ALL SELECT s || s FROM r) SELECT count(*) FROM r
+SQL
+  ! grep OutOfMemoryError "$work"/node*.log || fail "the heap ran out"
+  [ "$(query 1 'SELECT 1')" = 1 ] || fail "node 1 does not answer afterwards"
+  passed "$count refused, and the heap never ran out"
 }
 
 restart() {
@@ -377,6 +399,7 @@ if wanted cluster; then
   if wanted psql; then psql_smoke; fi
   if wanted bank; then bank; fi
   if wanted garbage; then garbage; fi
+  if wanted hungry; then hungry; fi
   if wanted restart; then restart; fi
   if wanted sqllogictest; then sample; fi
   if wanted tpch; then tpch; fi

@@ -51,6 +51,6 @@ DROP ROLE db_a, db_b;
 -- section: other sessions
 SELECT pg_cancel_backend(-5), pg_terminate_backend(0);
 SELECT pg_terminate_backend(0, -1);
-SELECT count(*), min(state), min(datname), min(usename), min(query) LIKE 'SELECT count%', min(backend_type) FROM pg_stat_activity WHERE pid = pg_backend_pid();
+SELECT count(*), min(state), min(datname), min(usename), min(query) LIKE '%SELECT count%', min(backend_type) FROM pg_stat_activity WHERE pid = pg_backend_pid();
 SELECT pg_cancel_backend(pg_backend_pid());
 SELECT 1;

@@ -149,11 +149,9 @@ SELECT '01/02/2024'::date;
 RESET datestyle;
 SELECT '13/02/2024'::date;
 SET bytea_output = 'escape';
--- differs: not supported yet
 SELECT '\x0041'::bytea;
 RESET ALL;
 SET extra_float_digits = 0;
--- differs: not supported yet
 SELECT 0.1::float8 + 0.2::float8;
 RESET extra_float_digits;
 SET intervalstyle = 'iso_8601';

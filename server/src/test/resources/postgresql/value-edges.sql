@@ -75,7 +75,6 @@ select (1, 2) is distinct from (1, 2, 3);
 insert into lists as l values (2, '[5:6]={7,8}'), (3, null) on conflict (id) do update set a = excluded.a where (l.id, l.a) is distinct from (excluded.id, excluded.a);
 insert into lists as l values (2, '{1}'), (3, null) on conflict (id) do update set a = excluded.a where l.* is distinct from excluded.*;
 select (select sum(t.id + l.id) from lists l), (select sum(t.id) filter (where l.id > 1) from lists l), (select sum(t.id) over ()) from pairs t order by 1;
--- differs: an aggregate of an outer query in a sub-query is refused
 select (select sum(t.id)) from pairs t;
 select json_agg(q), to_json(array_agg(q)) from (select 1 as "Aa") q;
 select json_agg(q), to_json(array_agg(q)) from (select 1 as "BB") q;

@@ -4,10 +4,10 @@ import io.massifdb.expression.AdvisoryLocks;
 import io.massifdb.expression.Backends;
 import io.massifdb.expression.CatalogFunctions;
 import io.massifdb.expression.EvaluationContext;
-import io.massifdb.expression.IntervalStyle;
 import io.massifdb.expression.LargeObjects;
 import io.massifdb.expression.Notifications;
 import io.massifdb.expression.SequenceAccess;
+import io.massifdb.expression.TextStyle;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +45,8 @@ final class ScopedEvaluation implements EvaluationContext {
   }
 
   @Override
-  public IntervalStyle intervalStyle() {
-    return session.intervalStyle();
+  public TextStyle textStyle() {
+    return session.textStyle();
   }
 
   @Override

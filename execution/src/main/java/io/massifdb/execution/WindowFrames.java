@@ -47,7 +47,8 @@ final class WindowFrames {
               ? "invalid preceding or following size in window function"
               : "frame " + which + " offset must not be negative");
     }
-    return value instanceof Number number ? number.longValue() : 0;
+    // No partition is longer, and the sum with a place must not overflow.
+    return value instanceof Number number ? Math.min(number.longValue(), Integer.MAX_VALUE) : 0;
   }
 
   boolean startsAtPartition() {

@@ -332,6 +332,7 @@ final class ArrayFunctions {
     List<@Nullable Object> parts = new ArrayList<>();
     String source = text(a, 0);
     if (a[1] == null) {
+      Headroom.requireObjects(source.length());
       source.codePoints().mapToObj(Character::toString).forEach(parts::add);
     } else if (text(a, 1).isEmpty()) {
       parts.add(source);

@@ -106,6 +106,7 @@ final class ArrayParser {
       if (peek() == '{') {
         parseLevel(depth + 1);
       } else {
+        Headroom.requireNext(values.size());
         values.add(parseElement());
         if (dimensions.size() > depth + 1) {
           throw malformed("Multidimensional arrays must have sub-arrays with matching dimensions.");

@@ -15,6 +15,7 @@ public record ArrayValue(
     List<Integer> dimensions,
     List<Integer> lowerBounds) {
   public ArrayValue {
+    Headroom.requireObjects(values.size());
     values = Collections.unmodifiableList(new ArrayList<>(values));
     dimensions = List.copyOf(dimensions);
     lowerBounds = List.copyOf(lowerBounds);

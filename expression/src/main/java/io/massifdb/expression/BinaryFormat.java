@@ -37,7 +37,18 @@ public final class BinaryFormat {
       case BOOLEAN -> out.writeByte((Boolean) value ? 1 : 0);
       case INT2 -> out.writeShort(((Long) value).intValue());
       case INT8 -> out.writeLong((Long) value);
-      case INT4, OID, XID, REGPROC, REGPROCEDURE, REGCLASS, REGTYPE, REGROLE, REGNAMESPACE ->
+      case INT4,
+          OID,
+          XID,
+          REGPROC,
+          REGPROCEDURE,
+          REGOPER,
+          REGOPERATOR,
+          REGCOLLATION,
+          REGCLASS,
+          REGTYPE,
+          REGROLE,
+          REGNAMESPACE ->
           out.writeInt(((Long) value).intValue());
       case FLOAT4 -> out.writeInt(Float.floatToIntBits(((Double) value).floatValue()));
       case FLOAT8 -> out.writeLong(Double.doubleToLongBits((Double) value));
@@ -108,7 +119,17 @@ public final class BinaryFormat {
       case INT2 -> (long) in.readShort();
       case INT4 -> (long) in.readInt();
       case INT8 -> in.readLong();
-      case OID, XID, REGPROC, REGPROCEDURE, REGCLASS, REGTYPE, REGROLE, REGNAMESPACE ->
+      case OID,
+          XID,
+          REGPROC,
+          REGPROCEDURE,
+          REGOPER,
+          REGOPERATOR,
+          REGCOLLATION,
+          REGCLASS,
+          REGTYPE,
+          REGROLE,
+          REGNAMESPACE ->
           Integer.toUnsignedLong(in.readInt());
       case FLOAT4 -> (double) Float.intBitsToFloat(in.readInt());
       case FLOAT8 -> Double.longBitsToDouble(in.readLong());
@@ -138,7 +159,13 @@ public final class BinaryFormat {
         yield text;
       }
       case ARRAY, INT2VECTOR, OIDVECTOR -> readArray(in, type);
-      case RECORD -> readRecord(in);
+      case RECORD -> {
+        RowType row = type.row();
+        EvaluationContext none = EvaluationContext.NONE;
+        yield row == null
+            ? readRecord(in)
+            : row.checked(row.convert(readRecord(in), false, none), none);
+      }
       case ENUM -> type.place(readText(in));
       default -> Casts.applyModifiers(readText(in), type, false);
     };

@@ -57,7 +57,9 @@ public final class BytesVector extends Vector {
   public void setBytes(int row, byte[] source, int from, int to) {
     int length = to - from;
     if (data.length - used < length) {
-      data = Arrays.copyOf(data, Math.max(Math.addExact(used, length), data.length * 2));
+      int capacity = Math.max(Math.addExact(used, length), data.length * 2);
+      Headroom.require(capacity);
+      data = Arrays.copyOf(data, capacity);
     }
     System.arraycopy(source, from, data, used, length);
     starts[row] = used;
@@ -66,6 +68,7 @@ public final class BytesVector extends Vector {
   }
 
   public void setText(int row, String text) {
+    Headroom.require(2L * text.length());
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     setBytes(row, bytes, 0, bytes.length);
   }

@@ -9,11 +9,13 @@ final class CastNode extends CompiledExpression {
   private final boolean toDouble;
   private final boolean sameText;
   private final boolean stripsBlanks;
+  private final DomainChecks parts;
 
   CastNode(CompiledExpression operand, SqlType target, boolean explicit) {
     super(target);
     this.operand = operand;
     this.explicit = explicit;
+    this.parts = DomainChecks.ofParts(target);
     TypeKind from = operand.type().kind();
     this.widensInteger =
         (from == TypeKind.INT2
@@ -47,7 +49,9 @@ final class CastNode extends CompiledExpression {
         BytesVector text = (BytesVector) values;
         ((BytesVector) result).setBytes(row, text.data(), text.start(row), text.unpaddedEnd(row));
       } else {
-        result.set(row, Casts.cast(values.get(row), from, type(), explicit, context));
+        Object value = Casts.cast(values.get(row), from, type(), explicit, context);
+        parts.check(value, context);
+        result.set(row, value);
       }
     }
     return result;

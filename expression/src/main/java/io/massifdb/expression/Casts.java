@@ -89,20 +89,11 @@ public final class Casts {
 
   private static Map<TypeKind, Map<TypeKind, Context>> pairs() {
     Map<TypeKind, Map<TypeKind, Context>> pairs = new EnumMap<>(TypeKind.class);
-    add(
-        pairs,
-        Context.IMPLICIT,
-        "int2>int4,int8,numeric,float4,float8,oid,regclass,regproc,regtype,regrole,regnamespace,regprocedure");
-    add(
-        pairs,
-        Context.IMPLICIT,
-        "int4>int8,numeric,float4,float8,oid,regclass,regproc,regtype,regrole,regnamespace,regprocedure");
+    add(pairs, Context.IMPLICIT, "int2>int4,int8,numeric,float4,float8,oid");
+    add(pairs, Context.IMPLICIT, "int4>int8,numeric,float4,float8,oid");
     add(pairs, Context.ASSIGNMENT, "int4>int2");
     add(pairs, Context.EXPLICIT, "int4>bool,char bool>int4 char>int4");
-    add(
-        pairs,
-        Context.IMPLICIT,
-        "int8>numeric,float4,float8,oid,regclass,regproc,regtype,regrole,regnamespace,regprocedure");
+    add(pairs, Context.IMPLICIT, "int8>numeric,float4,float8,oid");
     add(pairs, Context.ASSIGNMENT, "int8>int2,int4");
     add(pairs, Context.IMPLICIT, "numeric>float4,float8 float4>float8");
     add(
@@ -121,12 +112,18 @@ public final class Casts {
         "name>bpchar,varchar text>char varchar>char bpchar>char char>varchar,bpchar");
     add(pairs, Context.IMPLICIT, "char>text");
     add(pairs, Context.ASSIGNMENT, "bool>text,varchar,bpchar");
-    for (String reg :
-        List.of("regclass", "regproc", "regtype", "regrole", "regnamespace", "regprocedure")) {
-      add(pairs, Context.IMPLICIT, reg + ">oid oid>" + reg);
-      add(pairs, Context.ASSIGNMENT, reg + ">int4,int8");
+    for (TypeKind kind : TypeKind.values()) {
+      if (kind.isRegistered()) {
+        String reg = kind.catalogName();
+        add(
+            pairs,
+            Context.IMPLICIT,
+            "reg>oid oid>reg int2>reg int4>reg int8>reg".replace("reg", reg));
+        add(pairs, Context.ASSIGNMENT, reg + ">int4,int8");
+      }
     }
     add(pairs, Context.IMPLICIT, "regproc>regprocedure regprocedure>regproc");
+    add(pairs, Context.IMPLICIT, "regoper>regoperator regoperator>regoper");
     add(pairs, Context.ASSIGNMENT, "oid>int4,int8");
     add(
         pairs,
@@ -253,7 +250,17 @@ public final class Casts {
       case NUMERIC -> toNumeric(value, from, to);
       case FLOAT4 -> (double) toFloat(value);
       case FLOAT8 -> toDouble(value);
-      case OID, REGPROC, REGPROCEDURE, REGCLASS, REGTYPE, REGROLE, REGNAMESPACE -> toOid(value);
+      case OID,
+          REGPROC,
+          REGPROCEDURE,
+          REGOPER,
+          REGOPERATOR,
+          REGCOLLATION,
+          REGCLASS,
+          REGTYPE,
+          REGROLE,
+          REGNAMESPACE ->
+          toOid(value);
       case DATE ->
           DateTimes.timestampToDate(
               from.kind() == TypeKind.TIMESTAMPTZ

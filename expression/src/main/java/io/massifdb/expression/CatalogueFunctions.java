@@ -173,10 +173,11 @@ final class CatalogueFunctions {
                         a[1] == null ? -1 : Arguments.small(a, 1),
                         site.context()))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
-    lookUp(registry, "to_regclass", "regclass", TypeKind.REGCLASS);
-    lookUp(registry, "to_regproc", "regproc", TypeKind.REGPROC);
-    lookUp(registry, "to_regrole", "regrole", TypeKind.REGROLE);
-    lookUp(registry, "to_regnamespace", "regnamespace", TypeKind.REGNAMESPACE);
+    for (TypeKind kind : TypeKind.values()) {
+      if (kind.isRegistered() && kind != TypeKind.REGTYPE) {
+        lookUp(registry, kind);
+      }
+    }
     registry
         .strict(
             "to_regtype(text) regtype",
@@ -204,10 +205,10 @@ final class CatalogueFunctions {
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
   }
 
-  private static void lookUp(FunctionRegistry registry, String name, String type, TypeKind kind) {
+  private static void lookUp(FunctionRegistry registry, TypeKind kind) {
     registry
         .strict(
-            name + "(text) " + type,
+            "to_" + kind.catalogName() + "(text) " + kind.catalogName(),
             (a, site) -> site.context().catalog().lookUp(kind, Arguments.text(a, 0)))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
   }

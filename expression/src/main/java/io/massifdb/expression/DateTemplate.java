@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.TextStyle;
 import java.time.temporal.IsoFields;
 import java.time.temporal.JulianFields;
@@ -52,13 +53,9 @@ final class DateTemplate {
   /// The pattern that the template has at this place; null = literal text.
   static @Nullable String patternAt(String template, int at) {
     for (String pattern : PATTERNS) {
-      if (template.startsWith(pattern, at)) {
-        return pattern;
-      }
-    }
-    for (String pattern : PATTERNS) {
       if (template.regionMatches(true, at, pattern, 0, pattern.length())) {
-        return pattern.toUpperCase(Locale.ROOT);
+        String written = template.substring(at, at + pattern.length());
+        return PATTERNS.contains(written) ? written : pattern.toUpperCase(Locale.ROOT);
       }
     }
     return null;
@@ -253,7 +250,10 @@ final class DateTemplate {
       case "TZM" -> minutes;
       case "OF" -> minutes.equals("00") ? hours : hours + ":" + minutes;
       default -> {
-        String name = seconds == 0 ? "UTC" : abbreviation(where);
+        String name =
+            where instanceof ZoneOffset && seconds != 0
+                ? Zones.abbreviation(instant, where)
+                : abbreviation(where);
         yield pattern.equals("tz") ? name.toLowerCase(Locale.ROOT) : name;
       }
     };

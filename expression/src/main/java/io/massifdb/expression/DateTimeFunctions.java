@@ -337,7 +337,8 @@ final class DateTimeFunctions {
   }
 
   private static long timeOf(int hour, int minute, double seconds) {
-    if (hour < 0 || hour > 24 || minute < 0 || minute > 59 || !(seconds >= 0 && seconds <= 60)) {
+    boolean beyondDay = hour * 3600L + minute * 60L + seconds > 86_400;
+    if (hour < 0 || beyondDay || minute < 0 || minute > 59 || !(seconds >= 0 && seconds <= 60)) {
       throw new SqlException(
           SqlState.DATETIME_FIELD_OVERFLOW,
           "time field value out of range: "
@@ -355,6 +356,9 @@ final class DateTimeFunctions {
   private static long timestampOf(@Nullable Object[] a) {
     try {
       int year = small(a, 0);
+      if (year == 0) {
+        throw new DateTimeException("no year 0");
+      }
       long days = LocalDate.of(year < 0 ? year + 1 : year, small(a, 1), small(a, 2)).toEpochDay();
       return DateTimes.checkedTimestamp(
           days * DateTimes.MICROS_PER_DAY + timeOf(small(a, 3), small(a, 4), real(a, 5)));

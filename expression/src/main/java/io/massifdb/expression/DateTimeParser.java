@@ -21,9 +21,9 @@ final class DateTimeParser {
   private static final List<String> DAYS = List.of("sun", "mon", "tue", "wed", "thu", "fri", "sat");
 
   private static final Pattern ISO_DATE =
-      Pattern.compile("(\\d{3,6})-(\\d{1,2})-(\\d{1,2})(?!\\d)");
+      Pattern.compile("(\\d{3,7})-(\\d{1,2})-(\\d{1,2})(?!\\d)");
   private static final Pattern SHORT_DATE =
-      Pattern.compile("(\\d{1,2})[-/.](\\d{1,2})[-/.](\\d{1,6})(?![\\d:])");
+      Pattern.compile("(\\d{1,2})[-/. ](\\d{1,2})[-/. ](\\d{1,6})(?![\\d:])");
   private static final Pattern SLASH_DATE =
       Pattern.compile("(\\d{3,6})[/. ](\\d{1,2})[/. ](\\d{1,2})(?!\\d)");
   private static final Pattern NAMED_DATE =
@@ -331,7 +331,7 @@ final class DateTimeParser {
     match = take(NAMED_DATE);
     if (match != null) {
       int named = monthOf(match.group(2));
-      boolean yearFirst = match.group(1).length() > 2;
+      boolean yearFirst = match.group(3).length() <= 2 && isYear(match.group(1));
       String yearText = yearFirst ? match.group(1) : match.group(3);
       setDate(fullYear(yearText), named, number(match, yearFirst ? 3 : 1));
       return;
@@ -345,13 +345,18 @@ final class DateTimeParser {
 
   /// `DateStyle` says what comes first.
   private void setShortDate(Matcher match) {
-    String style = context.setting("DateStyle");
-    String order = style == null ? "MDY" : style.substring(style.length() - 3);
-    switch (order) {
-      case "DMY" -> setDate(fullYear(match.group(3)), number(match, 2), number(match, 1));
-      case "YMD" -> setDate(fullYear(match.group(1)), number(match, 2), number(match, 3));
-      default -> setDate(fullYear(match.group(3)), number(match, 1), number(match, 2));
+    switch (context.textStyle().dates().order()) {
+      case DMY -> setDate(fullYear(match.group(3)), number(match, 2), number(match, 1));
+      case YMD -> setDate(fullYear(match.group(1)), number(match, 2), number(match, 3));
+      case MDY -> setDate(fullYear(match.group(3)), number(match, 1), number(match, 2));
     }
+  }
+
+  /// A short number beside the name of a month is the day, unless years come first.
+  private boolean isYear(String digits) {
+    return digits.length() > 2
+        || (year == Integer.MIN_VALUE
+            && context.textStyle().dates().order() == DateStyle.Order.YMD);
   }
 
   private void setNumber(String digits) {

@@ -112,8 +112,8 @@ final class DatumCodec {
             case NUMERIC -> readNumeric(in, in.readByte());
             case INTERVAL ->
                 new Interval((int) in.readSigned(), (int) in.readSigned(), in.readSigned());
-            case ARRAY, INT2VECTOR, OIDVECTOR -> readArray(in);
-            case RECORD -> readRecord(in);
+            case ARRAY, INT2VECTOR, OIDVECTOR -> readArray(in, type);
+            case RECORD -> readRecord(in, type.row());
             default -> throw new AssertionError("no datum of " + type);
           };
     };
@@ -195,8 +195,16 @@ final class DatumCodec {
     }
   }
 
-  private static ArrayValue readArray(ByteReader in) {
-    SqlType element = readType(in);
+  /// The type that was written with a value is as old as the value; an enum or a composite type may
+  /// have been altered since.
+  private static SqlType current(SqlType written, SqlType declared) {
+    return declared.kind() == written.kind() && UserTypeCodec.isNeeded(declared)
+        ? declared
+        : written;
+  }
+
+  private static ArrayValue readArray(ByteReader in, SqlType type) {
+    SqlType element = current(readType(in), type.elementType());
     int depth = in.readCount();
     List<Integer> dimensions = new ArrayList<>();
     List<Integer> lowerBounds = new ArrayList<>();
@@ -222,14 +230,16 @@ final class DatumCodec {
     }
   }
 
-  private static RecordValue readRecord(ByteReader in) {
+  /// Fields that the type got later are NULL.
+  private static RecordValue readRecord(ByteReader in, @Nullable RowType row) {
+    List<SqlType> declared = row == null ? List.of() : row.types();
     int count = in.readCount();
     List<SqlType> types = new ArrayList<>();
     List<@Nullable Object> values = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      SqlType type = readType(in);
-      types.add(type);
-      values.add(readNullable(in, type));
+    for (int i = 0; i < Math.max(count, declared.size()); i++) {
+      SqlType written = i < count ? readType(in) : declared.get(i);
+      types.add(i < declared.size() ? current(written, declared.get(i)) : written);
+      values.add(i < count ? readNullable(in, types.get(i)) : null);
     }
     return new RecordValue(types, values);
   }

@@ -26,8 +26,8 @@ public interface EvaluationContext {
     return ZoneOffset.UTC;
   }
 
-  default IntervalStyle intervalStyle() {
-    return IntervalStyle.POSTGRES;
+  default TextStyle textStyle() {
+    return TextStyle.DEFAULT;
   }
 
   /// `now()`: µs since 1970.

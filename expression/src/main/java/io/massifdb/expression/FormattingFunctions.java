@@ -60,6 +60,7 @@ final class FormattingFunctions {
                     .timestamp(site.context().timeZone()))
         .with(Flag.STABLE);
     registry.strict(
-        "to_number(text,text) numeric", (a, _) -> NumberTemplate.parse(text(a, 0), text(a, 1)));
+        "to_number(text,text) numeric",
+        (a, _) -> NumberTemplateParser.parse(text(a, 0), text(a, 1)));
   }
 }

@@ -21,6 +21,9 @@ final class IntervalParser {
 
   private static final Pattern ISO_TIME = Pattern.compile("(\\d+):(\\d+):(\\d+(?:\\.\\d*)?)");
 
+  /// A minus, and no other sign but the dash between years and months.
+  private static final Pattern ONE_SIGN = Pattern.compile("-(?:[^+-]|(?<=\\d)-)++");
+
   private final String original;
   private final int fields;
   private BigDecimal months = BigDecimal.ZERO;
@@ -33,8 +36,13 @@ final class IntervalParser {
   }
 
   /// @param fields the fields of the type: the finest is the unit of a number without one
-  static Interval parse(String text, int fields) {
-    return new IntervalParser(text, fields).parse();
+  static Interval parse(String text, int fields, IntervalStyle style) {
+    IntervalParser parser = new IntervalParser(text, fields);
+    String plain =
+        TextParser.trim(text).toLowerCase(Locale.ROOT).replace("- ", "-").replace("+ ", "+");
+    return style == IntervalStyle.SQL_STANDARD && ONE_SIGN.matcher(plain).matches()
+        ? DateTimes.negate(parser.parse(plain.substring(1)))
+        : parser.parse(plain);
   }
 
   private SqlException invalid() {
@@ -43,9 +51,7 @@ final class IntervalParser {
         "invalid input syntax for type interval: \"" + original + "\"");
   }
 
-  private Interval parse() {
-    String text =
-        TextParser.trim(original).toLowerCase(Locale.ROOT).replace("- ", "-").replace("+ ", "+");
+  private Interval parse(String text) {
     if (text.startsWith("p") && text.length() > 1) {
       parseIso(text);
       return build(false);
@@ -144,7 +150,7 @@ final class IntervalParser {
       case "y", "yr", "yrs", "year", "years" -> addYears(amount, 1);
       case "dec", "decs", "decade", "decades" -> addYears(amount, 10);
       case "c", "cent", "century", "centuries" -> addYears(amount, 100);
-      case "mil", "mils", "millennium", "millennia" -> addYears(amount, 1000);
+      case "mil", "mils", "millennium", "millennia", "millenniums" -> addYears(amount, 1000);
       default -> throw invalid();
     }
   }

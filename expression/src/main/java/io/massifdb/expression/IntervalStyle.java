@@ -3,11 +3,12 @@ package io.massifdb.expression;
 import java.math.BigDecimal;
 import java.util.List;
 
-/// The texts of an interval, by the setting of this name. All are read alike; `sql_standard`, whose
-/// signs are not, is left out.
+/// The texts of an interval, by the setting of this name. All are read alike, but that under
+/// `sql_standard` a lone minus before the first field holds for all.
 public enum IntervalStyle {
   POSTGRES,
   POSTGRES_VERBOSE,
+  SQL_STANDARD,
   ISO_8601;
 
   private static final List<String> UNITS = List.of("year", "mon", "day", "hour", "min", "sec");
@@ -18,6 +19,7 @@ public enum IntervalStyle {
       case POSTGRES -> TextFormat.formatInterval(interval);
       case POSTGRES_VERBOSE -> interval.equals(Interval.ZERO) ? "@ 0" : verbose(fields(interval));
 
+      case SQL_STANDARD -> interval.equals(Interval.ZERO) ? "0" : standard(interval);
       case ISO_8601 -> interval.equals(Interval.ZERO) ? "PT0S" : iso(interval);
     };
   }
@@ -44,6 +46,33 @@ public enum IntervalStyle {
       }
     }
     return text.toString();
+  }
+
+  /// The standard has years and months, or days and a time, under one sign; anything else is
+  /// written in three parts with a sign each.
+  private static String standard(Interval interval) {
+    long months = interval.months();
+    long days = interval.days();
+    long micros = interval.micros();
+    String yearMonth = Math.abs(months / 12) + "-" + Math.abs(months % 12);
+    String time = TextFormat.formatTime(micros).replaceFirst("^0", "");
+    if ((months != 0 && (days != 0 || micros != 0))
+        || Long.signum(days) * Long.signum(micros) < 0) {
+      return sign(months)
+          + yearMonth
+          + " "
+          + sign(days)
+          + Math.abs(days)
+          + " "
+          + sign(micros)
+          + time;
+    }
+    String sign = months < 0 || days < 0 || micros < 0 ? "-" : "";
+    return sign + (months != 0 ? yearMonth : days != 0 ? Math.abs(days) + " " + time : time);
+  }
+
+  private static String sign(long value) {
+    return value < 0 ? "-" : "+";
   }
 
   /// The first field's sign becomes "ago", which turns the others round.

@@ -7,6 +7,7 @@ import static io.massifdb.expression.Arguments.value;
 
 import io.massifdb.expression.Function.CallSite;
 import io.massifdb.expression.Function.Flag;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -191,16 +192,24 @@ final class JsonFunctions {
       case RECORD -> fields((RecordValue) value, type.row(), ",", context);
       default -> {
         StringBuilder out = new StringBuilder();
-        String text = TextFormat.format(value, type, context);
-        boolean stamp = type.kind() == TypeKind.TIMESTAMP || type.kind() == TypeKind.TIMESTAMPTZ;
-        if (stamp) {
-          text = text.replaceFirst(" ", "T");
-          text = text.matches(".*[+-]\\d\\d") ? text + ":00" : text;
-        }
-        JsonText.quote(out, text);
+        JsonText.quote(
+            out,
+            switch (type.kind()) {
+              case DATE -> TextFormat.formatDate((Long) value, DateStyle.DEFAULT);
+              case TIMESTAMP -> stamp((Long) value, null);
+              case TIMESTAMPTZ -> stamp((Long) value, context.timeZone());
+              default -> TextFormat.format(value, type, context);
+            });
         yield out.toString();
       }
     };
+  }
+
+  /// ISO 8601, whatever the session's style.
+  private static String stamp(long micros, @Nullable ZoneId zone) {
+    String text =
+        TextFormat.formatTimestamp(micros, zone, DateStyle.DEFAULT).replaceFirst(" ", "T");
+    return text.matches(".*[+-]\\d\\d") ? text + ":00" : text;
   }
 
   private static void registerContainment(FunctionRegistry registry) {

@@ -39,6 +39,7 @@ final class JsonParts {
         if (c == ':') {
           name = unquoted(piece);
         } else if (!piece.isEmpty()) {
+          Headroom.requireNext(parts.size());
           parts.add(new Part(name, piece));
         }
       } else if (closes) {

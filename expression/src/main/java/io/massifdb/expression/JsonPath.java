@@ -45,7 +45,8 @@ record JsonPath(boolean strict, Node root) {
 
   record Arithmetic(char symbol, Node left, Node right) implements Node {}
 
-  record Negative(Node operand) implements Node {}
+  /// A plus or a minus before a value.
+  record Signed(char symbol, Node operand) implements Node {}
 
   // ---- truth values
 
@@ -61,7 +62,21 @@ record JsonPath(boolean strict, Node root) {
 
   record Exists(Node operand) implements Node {}
 
-  record LikeRegex(Node operand, String pattern, String flags) implements Node {}
+  record LikeRegex(Node operand, String pattern, String flags) implements Node {
+    /// XQuery's flags as the options of the regexp functions.
+    String options() {
+      if (!flags.matches("[ismxq]*")) {
+        throw new SqlException(SqlState.SYNTAX_ERROR, "invalid input syntax for type jsonpath")
+            .withDetail("Unrecognized flag character in LIKE_REGEX predicate.");
+      }
+      if (flags.contains("x") && !flags.contains("q")) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "XQuery \"x\" flag (expanded regular expressions) is not implemented");
+      }
+      return (flags.contains("s") ? "" : "p") + flags.replaceAll("[sx]", "").replace('m', 'w');
+    }
+  }
 
   record StartsWith(Node operand, Node prefix) implements Node {}
 
@@ -86,7 +101,7 @@ record JsonPath(boolean strict, Node root) {
           Filter _,
           Method _,
           Arithmetic _,
-          Negative _ ->
+          Signed _ ->
           false;
     };
   }

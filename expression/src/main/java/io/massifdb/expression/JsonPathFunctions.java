@@ -3,6 +3,7 @@ package io.massifdb.expression;
 import static io.massifdb.expression.Arguments.text;
 import static io.massifdb.expression.Arguments.truth;
 
+import io.massifdb.expression.Function.CallSite;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -15,22 +16,24 @@ final class JsonPathFunctions {
   static void register(FunctionRegistry registry) {
     String arguments = "(jsonb,jsonpath,jsonb=,bool=)";
     registry.strict(
-        "jsonb_path_exists" + arguments + " bool", (a, _) -> guarded(a, () -> exists(a)));
+        "jsonb_path_exists" + arguments + " bool", (a, site) -> guarded(a, () -> exists(a, site)));
     registry.strict(
-        "jsonb_path_match" + arguments + " bool", (a, _) -> guarded(a, () -> match(a, false)));
+        "jsonb_path_match" + arguments + " bool",
+        (a, site) -> guarded(a, () -> match(a, site, false)));
     registry.strict(
-        "jsonb_path_query_array" + arguments + " jsonb", (a, _) -> JsonText.write(found(a)));
+        "jsonb_path_query_array" + arguments + " jsonb",
+        (a, site) -> JsonText.write(found(a, site)));
     registry.strict(
         "jsonb_path_query_first" + arguments + " jsonb",
-        (a, _) -> {
-          List<Object> found = found(a);
+        (a, site) -> {
+          List<Object> found = found(a, site);
           return found.isEmpty() ? null : JsonText.write(found.getFirst());
         });
     registry.rows(
         "jsonb_path_query" + arguments + " jsonb",
-        (a, _) -> found(a).stream().map(JsonText::write).iterator());
-    registry.strict("@?(jsonb,jsonpath) bool", (a, _) -> silently(() -> exists(a)));
-    registry.strict("@@(jsonb,jsonpath) bool", (a, _) -> silently(() -> match(a, true)));
+        (a, site) -> found(a, site).stream().map(JsonText::write).iterator());
+    registry.strict("@?(jsonb,jsonpath) bool", (a, site) -> silently(() -> exists(a, site)));
+    registry.strict("@@(jsonb,jsonpath) bool", (a, site) -> silently(() -> match(a, site, true)));
   }
 
   private static boolean isSilent(@Nullable Object[] a) {
@@ -53,7 +56,7 @@ final class JsonPathFunctions {
     }
   }
 
-  private static JsonPathSteps steps(JsonPath path, @Nullable Object[] a) {
+  private static JsonPathSteps steps(JsonPath path, @Nullable Object[] a, CallSite site) {
     Map<?, ?> variables = Map.of();
     if (a.length > 2) {
       if (!(JsonText.parse(text(a, 2)) instanceof Map<?, ?> given)) {
@@ -62,13 +65,13 @@ final class JsonPathFunctions {
       }
       variables = given;
     }
-    return new JsonPathSteps(path, JsonText.parse(text(a, 0)), variables);
+    return new JsonPathSteps(path, JsonText.parse(text(a, 0)), variables, site.context());
   }
 
-  private static List<Object> found(@Nullable Object[] a) {
+  private static List<Object> found(@Nullable Object[] a, CallSite site) {
     JsonPath path = JsonPathParser.parse(text(a, 1));
     try {
-      return steps(path, a).items(path.root());
+      return steps(path, a, site).items(path.root());
     } catch (SqlException e) {
       if (isSilent(a) && e.state().code().startsWith("22")) {
         return List.of();
@@ -77,14 +80,14 @@ final class JsonPathFunctions {
     }
   }
 
-  private static Boolean exists(@Nullable Object[] a) {
+  private static Boolean exists(@Nullable Object[] a, CallSite site) {
     JsonPath path = JsonPathParser.parse(text(a, 1));
-    return !steps(path, a).items(path.root()).isEmpty();
+    return !steps(path, a, site).items(path.root()).isEmpty();
   }
 
-  private static @Nullable Object match(@Nullable Object[] a, boolean silent) {
+  private static @Nullable Object match(@Nullable Object[] a, CallSite site, boolean silent) {
     JsonPath path = JsonPathParser.parse(text(a, 1));
-    JsonPathSteps steps = steps(path, a);
+    JsonPathSteps steps = steps(path, a, site);
     if (JsonPath.isCondition(path.root())) {
       return steps.truth(path.root());
     }

@@ -4,14 +4,21 @@ import io.massifdb.expression.JsonPath.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Reads the text of a path; 42601 where it is none.
 final class JsonPathParser {
   private static final Set<String> METHODS =
-      Set.of("type", "size", "double", "ceiling", "floor", "abs");
+      Set.of("type", "size", "double", "ceiling", "floor", "abs", "keyvalue");
+
+  private static final Pattern NUMBER =
+      Pattern.compile("(?:(?:0|[1-9]\\d*)(?:\\.\\d*)?|\\.\\d+)(?:[eE][+-]?\\d+)?");
 
   private final String text;
   private int at;
+  private int filters;
+  private int subscripts;
 
   private JsonPathParser(String text) {
     this.text = text;
@@ -120,7 +127,9 @@ final class JsonPathParser {
     }
     if (word("like_regex")) {
       String pattern = quoted();
-      return new JsonPath.LikeRegex(left, pattern, word("flag") ? quoted() : "");
+      JsonPath.LikeRegex like = new JsonPath.LikeRegex(left, pattern, word("flag") ? quoted() : "");
+      RegularExpressions.compile(pattern, like.options());
+      return like;
     }
     if (word("is")) {
       if (!word("unknown")) {
@@ -162,10 +171,14 @@ final class JsonPathParser {
   }
 
   private Node unary() {
-    if (accept("-")) {
-      return new JsonPath.Negative(unary());
+    if (!accept("-") && !accept("+")) {
+      return steps(primary());
     }
-    return accept("+") ? new JsonPath.Negative(new JsonPath.Negative(unary())) : steps(primary());
+    char sign = text.charAt(at - 1);
+    Node operand = unary();
+    return operand instanceof JsonPath.Literal(Numeric number)
+        ? new JsonPath.Literal(sign == '-' ? NumericArithmetic.negate(number) : number)
+        : new JsonPath.Signed(sign, operand);
   }
 
   private Node primary() {
@@ -181,6 +194,9 @@ final class JsonPathParser {
       return inner;
     }
     if (c == '@') {
+      if (filters == 0) {
+        throw new SqlException(SqlState.SYNTAX_ERROR, "@ is not allowed in root expressions");
+      }
       at++;
       return new JsonPath.Item(true);
     }
@@ -210,23 +226,25 @@ final class JsonPathParser {
       return new JsonPath.Literal(JsonText.parse("null"));
     }
     if (word("last")) {
+      if (subscripts == 0) {
+        throw new SqlException(SqlState.SYNTAX_ERROR, "LAST is allowed only in array subscripts");
+      }
       return new JsonPath.Last();
     }
-    int start = at;
-    while (at < text.length() && (Character.isDigit(text.charAt(at)) || fraction(start))) {
-      at++;
-    }
-    if (at == start) {
-      throw error();
-    }
-    return new JsonPath.Literal(TextParser.parseNumeric(text.substring(start, at)));
+    return new JsonPath.Literal(number());
   }
 
-  /// A point with a digit behind it, or an exponent.
-  private boolean fraction(int start) {
-    char c = text.charAt(at);
-    boolean digitNext = at + 1 < text.length() && Character.isDigit(text.charAt(at + 1));
-    return digitNext && (c == '.' || (at > start && (c == 'e' || c == 'E')));
+  private Numeric number() {
+    blanks();
+    Matcher number = NUMBER.matcher(text).region(at, text.length());
+    if (!number.lookingAt()) {
+      throw error();
+    }
+    at = number.end();
+    if (at < text.length() && isNamePart(text.charAt(at))) {
+      throw error();
+    }
+    return TextParser.parseNumeric(number.group());
   }
 
   private Node steps(Node start) {
@@ -234,10 +252,14 @@ final class JsonPathParser {
     while (true) {
       if (accept("?")) {
         expect("(");
+        filters++;
         node = new JsonPath.Filter(node, condition(either()));
+        filters--;
         expect(")");
       } else if (accept("[")) {
+        subscripts++;
         node = elements(node);
+        subscripts--;
       } else if (at < text.length() && accept(".")) {
         node = member(node);
       } else {
@@ -292,11 +314,7 @@ final class JsonPathParser {
   }
 
   private int level() {
-    return switch (primary()) {
-      case JsonPath.Last _ -> JsonPath.Descendants.LAST;
-      case JsonPath.Literal(Numeric number) -> number.value().intValue();
-      default -> throw error();
-    };
+    return word("last") ? JsonPath.Descendants.LAST : number().value().intValue();
   }
 
   private String name() {

@@ -2,13 +2,13 @@ package io.massifdb.expression;
 
 import io.massifdb.expression.JsonPath.Node;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Follows a path through one document.
@@ -23,8 +23,11 @@ final class JsonPathSteps {
   private final Object document;
   private final Map<?, ?> variables;
   private final boolean lax;
+  private final EvaluationContext context;
+  private long objects;
 
-  JsonPathSteps(JsonPath path, Object document, Map<?, ?> variables) {
+  JsonPathSteps(JsonPath path, Object document, Map<?, ?> variables, EvaluationContext context) {
+    this.context = context;
     this.document = document;
     this.variables = variables;
     this.lax = !path.strict();
@@ -50,12 +53,7 @@ final class JsonPathSteps {
       case JsonPath.Item(boolean inner) -> List.of(inner ? current : document);
       case JsonPath.Variable(String name) -> List.of(variable(name));
       case JsonPath.Literal(Object value) -> List.of(value);
-      case JsonPath.Last _ -> {
-        if (last == null) {
-          throw new SqlException(SqlState.SYNTAX_ERROR, "LAST is allowed only in array subscripts");
-        }
-        yield List.of(Numeric.of(last.longValue()));
-      }
+      case JsonPath.Last _ -> List.of(Numeric.of(Objects.requireNonNull(last).longValue()));
       case JsonPath.Member(Node of, String key) ->
           members(items(of, current, last), key, lax || isDescended(of));
       case JsonPath.Descendants levels -> {
@@ -75,16 +73,17 @@ final class JsonPathSteps {
                   symbol,
                   number(items(left, current, last), symbol),
                   number(items(right, current, last), symbol)));
-      case JsonPath.Negative(Node operand) -> {
-        List<Object> negated = new ArrayList<>();
+      case JsonPath.Signed(char sign, Node operand) -> {
+        List<Object> signed = new ArrayList<>();
         for (Object item : unwrapped(items(operand, current, last))) {
           if (!(item instanceof Numeric number)) {
             throw new SqlException(
-                NON_NUMERIC, "operand of unary jsonpath operator - is not a numeric value");
+                NON_NUMERIC,
+                "operand of unary jsonpath operator " + sign + " is not a numeric value");
           }
-          negated.add(NumericArithmetic.negate(number));
+          signed.add(sign == '-' ? NumericArithmetic.negate(number) : number);
         }
-        yield negated;
+        yield signed;
       }
       case JsonPath.Comparison _,
           JsonPath.Both _,
@@ -218,7 +217,11 @@ final class JsonPathSteps {
       throw new SqlException(
           INVALID_SUBSCRIPT, "jsonpath array subscript is not a single numeric value");
     }
-    return number.value().setScale(0, RoundingMode.DOWN).intValue();
+    BigInteger whole = number.value().toBigInteger();
+    if (whole.bitLength() >= Integer.SIZE) {
+      throw new SqlException(INVALID_SUBSCRIPT, "jsonpath array subscript is out of integer range");
+    }
+    return whole.intValue();
   }
 
   // ---- numbers
@@ -247,9 +250,46 @@ final class JsonPathSteps {
     List<Object> results = new ArrayList<>();
     boolean whole = name.equals("type") || name.equals("size");
     for (Object item : whole ? items : unwrapped(items)) {
-      results.add(method(item, name));
+      results.addAll(name.equals("keyvalue") ? pairs(item) : List.of(method(item, name)));
     }
     return results;
+  }
+
+  /// The pairs of one object have the same id.
+  private List<Object> pairs(Object item) {
+    if (!(item instanceof Map<?, ?> object)) {
+      throw new SqlException(
+          OBJECT_NOT_FOUND, "jsonpath item method .keyvalue() can only be applied to an object");
+    }
+    Numeric id = Numeric.of(objects++);
+    List<Object> pairs = new ArrayList<>();
+    object.forEach((key, value) -> {
+      Map<String, Object> pair = JsonText.newObject();
+      pair.putAll(
+          Map.of(
+              "id",
+              id,
+              "key",
+              Objects.requireNonNull(key),
+              "value",
+              Objects.requireNonNull(value)));
+      pairs.add(pair);
+    });
+    return pairs;
+  }
+
+  private static Numeric asDouble(Object item) {
+    String text = item instanceof String string ? string : numeric(item, "double").toString();
+    try {
+      double value = (Double) TextParser.parse(text, SqlType.FLOAT8, EvaluationContext.NONE);
+      if (Double.isFinite(value)) {
+        return item instanceof Numeric number ? number : Numeric.of(value, 15);
+      }
+    } catch (SqlException _) {
+      // As for infinity.
+    }
+    throw new SqlException(
+        NON_NUMERIC, "argument of jsonpath item method .double() is not a double precision number");
   }
 
   private Object method(Object item, String name) {
@@ -265,12 +305,7 @@ final class JsonPathSteps {
         }
         yield Numeric.of(1L);
       }
-      case "double" -> {
-        if (item instanceof String text) {
-          yield TextParser.parseNumeric(text);
-        }
-        yield numeric(item, name);
-      }
+      case "double" -> asDouble(item);
       case "abs" -> Numeric.of(numeric(item, name).value().abs());
       case "floor" -> rounded(numeric(item, name), RoundingMode.FLOOR);
       case "ceiling" -> rounded(numeric(item, name), RoundingMode.CEILING);
@@ -316,14 +351,16 @@ final class JsonPathSteps {
         yield items == null ? null : (Boolean) !items.isEmpty();
       }
       case JsonPath.Comparison comparison -> compared(comparison, current, last);
-      case JsonPath.LikeRegex(Node operand, String pattern, String flags) -> {
-        Pattern compiled = pattern(pattern, flags);
-        yield anyMatch(
-            operand,
-            current,
-            last,
-            item -> item instanceof String text ? (Boolean) compiled.matcher(text).find() : null);
-      }
+      case JsonPath.LikeRegex like ->
+          anyMatch(
+              like.operand(),
+              current,
+              last,
+              item ->
+                  item instanceof String text
+                      ? (Boolean)
+                          new RegexSearch(text, like.pattern(), like.options(), context).exists()
+                      : null);
       case JsonPath.StartsWith(Node operand, Node prefix) -> {
         List<Object> prefixes = items(prefix, current, last);
         yield anyMatch(
@@ -345,26 +382,9 @@ final class JsonPathSteps {
           JsonPath.Filter _,
           JsonPath.Method _,
           JsonPath.Arithmetic _,
-          JsonPath.Negative _ ->
+          JsonPath.Signed _ ->
           throw new AssertionError("no condition");
     };
-  }
-
-  private static Pattern pattern(String pattern, String flags) {
-    int options = 0;
-    for (int i = 0; i < flags.length(); i++) {
-      options |=
-          switch (flags.charAt(i)) {
-            case 'i' -> Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE;
-            case 's' -> Pattern.DOTALL;
-            case 'm' -> Pattern.MULTILINE;
-            case 'q' -> Pattern.LITERAL;
-            default ->
-                throw new SqlException(
-                    SqlState.SYNTAX_ERROR, "unrecognized flag character in LIKE_REGEX predicate");
-          };
-    }
-    return Pattern.compile(pattern, options);
   }
 
   /// Errors inside a condition make it unknown.

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /// JSON made of arrays and rows, and without some of its fields.
@@ -19,8 +20,8 @@ final class JsonSetFunctions {
       registry.strict(
           type + "_strip_nulls(" + type + ") " + type,
           (a, _) -> {
-            String kept = JsonText.write(withoutNulls(JsonText.parse(text(a, 0))));
-            return type.equals("json") ? JsonText.compact(kept) : kept;
+            String kept = withoutNulls(text(a, 0));
+            return type.equals("json") ? kept : JsonText.canonical(kept);
           });
 
       registry.strict(
@@ -69,21 +70,21 @@ final class JsonSetFunctions {
     return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
   }
 
-  private static Object withoutNulls(Object value) {
-    return switch (value) {
-      case Map<?, ?> object -> {
-        Map<String, Object> kept = new LinkedHashMap<>();
-        object.forEach((key, field) -> {
-          if (field != null && !(field instanceof JsonText.Null)) {
-            kept.put((String) key, withoutNulls(field));
-          }
-        });
-        yield kept;
+  /// In the order of the text, without its blanks.
+  private static String withoutNulls(String json) {
+    boolean object = JsonParts.isObject(json);
+    if (!object && !JsonParts.isArray(json)) {
+      return json.strip();
+    }
+    StringJoiner kept = object ? new StringJoiner(",", "{", "}") : new StringJoiner(",", "[", "]");
+    for (JsonParts.Part part : JsonParts.of(json)) {
+      if (!object) {
+        kept.add(withoutNulls(part.json()));
+      } else if (!part.json().equals("null")) {
+        kept.add(JsonText.write(part.name()) + ":" + withoutNulls(part.json()));
       }
-      case List<?> list ->
-          list.stream().map(it -> withoutNulls(java.util.Objects.requireNonNull(it))).toList();
-      default -> value;
-    };
+    }
+    return kept.toString();
   }
 
   private static Object withoutKey(Object root, String key) {

@@ -23,6 +23,7 @@ final class JsonText {
 
   private final String text;
   private int at;
+  private int values;
 
   private JsonText(String text) {
     this.text = text;
@@ -34,25 +35,6 @@ final class JsonText {
 
   static String canonical(String text) {
     return write(parse(text));
-  }
-
-  /// Without the blanks behind colons and commas, as functions on json write it.
-  static String compact(String canonical) {
-    StringBuilder out = new StringBuilder();
-    boolean quoted = false;
-    for (int i = 0; i < canonical.length(); i++) {
-      char c = canonical.charAt(i);
-      if (c == '"') {
-        quoted = !quoted;
-      } else if (c == '\\') {
-        out.append(c);
-        c = canonical.charAt(++i);
-      }
-      if (quoted || c != ' ') {
-        out.append(c);
-      }
-    }
-    return out.toString();
   }
 
   static Object parse(String text) {
@@ -99,6 +81,7 @@ final class JsonText {
     if (depth > DEPTH_MAX) {
       throw new SqlException(SqlState.STATEMENT_TOO_COMPLEX, "stack depth limit exceeded");
     }
+    Headroom.requireNext(values++);
     skipSpace();
     char c = peek();
     if (c == '{') {

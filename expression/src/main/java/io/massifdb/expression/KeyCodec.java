@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// | tag of a column | before inversion: NULL 00 or 02, value 01 |
 /// | boolean; int2; int4, date; oid; others | 1; 2; 4; 4 unsigned; 8 bytes big-endian, sign bit flipped |
 /// | float4, float8 | IEEE bits, sign flipped, all bits flipped when negative; -0 as 0 |
-/// | text, bytea | bytes with 00 written as 00 FF, then 00 01; char(n) without trailing blanks |
+/// | text, bytea | bytes with 00 written as 00 FF, then 00 01; char(n) without trailing blanks, numbers in jsonb without trailing zeros |
 /// | uuid | 16 bytes |
 /// | numeric | class (-Infinity 1, negative 2, 0 3, positive 4, Infinity 5, NaN 6), decimal exponent as int4, digit pairs + 1, 00; exponent and digits inverted when negative |
 /// | interval | whole days as int8, rest in µs as int8 (a month has 30 days) |
@@ -28,8 +28,7 @@ public final class KeyCodec {
   /// back as `1`), a column must be stored in the row value as well.
   public static boolean isExact(SqlType type) {
     return switch (type.kind()) {
-      case NUMERIC -> false;
-      case FLOAT4, FLOAT8, INTERVAL -> false;
+      case NUMERIC, FLOAT4, FLOAT8, INTERVAL, JSONB -> false;
       case CHAR -> type.precision() > 0;
       case ARRAY -> isExact(type.elementType());
       default -> true;

@@ -57,7 +57,12 @@ public final class KeyWriter {
       case Long number -> writeLong(number, type.kind());
       case Double number -> writeDouble(number);
       case String text -> {
-        String significant = type.kind() == TypeKind.CHAR ? text.replaceAll(" +$", "") : text;
+        String significant =
+            switch (type.kind()) {
+              case CHAR -> Casts.stripBlanks(text);
+              case JSONB -> JsonText.withoutTrailingZeros(text);
+              default -> text;
+            };
         writeEscaped(significant.getBytes(StandardCharsets.UTF_8));
       }
       case byte[] bytes -> writeEscaped(bytes);

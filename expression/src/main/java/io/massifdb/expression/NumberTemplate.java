@@ -4,8 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
 
-/// The templates of to_char and to_number for numbers: `9 0 . , D G S MI PL SG PR $ L FM RN TH`. `V
-/// EEEE`.
+/// The templates of to_char for numbers: `9 0 . , D G S MI PL SG PR $ L FM RN TH`. `V EEEE`.
 final class NumberTemplate {
   private final String template;
   private final boolean fill;
@@ -62,7 +61,7 @@ final class NumberTemplate {
     return zero < 0 ? -1 : countDigits(wholePart.substring(0, zero));
   }
 
-  private static int decimals(String template) {
+  static int decimals(String template) {
     int point = pointOf(template);
     return point < 0 ? 0 : countDigits(template.substring(point));
   }
@@ -162,12 +161,14 @@ final class NumberTemplate {
       case "PL" -> out.append(negative ? (fill ? " " : "") : "+");
       case "SG" -> out.append(negative ? '-' : '+');
       case "PR" -> out.append(negative ? ">" : fill ? " " : "");
-      default -> out.append(negative ? "" : ordinal(whole));
+      default -> out.append(negative || overflow || pointOf(template) >= 0 ? "" : ordinal(whole));
     }
   }
 
   private static String ordinal(String digits) {
-    return DateTemplate.ordinal(Long.parseLong("0" + digits)).toUpperCase(Locale.ROOT);
+    return DateTemplate.ordinal(
+            Long.parseLong("0" + digits.substring(Math.max(0, digits.length() - 2))))
+        .toUpperCase(Locale.ROOT);
   }
 
   private void appendCharacter(char c, boolean brackets) {
@@ -179,7 +180,7 @@ final class NumberTemplate {
         decimal = 0;
       }
       case ',', 'G' -> {
-        if (position > firstShown || (overflow && position > 0)) {
+        if (position > firstShown || decimal > 0 || (overflow && position > 0)) {
           out.append(',');
         } else if (fill) {
           out.append(' ');
@@ -264,24 +265,5 @@ final class NumberTemplate {
       }
     }
     return fill ? " ".repeat(15 - text.length()) + text : text.toString();
-  }
-
-  static Numeric parse(String text, String template) {
-    String upper = template.toUpperCase(Locale.ROOT);
-    boolean negative = text.contains("-") || (upper.contains("PR") && text.contains("<"));
-    StringBuilder digits = new StringBuilder();
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if ((c >= '0' && c <= '9') || (c == '.' && digits.indexOf(".") < 0)) {
-        digits.append(c);
-      }
-    }
-    if (digits.isEmpty() || digits.toString().equals(".")) {
-      throw TextParser.invalid(SqlType.NUMERIC, text.isBlank() ? " " : text);
-    }
-    int scale = decimals(upper);
-    BigDecimal value = new BigDecimal(digits.toString());
-    BigDecimal scaled = value.scale() > scale ? value.setScale(scale, RoundingMode.DOWN) : value;
-    return Numeric.of(negative ? scaled.negate() : scaled);
   }
 }

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
 /// LIKE (`~~`), ILIKE (`~~*`), SIMILAR TO, regular expressions (`~`) and the functions with them.
@@ -54,7 +53,7 @@ final class PatternFunctions {
 
   private static boolean find(
       String text, String expression, String options, Function.CallSite site) {
-    return matcher(text, expression, options, site).find();
+    return new RegexSearch(text, expression, options, site.context()).exists();
   }
 
   private static void registerSimilar(FunctionRegistry registry) {
@@ -68,18 +67,9 @@ final class PatternFunctions {
         (a, site) -> find(text(a, 0), SimilarPattern.translate(text(a, 1), "\\"), "", site));
   }
 
-  private static Matcher matcher(
-      String text, String expression, String options, Function.CallSite site) {
-    return RegularExpressions.compile(expression, options)
-        .matcher(new SearchedText(text, site.context()));
-  }
-
-  private static long count(Matcher matcher, int start) {
-    long count = 0;
-    for (boolean found = matcher.find(start); found; found = matcher.find()) {
-      count++;
-    }
-    return count;
+  /// The first two arguments are text and expression.
+  private static RegexSearch search(@Nullable Object[] a, String options, Function.CallSite site) {
+    return new RegexSearch(text(a, 0), text(a, 1), options, site.context());
   }
 
   private static String options(@Nullable Object[] a, int index) {
@@ -110,39 +100,35 @@ final class PatternFunctions {
     registry.strict(
         "substring(text,text) text",
         (a, site) -> {
-          Matcher matcher = matcher(text(a, 0), text(a, 1), "", site);
-          return matcher.find() ? matcher.group(matcher.groupCount() > 0 ? 1 : 0) : null;
+          MatchResult match = search(a, "", site).next();
+          return match == null ? null : match.group(match.groupCount() > 0 ? 1 : 0);
         });
     registry.strict(
         "substring(text,text,text) text",
         (a, site) -> {
           String expression = SimilarPattern.translateParts(text(a, 1), text(a, 2));
-          Matcher matcher = matcher(text(a, 0), expression, "", site);
-          return matcher.find() ? matcher.group(1) : null;
+          MatchResult match = new RegexSearch(text(a, 0), expression, "", site.context()).next();
+          return match == null ? null : match.group(1);
         });
     registry.strict(
         "regexp_match(text,text,text=) text[]",
         (a, site) -> {
-          Matcher matcher = matcher(text(a, 0), text(a, 1), options(a, 2), site);
-          return matcher.find() ? groups(matcher) : null;
+          MatchResult match = search(a, options(a, 2), site).next();
+          return match == null ? null : groups(match);
         });
     registry.rows(
         "regexp_matches(text,text,text=) text[]",
         (a, site) -> {
-          Matcher matcher = matcher(text(a, 0), text(a, 1), optionsWithGlobal(a, 2), site);
+          RegexSearch search = search(a, optionsWithGlobal(a, 2), site);
           long limit = optionsWithGlobal(a, 2).contains("g") ? Long.MAX_VALUE : 1;
-          return matcher.results().limit(limit).map(PatternFunctions::groups).iterator();
+          return search.all().limit(limit).map(PatternFunctions::groups).iterator();
         });
     registry.strict(
         "regexp_like(text,text,text=) bool",
         (a, site) -> find(text(a, 0), text(a, 1), options(a, 2), site));
     registry.strict(
         "regexp_count(text,text,int4=,text=) int4",
-        (a, site) -> {
-          int start = start(a, 2);
-          Matcher matcher = matcher(text(a, 0), text(a, 1), options(a, 3), site);
-          return start < 0 ? 0L : count(matcher, start);
-        });
+        (a, site) -> search(a, options(a, 3), site).from(start(a, 2)).all().count());
     registry.strict(
         "regexp_substr(text,text,int4=,int4=,text=,int4=) text",
         (a, site) -> {
@@ -205,26 +191,27 @@ final class PatternFunctions {
       @Nullable Object[] a, int flags, Function.CallSite site) {
     int start = start(a, 2);
     int n = number(a, 3, "n", 1, 1);
-    Matcher matcher = matcher(text(a, 0), text(a, 1), options(a, flags), site);
-    boolean found = start >= 0 && matcher.find(start);
-    for (int i = 1; i < n && found; i++) {
-      found = matcher.find();
-    }
-    return found ? matcher.toMatchResult() : null;
+    return search(a, options(a, flags), site)
+        .from(start)
+        .all()
+        .skip(n - 1L)
+        .findFirst()
+        .orElse(null);
   }
 
   private static List<String> split(
       String text, String expression, String options, Function.CallSite site) {
-    Matcher matcher = matcher(text, expression, options, site);
+    RegexSearch search = new RegexSearch(text, expression, options, site.context());
     List<String> parts = new ArrayList<>();
     int from = 0;
-    while (matcher.find()) {
-      if (matcher.end() == matcher.start()
-          && (matcher.start() == from || matcher.start() == text.length())) {
+    for (MatchResult match = search.next(); match != null; match = search.next()) {
+      if (match.end() == match.start()
+          && (match.start() == from || match.start() == text.length())) {
         continue;
       }
-      parts.add(text.substring(from, matcher.start()));
-      from = matcher.end();
+      Headroom.requireNext(parts.size());
+      parts.add(text.substring(from, match.start()));
+      from = match.end();
     }
     parts.add(text.substring(from));
     return parts;
@@ -235,40 +222,38 @@ final class PatternFunctions {
         "regexp_replace(text,text,text,text=) text",
         (a, site) -> {
           String options = optionsWithGlobal(a, 3);
-          Matcher matcher = matcher(text(a, 0), text(a, 1), options, site);
-          return replace(text(a, 0), matcher, text(a, 2), 0, options.contains("g") ? 0 : 1);
+          return replace(
+              text(a, 0), search(a, options, site), text(a, 2), options.contains("g") ? 0 : 1);
         });
     registry.strict(
         "regexp_replace(text,text,text,int4,int4=,text=) text",
         (a, site) -> {
           int start = start(a, 3);
           int n = number(a, 4, "n", 0, 1);
-          Matcher matcher = matcher(text(a, 0), text(a, 1), optionsWithGlobal(a, 5), site);
-          return start < 0 ? text(a, 0) : replace(text(a, 0), matcher, text(a, 2), start, n);
+          RegexSearch search = search(a, optionsWithGlobal(a, 5), site).from(start);
+          return replace(text(a, 0), search, text(a, 2), n);
         });
   }
 
-  /// @param start where to look for the first match
   /// @param n which match to replace; 0 for all
-  private static String replace(
-      String text, Matcher matcher, String replacement, int start, int n) {
-
+  private static String replace(String text, RegexSearch search, String replacement, int n) {
     StringBuilder out = new StringBuilder();
     int from = 0;
-    boolean found = matcher.find(start);
-    for (int i = 1; found; i++) {
+    MatchResult match = search.next();
+    for (int i = 1; match != null; i++) {
       if (n == 0 || i == n) {
-        out.append(text, from, matcher.start());
-        appendReplacement(out, matcher, replacement);
-        from = matcher.end();
+        out.append(text, from, match.start());
+        StringFunctions.requireLength((long) out.length() + replacement.length());
+        appendReplacement(out, match, replacement);
+        from = match.end();
       }
-      found = i != n && matcher.find();
+      match = i == n ? null : search.next();
     }
     return out.append(text, from, text.length()).toString();
   }
 
   /// `\1` to `\9` are groups, `\&` the whole match, `\\` a backslash.
-  private static void appendReplacement(StringBuilder out, Matcher matcher, String replacement) {
+  private static void appendReplacement(StringBuilder out, MatchResult match, String replacement) {
     for (int i = 0; i < replacement.length(); i++) {
       char c = replacement.charAt(i);
       if (c != '\\' || i + 1 == replacement.length()) {
@@ -277,9 +262,9 @@ final class PatternFunctions {
       }
       char next = replacement.charAt(++i);
       if (next == '&') {
-        out.append(matcher.group());
+        out.append(match.group());
       } else if (next >= '1' && next <= '9') {
-        String group = next - '0' <= matcher.groupCount() ? matcher.group(next - '0') : null;
+        String group = next - '0' <= match.groupCount() ? match.group(next - '0') : null;
         out.append(group == null ? "" : group);
       } else if (next == '\\') {
         out.append('\\');

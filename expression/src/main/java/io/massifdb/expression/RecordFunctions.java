@@ -7,7 +7,6 @@ import io.massifdb.expression.Function.CallSite;
 import io.massifdb.expression.Function.Flag;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +19,14 @@ final class RecordFunctions {
     registry.strict(
         "record_field(record,int4) anyelement",
         (a, _) -> ((RecordValue) Arguments.value(a, 0)).values().get(small(a, 1)));
+    registry
+        .lax("record_set(record,any,int4) record", RecordFunctions::withField)
+        .with(Flag.STABLE);
     for (String type : List.of("json", "jsonb")) {
       registry
           .lax(
               type + "_populate_record(anyelement," + type + ") anyelement",
-              (a, site) -> a[1] == null ? a[0] : record(JsonText.parse(text(a, 1)), a[0], site))
+              (a, site) -> a[1] == null ? a[0] : record(text(a, 1), a[0], site))
           .with(Flag.STABLE);
       registry
           .laxRows(
@@ -34,69 +36,43 @@ final class RecordFunctions {
     }
   }
 
+  /// `SET column.field = value`; a row that is NULL becomes one of NULLs first.
+  private static RecordValue withField(@Nullable Object[] a, CallSite site) {
+    List<SqlType> types = Objects.requireNonNull(site.result().row()).types();
+    List<@Nullable Object> values = new ArrayList<>();
+    for (int i = 0; i < types.size(); i++) {
+      values.add(a[0] instanceof RecordValue row ? row.values().get(i) : null);
+    }
+    int field = small(a, 2);
+    Object value =
+        Casts.cast(a[1], site.arguments().get(1), types.get(field), false, site.context());
+    DomainChecks.of(types.get(field)).check(value, site.context());
+    values.set(field, value);
+    return new RecordValue(types, values);
+  }
+
   private static List<RecordValue> records(@Nullable Object[] a, CallSite site, String type) {
     List<RecordValue> rows = new ArrayList<>();
     if (a[1] == null) {
       return rows;
     }
-    if (!(JsonText.parse(text(a, 1)) instanceof List<?> list)) {
+    if (!JsonParts.isArray(text(a, 1))) {
       throw new SqlException(
           SqlState.INVALID_PARAMETER_VALUE,
           "cannot call " + type + "_populate_recordset on a non-array");
     }
-    for (Object element : list) {
-      rows.add(record(Objects.requireNonNull(element), a[0], site));
+    for (JsonParts.Part element : JsonParts.of(text(a, 1))) {
+      rows.add(record(element.json(), a[0], site));
     }
     return rows;
   }
 
-  private static RecordValue record(Object json, @Nullable Object base, CallSite site) {
+  private static RecordValue record(String json, @Nullable Object base, CallSite site) {
     RowType type = site.result().row();
     if (type == null) {
       throw new SqlException(
           SqlState.DATATYPE_MISMATCH, "first argument of json_populate_record must be a row type");
     }
-    if (!(json instanceof Map<?, ?> object)) {
-      throw new SqlException(
-          SqlState.INVALID_PARAMETER_VALUE, "cannot make a row of a JSON value that is no object");
-    }
-    return record(object, type, base, site.context());
-  }
-
-  /// Fields that the object has not keep the value of the base.
-  private static RecordValue record(
-      Map<?, ?> object, RowType type, @Nullable Object base, EvaluationContext context) {
-    List<@Nullable Object> values = new ArrayList<>();
-    for (int i = 0; i < type.fields().size(); i++) {
-      RowType.Field field = type.fields().get(i);
-      Object given = object.get(field.name());
-      if (given != null) {
-        values.add(value(given, field.type(), context));
-      } else {
-        values.add(base instanceof RecordValue row ? row.values().get(i) : null);
-      }
-    }
-    return new RecordValue(type.types(), values);
-  }
-
-  private static @Nullable Object value(Object json, SqlType type, EvaluationContext context) {
-    RowType row = type.row();
-    SqlType element = type.element();
-    if (json instanceof JsonText.Null) {
-      return null;
-    }
-    if (type.kind() == TypeKind.JSON || type.kind() == TypeKind.JSONB) {
-      return JsonText.write(json);
-    }
-    if (row != null && json instanceof Map<?, ?> object) {
-      return record(object, row, null, context);
-    }
-    if (element != null && json instanceof List<?> list) {
-      List<@Nullable Object> values = new ArrayList<>();
-      list.forEach(item -> values.add(value(Objects.requireNonNull(item), element, context)));
-      return ArrayValue.of(element, values);
-    }
-    String text = json instanceof String string ? string : JsonText.write(json);
-    return Casts.cast(text, SqlType.UNKNOWN, type, true, context);
+    return type.checked(new JsonRows(site.context()).row(json, type, base), site.context());
   }
 }

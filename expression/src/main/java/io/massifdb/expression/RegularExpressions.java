@@ -3,13 +3,14 @@ package io.massifdb.expression;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import org.jspecify.annotations.Nullable;
 
 /// Translates PostgreSQL's advanced regular expressions to java.util.regex. Bracket expressions are
 /// rewritten, since Java gives `[`, `&&` and a backslash inside of them other meanings; word
-/// boundaries have other letters. Java prefers the first alternative that matches, PostgreSQL the
-/// longest: an alternation such as `a|ab` may match less here.
+/// boundaries have other letters. Where a match ends, [MatchExtent] says.
 final class RegularExpressions {
-  private record Compiled(String source, String options, Pattern pattern) {}
+  /// @param extent null where Java's first match is PostgreSQL's too
+  record Compiled(String source, String options, Pattern pattern, @Nullable MatchExtent extent) {}
 
   /// By hash, the last one wins: most expressions are asked for with every row.
   private static final AtomicReferenceArray<Compiled> RECENT = new AtomicReferenceArray<>(256);
@@ -29,17 +30,18 @@ final class RegularExpressions {
   /// The pattern of an expression; 2201B when it is malformed.
   ///
   /// @param options letters of the third argument of the regexp functions
-  static Pattern compile(String source, String options) {
+  static Compiled compile(String source, String options) {
     int slot = Math.floorMod(source.hashCode() + options.hashCode(), RECENT.length());
     Compiled known = RECENT.get(slot);
     if (known != null && known.source().equals(source) && known.options().equals(options)) {
-      return known.pattern();
+      return known;
     }
     Pattern pattern = compileAnew(source, options);
+    Compiled compiled = new Compiled(source, options, pattern, MatchExtent.of(pattern));
     if (source.length() <= RECENT_LENGTH_MAX) {
-      RECENT.set(slot, new Compiled(source, options, pattern));
+      RECENT.set(slot, compiled);
     }
-    return pattern;
+    return compiled;
   }
 
   private static Pattern compileAnew(String source, String options) {
@@ -100,6 +102,8 @@ final class RegularExpressions {
         case '[' -> bracket();
         // Java's matches before a last line break, too.
         case '$' -> out.append(byLines ? "$" : "\\z");
+        // Java's does not match at the end of the text.
+        case '^' -> out.append(byLines ? "(?<![^\\n])" : "^");
         case '\\' -> escape();
         case '{' -> {
           boolean bound = at < source.length() && Character.isDigit(source.charAt(at));

@@ -44,6 +44,13 @@ public record RowType(int oid, int arrayOid, String name, List<Field> fields) im
     return new RowType(oid, arrayOid, newName, fields);
   }
 
+  /// The row, if its fields meet the conditions of their domains. For what comes from outside: no
+  /// conversion looks at a value that has the type already.
+  RecordValue checked(RecordValue row, EvaluationContext context) {
+    DomainChecks.ofParts(SqlType.row(this)).check(row, context);
+    return row;
+  }
+
   /// The row with its fields converted to those of this type; 42846 when their numbers differ.
   RecordValue convert(RecordValue row, boolean explicit, EvaluationContext context) {
     if (row.types().size() != fields.size()) {

@@ -6,6 +6,9 @@ final class SimilarPattern {
   private SimilarPattern() {}
 
   static String translate(String pattern, String escape) {
+    if (escape.codePointCount(0, escape.length()) > 1) {
+      throw new SqlException(SqlState.INVALID_ESCAPE_SEQUENCE, "invalid escape string");
+    }
     StringBuilder out = new StringBuilder("^(?:");
     boolean inBracket = false;
     for (int i = 0; i < pattern.length(); i++) {

@@ -107,11 +107,12 @@ public record SqlType(
     return new SqlType(TypeKind.ARRAY, -1, -1, element.withoutModifiers());
   }
 
-  /// An array type as it is declared: the element's modifiers hold for each element.
+  /// An array type as it is declared: the element's modifiers and domain hold for each element.
   public static SqlType declaredArray(SqlType element) {
-    return element.user == null
-        ? new SqlType(TypeKind.ARRAY, element.precision, element.scale, element.withoutModifiers())
-        : array(element);
+    UserType user =
+        element.user instanceof DomainType domain ? new UserType.DomainArray(domain) : null;
+    return new SqlType(
+        TypeKind.ARRAY, element.precision, element.scale, element.withoutModifiers(), user);
   }
 
   /// The type with this `pg_type.oid` and modifier (-1 = none); UNKNOWN's own oid for 0.
@@ -151,6 +152,9 @@ public record SqlType(
   /// The identifier by which the catalogue knows the type: of a domain its own, where [#oid] is
   /// that of the type below, which clients see.
   public int catalogOid() {
+    if (user instanceof UserType.DomainArray(DomainType domain)) {
+      return domain.arrayOid();
+    }
     return user instanceof DomainType domain ? domain.oid() : oid();
   }
 
@@ -159,7 +163,7 @@ public record SqlType(
     return switch (user) {
       case EnumType labels -> labels;
       case DomainType domain -> domain.base().labels();
-      case RowType _, UserType.Name _ -> null;
+      case RowType _, UserType.Name _, UserType.DomainArray _ -> null;
       case null -> null;
     };
   }
@@ -238,6 +242,9 @@ public record SqlType(
     if (user instanceof DomainType domain) {
       return domain.base().withoutModifiers();
     }
+    if (user instanceof UserType.DomainArray) {
+      return array(elementType());
+    }
     return precision < 0 && scale < 0 ? this : new SqlType(kind, -1, -1, element, user);
   }
 
@@ -304,6 +311,21 @@ public record SqlType(
     return precision < 0 && scale < 0
         ? plain
         : new SqlType(plain.kind, precision, scale, plain.element, plain.user);
+  }
+
+  /// The element type of an array as it was declared, which may be a domain.
+  public SqlType elementWithDomain() {
+    return base().user instanceof UserType.DomainArray(DomainType domain)
+        ? domain(domain)
+        : declaredElement();
+  }
+
+  /// Whether elements or fields, at any depth, are of a domain.
+  public boolean hasDomainParts() {
+    RowType row = row();
+    List<SqlType> parts =
+        row != null ? row.types() : isArray() ? List.of(elementWithDomain()) : List.of();
+    return parts.stream().anyMatch(part -> part.domain() != null || part.hasDomainParts());
   }
 
   /// Same type when modifiers are left aside.

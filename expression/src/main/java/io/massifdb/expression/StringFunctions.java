@@ -133,6 +133,7 @@ final class StringFunctions {
     List<String> parts = new ArrayList<>();
     int from = 0;
     for (int at = text.indexOf(delimiter); at >= 0; at = text.indexOf(delimiter, from)) {
+      Headroom.requireNext(parts.size());
       parts.add(text.substring(from, at));
       from = at + delimiter.length();
     }
@@ -149,8 +150,26 @@ final class StringFunctions {
         + between(text, start - 1L + count, Long.MAX_VALUE);
   }
 
-  private static SqlException tooLong() {
-    return new SqlException(SqlState.PROGRAM_LIMIT_EXCEEDED, "requested length too large");
+  /// Before a text of so many characters is built, and then copied.
+  static void requireLength(long length) {
+    if (length > LENGTH_MAX) {
+      throw new SqlException(SqlState.PROGRAM_LIMIT_EXCEEDED, "requested length too large");
+    }
+    Headroom.require(4 * length);
+  }
+
+  private static String replace(String text, String old, String replacement) {
+    if (old.isEmpty()) {
+      return text;
+    }
+    long length = text.length();
+    if (replacement.length() > old.length()) {
+      for (int at = text.indexOf(old); at >= 0; at = text.indexOf(old, at + old.length())) {
+        length += replacement.length() - old.length();
+      }
+    }
+    requireLength(length);
+    return text.replace(old, replacement);
   }
 
   private static void registerPadding(FunctionRegistry registry) {
@@ -162,9 +181,7 @@ final class StringFunctions {
         "repeat(text,int4) text",
         (a, _) -> {
           int count = Math.max(0, small(a, 1));
-          if ((long) count * text(a, 0).length() > LENGTH_MAX) {
-            throw tooLong();
-          }
+          requireLength((long) count * text(a, 0).length());
           return text(a, 0).repeat(count);
         });
     trim(registry, "btrim", true, true);
@@ -177,9 +194,7 @@ final class StringFunctions {
   }
 
   private static String pad(String text, int length, String fill, boolean left) {
-    if (length > LENGTH_MAX) {
-      throw tooLong();
-    }
+    requireLength(length);
     int[] points = points(text);
     int wanted = Math.max(0, length);
     if (points.length >= wanted || fill.isEmpty()) {
@@ -310,8 +325,7 @@ final class StringFunctions {
           });
     }
     registry.strict(
-        "replace(text,text,text) text",
-        (a, _) -> text(a, 1).isEmpty() ? text(a, 0) : text(a, 0).replace(text(a, 1), text(a, 2)));
+        "replace(text,text,text) text", (a, _) -> replace(text(a, 0), text(a, 1), text(a, 2)));
     registry.strict(
         "translate(text,text,text) text",
         (a, _) -> {
@@ -361,6 +375,9 @@ final class StringFunctions {
     registry.strict("to_hex(int8) text", (a, _) -> Long.toHexString(Arguments.integer(a, 0)));
     registry.strict("unistr(text) text", (a, _) -> unescape(text(a, 0)));
     registry.strict("normalize(text) text", (a, _) -> normalize(text(a, 0), "NFC"));
+    registry.strict(
+        "is_normalized(text,text=) bool",
+        (a, _) -> normalize(text(a, 0), a.length > 1 ? text(a, 1) : "NFC").equals(text(a, 0)));
     registry.strict("normalize(text,text) text", (a, _) -> normalize(text(a, 0), text(a, 1)));
   }
 

@@ -1,34 +1,47 @@
 package io.massifdb.expression;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// PostgreSQL's output text of values: ISO dates, shortest floats, `\x` bytea, `{...}` arrays.
+/// PostgreSQL's output text of values, in the session's [TextStyle].
 public final class TextFormat {
   private TextFormat() {}
 
   public static String format(Object value, SqlType type, EvaluationContext context) {
     return switch (type.kind()) {
       case BOOLEAN -> (Boolean) value ? "t" : "f";
-      case FLOAT4 -> formatFloat((Double) value);
-      case FLOAT8 -> formatDouble((Double) value);
+      case FLOAT4 -> formatFloat((Double) value, context.textStyle().extraFloatDigits());
+      case FLOAT8 -> formatDouble((Double) value, context.textStyle().extraFloatDigits());
       case NUMERIC, UUID -> value.toString();
-      case BYTEA -> "\\x" + HexFormat.of().formatHex((byte[]) value);
+      case BYTEA -> formatBytes((byte[]) value, context.textStyle().escapedBytes());
       case INET -> NetworkAddresses.format((byte[]) value, false);
       case CIDR -> NetworkAddresses.format((byte[]) value, true);
       case MACADDR -> HexFormat.ofDelimiter(":").formatHex((byte[]) value);
-      case DATE -> formatDate((Long) value);
+      case DATE -> formatDate((Long) value, context.textStyle().dates());
       case TIME -> formatTime((Long) value);
       case TIMETZ -> formatTimeTz((Long) value);
-      case TIMESTAMP -> formatTimestamp((Long) value);
-      case TIMESTAMPTZ -> formatTimestampTz((Long) value, context);
-      case INTERVAL -> context.intervalStyle().format((Interval) value);
-      case REGPROC, REGPROCEDURE, REGCLASS, REGTYPE, REGROLE, REGNAMESPACE ->
+      case TIMESTAMP -> formatTimestamp((Long) value, null, context.textStyle().dates());
+      case TIMESTAMPTZ ->
+          formatTimestamp((Long) value, context.timeZone(), context.textStyle().dates());
+      case INTERVAL -> context.textStyle().intervals().format((Interval) value);
+      case REGPROC,
+          REGPROCEDURE,
+          REGOPER,
+          REGOPERATOR,
+          REGCOLLATION,
+          REGCLASS,
+          REGTYPE,
+          REGROLE,
+          REGNAMESPACE ->
           formatRegistered((Long) value, type.kind(), context);
       case ARRAY -> formatArray((ArrayValue) value, context);
       case INT2VECTOR, OIDVECTOR -> formatVector((ArrayValue) value);
@@ -41,7 +54,7 @@ public final class TextFormat {
 
   private static String formatRegistered(long oid, TypeKind kind, EvaluationContext context) {
     if (oid == 0) {
-      return "-";
+      return kind == TypeKind.REGOPER || kind == TypeKind.REGOPERATOR ? "0" : "-";
     }
     if (kind == TypeKind.REGTYPE) {
       SqlType type = SqlType.fromOid((int) oid, -1);
@@ -53,16 +66,45 @@ public final class TextFormat {
     return name == null ? Long.toString(oid) : name;
   }
 
+  private static String formatBytes(byte[] bytes, boolean escaped) {
+    if (!escaped) {
+      return "\\x" + HexFormat.of().formatHex(bytes);
+    }
+    StringBuilder text = new StringBuilder();
+    for (byte next : bytes) {
+      if (next < ' ' || next > '~') {
+        text.append(String.format(Locale.ROOT, "\\%03o", next & 0xff));
+      } else {
+        text.repeat(next, next == '\\' ? 2 : 1);
+      }
+    }
+    return text.toString();
+  }
+
   public static String formatDouble(double value) {
-    return shortest(value, Double.toString(value), 15);
+    return formatDouble(value, 1);
   }
 
-  static String formatFloat(double value) {
-    return shortest(value, Float.toString((float) value), 6);
+  private static String formatDouble(double value, int extraDigits) {
+    return extraDigits > 0
+        ? general(value, Double.toString(value), 15)
+        : rounded(value, 15 + extraDigits);
   }
 
-  /// Rewrites Java's shortest digits as C's %g: exponent form below 1e-4 and from 1e15 (1e6) on.
-  private static String shortest(double value, String javaText, int plainDigits) {
+  private static String formatFloat(double value, int extraDigits) {
+    return extraDigits > 0
+        ? general(value, Float.toString((float) value), 6)
+        : rounded(value, 6 + extraDigits);
+  }
+
+  private static String rounded(double value, int digits) {
+    MathContext precision = new MathContext(Math.max(1, digits), RoundingMode.HALF_EVEN);
+    String text = Double.isFinite(value) ? new BigDecimal(value, precision).toString() : "";
+    return general(value, text, precision.getPrecision());
+  }
+
+  /// Rewrites Java's digits as C's %g: exponent form below 1e-4 and from 10^plainDigits on.
+  private static String general(double value, String javaText, int plainDigits) {
     if (Double.isNaN(value)) {
       return "NaN";
     }
@@ -87,25 +129,21 @@ public final class TextFormat {
     return text.append(size < 10 ? "0" : "").append(size).toString();
   }
 
-  static String formatDate(long days) {
+  static String formatDate(long days, DateStyle style) {
     if (DateTimes.isInfiniteDate(days)) {
       return days > 0 ? "infinity" : "-infinity";
     }
     LocalDate date = DateTimes.date(days);
-    return datePart(date) + (date.getYear() <= 0 ? " BC" : "");
+    return style.date(date) + (date.getYear() <= 0 ? " BC" : "");
   }
 
-  private static String datePart(LocalDate date) {
-    int year = date.getYear() <= 0 ? 1 - date.getYear() : date.getYear();
-    StringBuilder text = new StringBuilder();
-    pad(text, year, 4).append('-');
-    pad(text, date.getMonthValue(), 2).append('-');
-    return pad(text, date.getDayOfMonth(), 2).toString();
+  static String padded(long value, int width) {
+    String digits = Long.toString(value);
+    return digits.length() >= width ? digits : "0".repeat(width - digits.length()) + digits;
   }
 
   private static StringBuilder pad(StringBuilder text, long value, int width) {
-    String digits = Long.toString(value);
-    return text.repeat('0', Math.max(0, width - digits.length())).append(digits);
+    return text.append(padded(value, width));
   }
 
   static String formatTime(long micros) {
@@ -121,16 +159,17 @@ public final class TextFormat {
     return text.toString();
   }
 
+  /// Without its sign.
   private static void appendTime(StringBuilder text, long micros) {
-    pad(text, micros / DateTimes.MICROS_PER_HOUR, 2).append(':');
-    pad(text, micros / DateTimes.MICROS_PER_MINUTE % 60, 2).append(':');
-    pad(text, micros / DateTimes.MICROS_PER_SECOND % 60, 2);
-    appendFraction(text, micros % DateTimes.MICROS_PER_SECOND);
+    pad(text, Math.abs(micros / DateTimes.MICROS_PER_HOUR), 2).append(':');
+    pad(text, Math.abs(micros / DateTimes.MICROS_PER_MINUTE % 60), 2).append(':');
+    pad(text, Math.abs(micros / DateTimes.MICROS_PER_SECOND % 60), 2);
+    appendFraction(text, Math.abs(micros % DateTimes.MICROS_PER_SECOND));
   }
 
   private static void appendFraction(StringBuilder text, long micros) {
     if (micros != 0) {
-      String digits = String.format(Locale.ROOT, "%06d", micros);
+      String digits = padded(micros, 6);
       int end = digits.length();
       while (digits.charAt(end - 1) == '0') {
         end--;
@@ -139,32 +178,22 @@ public final class TextFormat {
     }
   }
 
-  static String formatTimestamp(long micros) {
+  /// @param zone null for a time stamp without one
+  static String formatTimestamp(long micros, @Nullable ZoneId zone, DateStyle style) {
     if (DateTimes.isInfinite(micros)) {
       return micros > 0 ? "infinity" : "-infinity";
     }
-    LocalDateTime local = DateTimes.local(micros);
-    String text = localPart(local);
-    return local.getYear() <= 0 ? text + " BC" : text;
-  }
-
-  private static String localPart(LocalDateTime local) {
-    StringBuilder text = new StringBuilder(datePart(local.toLocalDate())).append(' ');
-    appendTime(text, local.toLocalTime().toNanoOfDay() / 1000);
-    return text.toString();
-  }
-
-  private static String formatTimestampTz(long micros, EvaluationContext context) {
-    if (DateTimes.isInfinite(micros)) {
-      return micros > 0 ? "infinity" : "-infinity";
+    LocalDateTime local = DateTimes.local(zone == null ? micros : DateTimes.toLocal(micros, zone));
+    StringBuilder text = new StringBuilder(style.timestamp(local));
+    if (zone != null && style.form() == DateStyle.Form.ISO) {
+      appendOffset(text, DateTimes.offset(micros, zone).getTotalSeconds());
+    } else if (zone != null) {
+      text.append(' ').append(Zones.abbreviation(micros, zone));
     }
-    LocalDateTime local = DateTimes.local(DateTimes.toLocal(micros, context.timeZone()));
-    StringBuilder text = new StringBuilder(localPart(local));
-    appendOffset(text, DateTimes.offset(micros, context.timeZone()).getTotalSeconds());
     return local.getYear() <= 0 ? text.append(" BC").toString() : text.toString();
   }
 
-  private static void appendOffset(StringBuilder text, int seconds) {
+  static void appendOffset(StringBuilder text, int seconds) {
     int size = Math.abs(seconds);
     pad(text.append(seconds < 0 ? '-' : '+'), size / 3600, 2);
     if (size % 3600 != 0) {
@@ -184,8 +213,7 @@ public final class TextFormat {
     if (micros != 0 || text.isEmpty()) {
       text.append(text.isEmpty() ? "" : " ");
       text.append(micros < 0 ? "-" : negativeBefore ? "+" : "");
-      // Math.abs(Long.MIN_VALUE) is out of reach: such an interval does not pass the input checks.
-      appendTime(text, Math.abs(micros));
+      appendTime(text, micros);
     }
     return text.toString();
   }

@@ -28,7 +28,15 @@ public final class TextParser {
       case INT4 -> parseInteger(text, type, Integer.MIN_VALUE, Integer.MAX_VALUE);
       case INT8 -> parseInteger(text, type, Long.MIN_VALUE, Long.MAX_VALUE);
       case OID, XID -> parseOid(text, type);
-      case REGPROC, REGPROCEDURE, REGCLASS, REGTYPE, REGROLE, REGNAMESPACE ->
+      case REGPROC,
+          REGPROCEDURE,
+          REGOPER,
+          REGOPERATOR,
+          REGCOLLATION,
+          REGCLASS,
+          REGTYPE,
+          REGROLE,
+          REGNAMESPACE ->
           parseRegistered(text, type, context);
       case NUMERIC -> Casts.applyModifiers(parseNumeric(text), type, false);
       case FLOAT4 -> parseFloat(text);
@@ -48,16 +56,17 @@ public final class TextParser {
           DateTimes.round(DateTimeParser.parseTimestamp(text, context), type.precision());
       case TIMESTAMPTZ ->
           DateTimes.round(DateTimeParser.parseTimestampTz(text, context), type.precision());
-      case INTERVAL -> Casts.applyModifiers(IntervalParser.parse(text, type.scale()), type, false);
+      case INTERVAL ->
+          Casts.applyModifiers(
+              IntervalParser.parse(text, type.scale(), context.textStyle().intervals()),
+              type,
+              false);
       case JSON -> {
         JsonText.check(text);
         yield text;
       }
       case JSONB -> JsonText.canonical(text);
-      case JSONPATH -> {
-        JsonPathParser.parse(text);
-        yield text;
-      }
+      case JSONPATH -> JsonPathText.of(JsonPathParser.parse(text));
       case ARRAY -> ArrayParser.parse(text, type.elementType(), context);
       case INT2VECTOR, OIDVECTOR -> ArrayParser.parseVector(text, type.elementType(), context);
       case VOID -> "";
@@ -69,7 +78,7 @@ public final class TextParser {
               SqlState.FEATURE_NOT_SUPPORTED,
               "input of anonymous composite types is not implemented");
         }
-        yield RecordParser.parse(text, row, context);
+        yield row.checked(RecordParser.parse(text, row, context), context);
       }
       case NAMED,
           TRIGGER,
@@ -153,7 +162,7 @@ public final class TextParser {
 
   private static Long parseRegistered(String text, SqlType type, EvaluationContext context) {
     String name = trim(text);
-    if (name.equals("-")) {
+    if (name.equals("-") && type.kind() != TypeKind.REGOPER) {
       return 0L;
     }
     if (!name.isEmpty() && name.chars().allMatch(c -> c >= '0' && c <= '9')) {
@@ -178,6 +187,9 @@ public final class TextParser {
       case REGCLASS -> new SqlException(SqlState.UNDEFINED_TABLE, "relation " + quoted);
       case REGTYPE -> new SqlException(SqlState.UNDEFINED_OBJECT, "type " + quoted);
       case REGROLE -> new SqlException(SqlState.UNDEFINED_OBJECT, "role " + quoted);
+      case REGCOLLATION -> new SqlException(SqlState.UNDEFINED_OBJECT, "collation " + quoted);
+      case REGOPER, REGOPERATOR ->
+          new SqlException(SqlState.UNDEFINED_FUNCTION, "operator does not exist: " + name);
       case REGNAMESPACE -> new SqlException(SqlState.INVALID_SCHEMA_NAME, "schema " + quoted);
       default -> new SqlException(SqlState.UNDEFINED_FUNCTION, "function " + quoted);
     };

@@ -37,6 +37,9 @@ public enum TypeKind {
   XID(28, 1011, "xid", "xid", 'U', false, 4, LONG),
   REGPROC(24, 1008, "regproc", "regproc", 'N', false, 4, LONG),
   REGPROCEDURE(2202, 2207, "regprocedure", "regprocedure", 'N', false, 4, LONG),
+  REGOPER(2203, 2208, "regoper", "regoper", 'N', false, 4, LONG),
+  REGOPERATOR(2204, 2209, "regoperator", "regoperator", 'N', false, 4, LONG),
+  REGCOLLATION(4191, 4192, "regcollation", "regcollation", 'N', false, 4, LONG),
   REGCLASS(2205, 2210, "regclass", "regclass", 'N', false, 4, LONG),
   REGTYPE(2206, 2211, "regtype", "regtype", 'N', false, 4, LONG),
   REGROLE(4096, 4097, "regrole", "regrole", 'N', false, 4, LONG),
@@ -162,7 +165,16 @@ public enum TypeKind {
   /// Aliases of `oid` whose text form is a name in the catalogue.
   public boolean isRegistered() {
     return switch (this) {
-      case REGPROC, REGPROCEDURE, REGCLASS, REGTYPE, REGROLE, REGNAMESPACE -> true;
+      case REGPROC,
+          REGPROCEDURE,
+          REGOPER,
+          REGOPERATOR,
+          REGCOLLATION,
+          REGCLASS,
+          REGTYPE,
+          REGROLE,
+          REGNAMESPACE ->
+          true;
       default -> false;
     };
   }

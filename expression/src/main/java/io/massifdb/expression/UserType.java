@@ -3,7 +3,17 @@ package io.massifdb.expression;
 import java.util.List;
 
 /// What a [SqlType] has beyond its kind when it is not one of the system's.
-public sealed interface UserType permits EnumType, DomainType, RowType, UserType.Name {
+public sealed interface UserType
+    permits EnumType, DomainType, RowType, UserType.Name, UserType.DomainArray {
+  /// An array whose elements meet the conditions of a domain. To all but a conversion it is an
+  /// array of the type below.
+  record DomainArray(DomainType element) implements UserType {
+    @Override
+    public String name() {
+      return element.name() + "[]";
+    }
+  }
+
   /// A name that the parser read and nobody looked up yet; of the kind NAMED.
   record Name(List<String> parts) implements UserType {
     public Name {

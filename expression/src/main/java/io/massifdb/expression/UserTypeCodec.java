@@ -13,7 +13,7 @@ final class UserTypeCodec {
   private UserTypeCodec() {}
 
   static boolean isNeeded(SqlType type) {
-    return type.domain() != null || type.isEnum() || type.hasFields();
+    return type.user() != null || type.isEnum() || type.hasFields();
   }
 
   static void write(ByteWriter out, SqlType type) {
@@ -31,6 +31,10 @@ final class UserTypeCodec {
         out.writeByte(ROW);
         writeRow(out, row);
       }
+      case UserType.DomainArray _ -> {
+        out.writeByte(ARRAY);
+        DatumCodec.writeType(out, type.elementWithDomain());
+      }
       case UserType.Name name -> throw new AssertionError("not looked up: " + name.name());
       case null -> {
         if (element == null) {
@@ -45,7 +49,7 @@ final class UserTypeCodec {
   static SqlType read(ByteReader in) {
     return switch (in.readByte()) {
       case ENUM -> SqlType.enumeration(readEnum(in));
-      case ARRAY -> SqlType.array(DatumCodec.readType(in));
+      case ARRAY -> SqlType.declaredArray(DatumCodec.readType(in));
       case DOMAIN -> SqlType.domain(readDomain(in));
       case ROW -> SqlType.row(readRow(in));
       default -> throw ByteReader.corrupted();

@@ -1,11 +1,13 @@
 package io.massifdb.expression;
 
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +72,22 @@ public final class Zones {
     return hours != null
         ? ZoneOffset.ofHours(hours)
         : name.equals("msk") ? ZoneId.of("Europe/Moscow") : null;
+  }
+
+  /// How the zone is called at an instant: by an abbreviation that [#abbreviated] reads back as the
+  /// same offset, else by that offset.
+  static String abbreviation(long micros, ZoneId zone) {
+    Instant instant = Instant.ofEpochSecond(Math.floorDiv(micros, DateTimes.MICROS_PER_SECOND));
+    ZoneOffset offset = zone.getRules().getOffset(instant);
+    boolean summer = zone.getRules().isDaylightSavings(instant);
+    String name = TimeZone.getTimeZone(zone).getDisplayName(summer, TimeZone.SHORT, Locale.ENGLISH);
+    ZoneId read = abbreviated(name.toLowerCase(Locale.ROOT));
+    if (read != null && read.getRules().getOffset(instant).equals(offset)) {
+      return name;
+    }
+    StringBuilder text = new StringBuilder();
+    TextFormat.appendOffset(text, offset.getTotalSeconds());
+    return text.toString();
   }
 
   /// As [#parse], but a bare offset counts east, as in a time stamp.

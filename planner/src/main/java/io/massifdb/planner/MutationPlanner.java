@@ -295,6 +295,7 @@ final class MutationPlanner {
             publicToLayout(descriptor, table, 0));
     List<GeneratedValue> generated = new ArrayList<>();
     for (int i = 0; i < values.size(); i++) {
+      Immutability.require(values.get(i), columns.get(i));
       generated.add(new GeneratedValue(table.ordinal(columns.get(i).id()), values.get(i)));
     }
     return generated;

@@ -187,13 +187,21 @@ public final class ExpressionTree {
   public static boolean isSessionFree(SqlType from, SqlType to) {
     return from.sameKind(to)
         || (isZoneless(from) && isZoneless(to))
-        || (isSessionFree(from) && isSessionFree(to));
+        || (isSessionFree(from) && isSessionFree(to) && !isStyled(from, to));
   }
 
   /// Times that become each other by arithmetic alone; their text depends on the session.
   private static boolean isZoneless(SqlType type) {
     return switch (type.kind()) {
       case DATE, TIME, TIMESTAMP, INTERVAL -> true;
+      default -> false;
+    };
+  }
+
+  /// The text of these depends on `extra_float_digits` and `bytea_output`.
+  private static boolean isStyled(SqlType from, SqlType to) {
+    return switch (from.kind()) {
+      case FLOAT4, FLOAT8, BYTEA -> to.kind().isText();
       default -> false;
     };
   }

@@ -31,7 +31,7 @@ final class Domains {
     String name = last(create.name());
     TypeDefinitions.requireFree(schema.id(), name, context);
     SqlType given = context.resolve(create.base());
-    if (given.kind() == TypeKind.RECORD) {
+    if (given.kind() == TypeKind.RECORD && given.row() == null) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "a domain over " + given + " is not supported");
     }
@@ -55,11 +55,7 @@ final class Domains {
   private static DomainType with(
       DomainType domain, String name, TableConstraint.Check check, SchemaContext context) {
     String chosen = check.name() == null ? free(domain, name) : last(check.name());
-    if (find(domain, chosen) != null) {
-      throw new SqlException(
-          SqlState.DUPLICATE_OBJECT,
-          "constraint \"" + chosen + "\" for domain \"" + name + "\" already exists");
-    }
+    requireFree(domain, name, chosen);
     List<DomainType.Check> checks = new ArrayList<>(domain.checks());
     String sql = check.condition().sql();
     checks.add(new DomainType.Check(chosen, sql, context.values().condition(sql, domain.base())));
@@ -128,7 +124,12 @@ final class Domains {
             domain -> changed(domain, set.notNull(), domain.defaultSql(), domain.checks()),
             context);
     return set.notNull()
-        ? verified(change, type, "IS NULL", SqlState.NOT_NULL_VIOLATION, "contains null values")
+        ? verified(
+            change,
+            type,
+            "value IS NOT DISTINCT FROM NULL",
+            SqlState.NOT_NULL_VIOLATION,
+            "contains null values")
         : change;
   }
 
@@ -136,15 +137,60 @@ final class Domains {
     TypeDescriptor type = TypeDefinitions.type(add.name(), true, context);
     SchemaChange change =
         change(type, domain -> with(domain, type.name(), add.check(), context), context);
-    String condition = add.check().condition().sql();
-    return add.notValid()
-        ? change
-        : verified(
-            change,
-            type,
-            "IS NOT NULL AND NOT (" + condition + ")",
-            SqlState.CHECK_VIOLATION,
-            "contains values that violate the new constraint");
+    return add.notValid() ? change : verified(change, type, add.check().condition().sql());
+  }
+
+  static SchemaChange validateCheck(
+      TypeChange.ValidateDomainCheck validate, SchemaContext context) {
+    TypeDescriptor type = TypeDefinitions.type(validate.name(), true, context);
+    return verified(
+        change(type, UnaryOperator.identity(), context),
+        type,
+        existing(type, validate.constraint()).sql());
+  }
+
+  static SchemaChange renameCheck(TypeChange.RenameDomainCheck rename, SchemaContext context) {
+    TypeDescriptor type = TypeDefinitions.type(rename.name(), true, context);
+    DomainType.Check old = existing(type, rename.constraint());
+    DomainType.Check renamed = new DomainType.Check(rename.newName(), old.sql(), old.condition());
+    return change(
+        type,
+        domain -> {
+          requireFree(domain, type.name(), rename.newName());
+          List<DomainType.Check> checks = new ArrayList<>(domain.checks());
+          checks.set(checks.indexOf(old), renamed);
+          return changed(domain, domain.notNull(), domain.defaultSql(), checks);
+        },
+        context);
+  }
+
+  private static DomainType.Check existing(TypeDescriptor type, String constraint) {
+    DomainType.Check check = find(Objects.requireNonNull(type.type().domain()), constraint);
+    if (check == null) {
+      throw new SqlException(SqlState.UNDEFINED_OBJECT, missing(type, constraint));
+    }
+    return check;
+  }
+
+  private static String missing(TypeDescriptor type, String constraint) {
+    return "constraint \"%s\" of domain \"%s\" does not exist".formatted(constraint, type.name());
+  }
+
+  private static void requireFree(DomainType domain, String name, String constraint) {
+    if (find(domain, constraint) != null) {
+      throw new SqlException(
+          SqlState.DUPLICATE_OBJECT,
+          "constraint \"" + constraint + "\" for domain \"" + name + "\" already exists");
+    }
+  }
+
+  private static SchemaChange verified(SchemaChange change, TypeDescriptor type, String condition) {
+    return verified(
+        change,
+        type,
+        "NOT (" + condition + ")",
+        SqlState.CHECK_VIOLATION,
+        "contains values that violate the new constraint");
   }
 
   /** With a look at the rows that are there; VALUE in the condition becomes the column. */
@@ -157,9 +203,9 @@ final class Domains {
       }
       for (ColumnDescriptor column : table.visibleColumns()) {
         if (column.type().catalogOid() == type.type().catalogOid()) {
-          String name = Names.quoted(column.name());
           String condition =
-              name + " " + violated.replaceAll("(?i)\\bvalue\\b", name.replace("$", "\\$"));
+              "EXISTS (SELECT 1 FROM (SELECT %s.%s AS value) AS domain_value WHERE %s)"
+                  .formatted(SchemaChange.ROW, Names.quoted(column.name()), violated);
           SqlException error =
               new SqlException(
                   state,
@@ -172,6 +218,8 @@ final class Domains {
                       condition,
                       error,
                       it -> it.withColumn(column.id(), old -> old.withType(before))));
+        } else if (TypeUses.uses(column.type(), type.type())) {
+          throw TypeUses.inUse(type, table, column);
         }
       }
     }
@@ -181,25 +229,13 @@ final class Domains {
   static SchemaChange dropCheck(TypeChange.DropDomainCheck drop, SchemaContext context) {
     TypeDescriptor type = TypeDefinitions.type(drop.name(), true, context);
     DomainType domain = Objects.requireNonNull(type.type().domain());
-    DomainType.Check check = find(domain, drop.constraint());
-    if (check == null) {
-      String text =
-          "constraint \"%s\" of domain \"%s\" does not exist"
-              .formatted(drop.constraint(), type.name());
-      if (drop.ifExists()) {
-        return SchemaChange.nothing(context.catalog(), "00000", text + ", skipping");
-      }
-      throw new SqlException(SqlState.UNDEFINED_OBJECT, text);
+    if (drop.ifExists() && find(domain, drop.constraint()) == null) {
+      return SchemaChange.nothing(
+          context.catalog(), "00000", missing(type, drop.constraint()) + ", skipping");
     }
-    return change(
-        type,
-        it ->
-            changed(
-                it,
-                it.notNull(),
-                it.defaultSql(),
-                it.checks().stream().filter(other -> !other.equals(check)).toList()),
-        context);
+    List<DomainType.Check> checks = new ArrayList<>(domain.checks());
+    checks.remove(existing(type, drop.constraint()));
+    return change(type, it -> changed(it, it.notNull(), it.defaultSql(), checks), context);
   }
 
   private static SchemaChange change(

@@ -65,6 +65,11 @@ public final class StoredExpressions {
         planner.accept("SELECT 1 FROM " + name + " WHERE " + check.expressionSql());
       }
     }
+    if (table.columns().stream()
+        .anyMatch(it ->
+            it.hidden() && it.isGenerated() && (old == null || !old.columns().contains(it)))) {
+      planner.accept("INSERT INTO " + name + " DEFAULT VALUES");
+    }
     if (!assignments.isEmpty()) {
       planner.accept("UPDATE " + name + " SET " + String.join(", ", assignments));
     }

@@ -47,6 +47,9 @@ final class TypeDefinitions {
       case TypeChange.SetDomainNotNull set -> Domains.setNotNull(set, context);
       case TypeChange.AddDomainCheck add -> Domains.addCheck(add, context);
       case TypeChange.DropDomainCheck drop -> Domains.dropCheck(drop, context);
+      case TypeChange.RenameDomainCheck rename -> Domains.renameCheck(rename, context);
+      case TypeChange.ValidateDomainCheck validate -> Domains.validateCheck(validate, context);
+      case TypeChange.AlterFields alter -> CompositeFields.alter(alter, context);
       case TypeChange.CreateCast create -> CastDefinitions.create(create, context);
       case TypeChange.DropCast drop -> CastDefinitions.drop(drop, context);
       case TypeChange.Drop drop -> TypeDrops.drop(drop, context);
@@ -172,6 +175,7 @@ final class TypeDefinitions {
       throw new SqlException(
           SqlState.DUPLICATE_OBJECT, "enum label \"" + newLabel + "\" already exists");
     }
+    TypeTexts.requireNoLabel(type, label, context);
     return changed(type, SqlType.enumeration(labels.withRenamed(label, newLabel)), context);
   }
 
@@ -189,7 +193,8 @@ final class TypeDefinitions {
                 : SqlType.enumeration(java.util.Objects.requireNonNull(labels).withName(shown));
     SchemaContext stored =
         context.with(context.catalog().with(type.with(name, schemaId, renamed, owner)));
-    return SchemaChange.of(TypeUses.replaced(stored.catalog(), type.type(), renamed));
+    return MovedRelations.followed(
+        SchemaChange.of(TypeUses.replaced(stored.catalog(), type.type(), renamed)), context);
   }
 
   /** The type, and every column of it. */

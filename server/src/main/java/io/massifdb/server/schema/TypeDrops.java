@@ -13,8 +13,10 @@ import io.massifdb.sqlfrontend.parser.TypeChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
 
 /** DROP TYPE and DROP DOMAIN; CASCADE takes the columns of the type along. */
 final class TypeDrops {
@@ -68,9 +70,52 @@ final class TypeDrops {
     for (TableDescriptor table : tables) {
       change = change.then(withoutColumns(table.id(), type, context.with(change.catalog())));
     }
+    change = change.then(withoutMentions(type, cascade, context.with(change.catalog())));
     return change.then(
         SchemaChange.of(
             CastDefinitions.without(type, change.catalog()).withoutRelation(type.id())));
+  }
+
+  /** Views, checks and defaults that name the type, though they have no column of it. */
+  private static SchemaChange withoutMentions(
+      TypeDescriptor type, boolean cascade, SchemaContext context) {
+    CatalogSnapshot catalog = context.catalog();
+    for (TableDescriptor before : context.catalog().tables(type.databaseId())) {
+      TableDescriptor table = catalog.table(before.id()).orElse(null);
+      if (table == null) {
+        continue;
+      }
+      Predicate<@Nullable String> names =
+          sql -> sql != null && TypeTexts.names(sql, type, table, context.catalog());
+      TableDescriptor kept =
+          table
+              .withChecks(
+                  table.checks().stream().filter(it -> !names.test(it.expressionSql())).toList())
+              .withColumns(
+                  table.columns().stream()
+                      .map(it ->
+                          !it.isGenerated() && names.test(it.defaultSql())
+                              ? it.withDefault(null)
+                              : it)
+                      .toList());
+      boolean computes = kept.columns().stream().anyMatch(it -> names.test(it.defaultSql()));
+      boolean view = names.test(table.viewSql());
+      if (computes || (!cascade && (view || !kept.equals(table)))) {
+        throw new SqlException(
+            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+            "cannot drop type " + type.name() + " because other objects depend on it",
+            "The definition of " + table.name() + " names the type.",
+            computes
+                ? "Drop the index or generated column first."
+                : "Use DROP ... CASCADE to drop the dependent objects too.");
+      }
+      if (view) {
+        catalog = Dependencies.withoutRelation(table, true, context.with(catalog));
+      } else if (!kept.equals(table)) {
+        catalog = catalog.with(kept.withVersion(table.version() + 1));
+      }
+    }
+    return SchemaChange.of(catalog);
   }
 
   private static SqlException dependent(TypeDescriptor type, List<TableDescriptor> tables) {

@@ -2,6 +2,8 @@ package io.massifdb.server.schema;
 
 import io.massifdb.expression.DomainType;
 import io.massifdb.expression.RowType;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
@@ -23,7 +25,7 @@ final class TypeUses {
       if (relation instanceof TableDescriptor table && uses(table, before)) {
         List<ColumnDescriptor> columns =
             table.columns().stream()
-                .map(column -> column.withType(replaced(column.type(), before, after)))
+                .map(column -> TypeTexts.retyped(column, replaced(column.type(), before, after)))
                 .toList();
         result = result.with(table.withColumns(columns).withVersion(table.version() + 1));
       }
@@ -41,7 +43,7 @@ final class TypeUses {
     if (type.catalogOid() == before.catalogOid()) {
       return after;
     }
-    SqlType element = type.element();
+
     DomainType domain = type.domain();
     if (domain != null && uses(domain.base(), before)) {
       return SqlType.domain(Domains.over(domain, replaced(domain.base(), before, after)));
@@ -58,11 +60,12 @@ final class TypeUses {
                       new RowType.Field(field.name(), replaced(field.type(), before, after)))
                   .toList()));
     }
-    return element != null && uses(element, before)
-        ? SqlType.array(replaced(element, before, after))
+    return type.isArray() && uses(type, before)
+        ? SqlType.declaredArray(replaced(type.elementWithDomain(), before, after))
         : type;
   }
 
+  /** A dropped column stays in the descriptor, of its type, but is no use of it. */
   static boolean uses(TableDescriptor table, SqlType type) {
     return column(table, type) != null;
   }
@@ -70,18 +73,19 @@ final class TypeUses {
   /** A column of the type, or of arrays of it; null when there is none. */
   static @Nullable ColumnDescriptor column(TableDescriptor table, SqlType type) {
     return table.columns().stream()
+        .filter(column -> !column.hidden() || column.isGenerated())
         .filter(column -> uses(column.type(), type))
         .findFirst()
         .orElse(null);
   }
 
   static boolean uses(SqlType type, SqlType used) {
-    SqlType element = type.element();
+
     return type.catalogOid() == used.catalogOid()
         || (type.domain() != null && uses(type.base(), used))
         || (type.user() instanceof RowType row
             && row.fields().stream().anyMatch(field -> uses(field.type(), used)))
-        || (element != null && uses(element, used));
+        || (type.isArray() && uses(type.elementWithDomain(), used));
   }
 
   /** Tables (and views) of one database that have a column of the type. */
@@ -93,5 +97,12 @@ final class TypeUses {
       }
     }
     return tables;
+  }
+
+  static SqlException inUse(TypeDescriptor type, TableDescriptor table, ColumnDescriptor column) {
+    return new SqlException(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        "cannot alter type \"%s\" because column \"%s.%s\" uses it"
+            .formatted(type.name(), table.name(), column.name()));
   }
 }

@@ -2,17 +2,16 @@ package io.massifdb.server.session;
 
 import io.massifdb.expression.CatalogFunctions;
 import io.massifdb.expression.EvaluationContext;
-import io.massifdb.expression.IntervalStyle;
 import io.massifdb.expression.SequenceAccess;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.TextStyle;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.sqlfrontend.catalog.CatalogNames;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** What one execution of a statement may see: its parameters, its time, its session. */
@@ -45,8 +44,8 @@ final class SessionEvaluation implements EvaluationContext {
   }
 
   @Override
-  public IntervalStyle intervalStyle() {
-    return IntervalStyle.valueOf(session.settings().get("IntervalStyle").toUpperCase(Locale.ROOT));
+  public TextStyle textStyle() {
+    return session.settings().textStyle();
   }
 
   /** Asked for with each value: the zone is looked up again only when the setting has changed. */

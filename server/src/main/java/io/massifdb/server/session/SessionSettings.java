@@ -1,13 +1,17 @@
 package io.massifdb.server.session;
 
+import io.massifdb.expression.DateStyle;
+import io.massifdb.expression.IntervalStyle;
 import io.massifdb.expression.Quoting;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.TextStyle;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +24,8 @@ final class SessionSettings {
   private final Map<String, String> startup = new HashMap<>();
   private final Map<String, String> values = new HashMap<>();
   private long version;
+  private TextStyle textStyle = TextStyle.DEFAULT;
+  private long textStyleVersion;
 
   /** What to restore if the transaction rolls back, and what if it commits (SET LOCAL). */
   private final Map<String, @Nullable String> onRollback = new LinkedHashMap<>();
@@ -109,7 +115,7 @@ final class SessionSettings {
     if (value == null) {
       after = startup.get(key);
     } else {
-      after = definition == null ? value : definition.normalise(value);
+      after = definition == null ? value : definition.normalise(value, get(name));
     }
     if (!onRollback.containsKey(key)) {
       onRollback.put(key, before);
@@ -156,6 +162,20 @@ final class SessionSettings {
   /** Grows whenever a value changes. */
   long version() {
     return version;
+  }
+
+  /** Asked for with each value: made anew only when a setting has changed. */
+  TextStyle textStyle() {
+    if (textStyleVersion != version) {
+      textStyleVersion = version;
+      textStyle =
+          new TextStyle(
+              Objects.requireNonNull(DateStyle.DEFAULT.with(get("DateStyle"))),
+              IntervalStyle.valueOf(get("IntervalStyle").toUpperCase(Locale.ROOT)),
+              get("bytea_output").equals("escape"),
+              Integer.parseInt(get("extra_float_digits")));
+    }
+    return textStyle;
   }
 
   private void change(String key, @Nullable String value) {

@@ -1,5 +1,6 @@
 package io.massifdb.server.session;
 
+import io.massifdb.expression.DateStyle;
 import io.massifdb.expression.IntervalStyle;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -40,6 +41,8 @@ record SettingDefinition(
     TIME_ZONE("string"),
     DATE_STYLE("string"),
     INTERVAL_STYLE("enum"),
+    BYTEA_OUTPUT("enum"),
+    FLOAT_DIGITS("integer"),
     ISOLATION("enum"),
     /** Known, shown, not changeable. */
     FIXED("string");
@@ -117,8 +120,9 @@ record SettingDefinition(
         null,
         "Schemas looked through for names");
     define("client_min_messages", Kind.TEXT, "notice", false, null, "Least notice that is sent");
-    define("extra_float_digits", Kind.INTEGER, "1", false, null, "Shortest exact text above 0");
-    define("bytea_output", Kind.TEXT, "hex", false, null, "Form of bytea");
+    define(
+        "extra_float_digits", Kind.FLOAT_DIGITS, "1", false, null, "Shortest exact text above 0");
+    define("bytea_output", Kind.BYTEA_OUTPUT, "hex", false, null, "Form of bytea");
     define(
         "statement_timeout",
         Kind.INTEGER,
@@ -171,6 +175,10 @@ record SettingDefinition(
     define(
         "join_reorder_limit", Kind.INTEGER, "8", false, null, "Joins above are ordered greedily");
     define("enable_indexscan", Kind.BOOLEAN, "on", false, null, "Secondary indexes may be read");
+    for (String name :
+        List.of("seqscan", "indexonlyscan", "bitmapscan", "sort", "hashagg", "nestloop")) {
+      define("enable_" + name, Kind.BOOLEAN, "on", false, null, "No effect");
+    }
     define("enable_hashjoin", Kind.BOOLEAN, "on", false, null, "Joins may hash");
     define(
         "enable_mergejoin",
@@ -256,6 +264,11 @@ record SettingDefinition(
 
   /** The value as it will be shown; 22023 when it is not one. */
   String normalise(String value) {
+    return normalise(value, defaultValue);
+  }
+
+  /** The same where it has a present value, of which {@code DateStyle} keeps what is not said. */
+  String normalise(String value, String present) {
     return switch (kind) {
       case TEXT -> value;
       case BOOLEAN -> bool(value);
@@ -263,9 +276,12 @@ record SettingDefinition(
       case REAL -> real(value);
       case ENCODING -> encoding(value);
       case TIME_ZONE -> timeZone(value);
-      case DATE_STYLE -> dateStyle(value);
+      case DATE_STYLE -> dateStyle(value, present);
+      case BYTEA_OUTPUT -> oneOf(value, "hex", "escape");
+      case FLOAT_DIGITS -> floatDigits(value);
       case INTERVAL_STYLE -> intervalStyle(value);
-      case ISOLATION -> isolation(value);
+      case ISOLATION ->
+          oneOf(value, "serializable", "repeatable read", "read committed", "read uncommitted");
       case FIXED ->
           throw new SqlException(
               SqlState.CANT_CHANGE_RUNTIME_PARAM, "parameter \"" + name + "\" cannot be changed");
@@ -377,31 +393,29 @@ record SettingDefinition(
     return zone;
   }
 
-  private static String dateStyle(String value) {
-    String order = "MDY";
-    for (String part : value.toUpperCase(Locale.ROOT).split(",")) {
-      switch (part.strip()) {
-        case "ISO", "" -> {}
-        case "MDY", "US", "NONEURO" -> order = "MDY";
-        case "DMY", "EURO" -> order = "DMY";
-        case "YMD" -> order = "YMD";
-        default ->
-            throw new SqlException(
-                SqlState.INVALID_PARAMETER_VALUE,
-                "invalid value for parameter \"DateStyle\": \"" + value + "\"",
-                null,
-                "MassifDB writes dates in the ISO style only.");
-      }
+  private String dateStyle(String value, String present) {
+    DateStyle style = DateStyle.DEFAULT.with(present);
+    DateStyle changed = style == null ? null : style.with(value);
+    if (changed == null) {
+      throw invalid(value);
     }
-    return "ISO, " + order;
+    return changed.toString();
   }
 
-  private String isolation(String value) {
-    String level = value.toLowerCase(Locale.ROOT);
-    return switch (level) {
-      case "serializable", "repeatable read", "read committed", "read uncommitted" -> level;
-      default -> throw invalid(value);
-    };
+  private String floatDigits(String value) {
+    long digits = Long.parseLong(integer(value));
+    if (digits < -15 || digits > 3) {
+      throw invalid(value);
+    }
+    return Long.toString(digits);
+  }
+
+  private String oneOf(String value, String... words) {
+    String word = value.toLowerCase(Locale.ROOT);
+    if (!List.of(words).contains(word)) {
+      throw invalid(value);
+    }
+    return word;
   }
 
   private SqlException invalid(String value) {

@@ -17,7 +17,13 @@ final class FunctionCoverageTest {
   /// Reached by syntax: subscripts, fields, SIMILAR.
   private static final Set<String> UNNAMED =
       Set.of(
-          "array_get", "array_set", "array_set_slice", "array_slice", "record_field", "similar_to");
+          "array_get",
+          "array_set",
+          "array_set_slice",
+          "array_slice",
+          "record_field",
+          "record_set",
+          "similar_to");
 
   /// PostgreSQL 15 has no answer.
   private static final Pattern OURS =

@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.catalog;
 
-import io.massifdb.expression.DomainType;
 import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -57,20 +56,18 @@ public final class CatalogTypes {
         return type.type();
       }
       if (type.arrayOid() == oid) {
-        return SqlType.array(type.type());
+        return SqlType.declaredArray(type.type());
       }
     }
     return null;
   }
 
-  /// The elements of an array have the type below their domain: its conditions would be lost.
+  /// An array of arrays is one of more dimensions, whose elements are not those of the domain.
   private static SqlType arrayOf(SqlType element) {
-    DomainType domain = element.domain();
-    if (domain != null && (element.isArray() || domain.notNull() || !domain.checks().isEmpty())) {
+    if (element.isArray()) {
       throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "an array of domain " + domain.name() + " is not supported");
+          SqlState.FEATURE_NOT_SUPPORTED, "an array of domain " + element + " is not supported");
     }
-    return SqlType.array(element);
+    return SqlType.declaredArray(element);
   }
 }

@@ -10,6 +10,7 @@ import io.massifdb.expression.ExpressionCodec;
 import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TypeKind;
+import io.massifdb.expression.UserType;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.io.IOException;
 /// The part of [DescriptorCodec] about types.
 final class TypeCodec {
   private static final String DOMAIN = "DOMAIN";
+  private static final String DOMAIN_ARRAY = "DOMAIN_ARRAY";
   private static final String ROW = "ROW";
 
   private TypeCodec() {}
@@ -49,6 +51,11 @@ final class TypeCodec {
       writeDomain(domain, out);
       return;
     }
+    if (type.user() instanceof UserType.DomainArray(DomainType element)) {
+      text(DOMAIN_ARRAY, out);
+      writeDomain(element, out);
+      return;
+    }
     RowType row = type.row();
     if (row != null) {
       text(ROW, out);
@@ -74,6 +81,9 @@ final class TypeCodec {
     String name = requiredText(in);
     if (name.equals(DOMAIN)) {
       return SqlType.domain(readDomain(in));
+    }
+    if (name.equals(DOMAIN_ARRAY)) {
+      return SqlType.declaredArray(SqlType.domain(readDomain(in)));
     }
     if (name.equals(ROW)) {
       return SqlType.row(readRow(in));

@@ -90,6 +90,11 @@ final class AlterParser {
     List<AlterAction> actions = new ArrayList<>();
     do {
       actions.add(action());
+      // The options of an identity follow each other without commas.
+      while (actions.getLast() instanceof AlterAction.SetIdentity set
+          && (in.word(1, "set") || in.word(1, "restart"))) {
+        actions.add(columnAction(set.column()));
+      }
     } while (in.accept(COMMA));
     return new Statement.Alter(kind, name, ifExists, actions);
   }
@@ -190,7 +195,10 @@ final class AlterParser {
       return new AlterAction.AlterConstraint(constraint, new TableParser(statements).timing());
     }
     in.accept(COLUMN);
-    SqlIdentifier column = in.SimpleIdentifier();
+    return columnAction(in.SimpleIdentifier());
+  }
+
+  private AlterAction columnAction(SqlIdentifier column) throws ParseException {
     SqlToken first = in.next();
     return switch (first.value) {
       case "type" -> setType(column);

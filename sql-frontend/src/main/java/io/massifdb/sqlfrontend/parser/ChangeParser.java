@@ -10,8 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlWith;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /// INSERT, UPDATE and DELETE.
@@ -49,8 +52,17 @@ final class ChangeParser {
       source = in.QueryExpression();
     }
     OnConflict conflict = in.at(ON) ? onConflict(rowName(table, alias)) : null;
+    List<SqlNode> returning = returning();
+    // As the statement's own it runs once, however often it is read.
+    if (with == null
+        && source instanceof SqlWith own
+        && own.body.getKind() != SqlKind.VALUES
+        && SyntaxNodes.isVolatile(own.withList)) {
+      return new Statement.Insert(
+          table, alias, columns, own.body, overriding, conflict, returning, own.withList);
+    }
     return new Statement.Insert(
-        table, alias, columns, source, overriding, conflict, returning(), with);
+        table, alias, columns, source, overriding, conflict, returning, with);
   }
 
   private List<SqlIdentifier> insertColumns() throws ParseException {
@@ -150,12 +162,9 @@ final class ChangeParser {
         continue;
       }
       SqlIdentifier column = in.SimpleIdentifier();
-      if (in.accept(LBRACKET)) {
+      if (in.at(LBRACKET) || in.at(DOT)) {
         assignPart(row, column, assignments, parts);
         continue;
-      }
-      if (in.at(DOT)) {
-        throw in.unsupported("assignment to a field of a column", in.peek(1));
       }
       in.expect(EQ);
       assignments.add(new Assignment(List.of(column), in.Expression()));
@@ -168,20 +177,38 @@ final class ChangeParser {
   private void assignPart(
       String row, SqlIdentifier column, List<Assignment> assignments, Map<String, Integer> parts)
       throws ParseException {
-    Subscripts part = Subscripts.parse(in, column.getParserPosition());
-    in.expect(EQ);
+
     Integer before = parts.get(column.getSimple());
     SqlNode old =
         before == null
             ? new SqlIdentifier(List.of(row, column.getSimple()), column.getParserPosition())
             : assignments.get(before).value();
-    Assignment whole = new Assignment(List.of(column), part.set(old, in.Expression()));
+    Assignment whole = new Assignment(List.of(column), assigned(old, column.getParserPosition()));
     if (before == null) {
       parts.put(column.getSimple(), assignments.size());
       assignments.add(whole);
     } else {
       assignments.set(before, whole);
     }
+  }
+
+  /// The old value with the new one in the place that subscripts and fields lead to.
+  private SqlNode assigned(SqlNode old, SqlParserPos pos) throws ParseException {
+    if (in.accept(LBRACKET)) {
+      Subscripts part = Subscripts.parse(in, pos);
+      return part.set(
+          old, in.at(DOT) ? assigned(TreeCopy.of(part.of(old)), pos) : assigned(old, pos));
+    }
+    if (in.accept(DOT)) {
+      String field = in.Label().getSimple();
+      SqlNode inner = in.at(EQ) ? old : SyntaxNodes.field(TreeCopy.of(old), field, pos);
+      return SyntaxNodes.withField(old, field, assigned(inner, pos), pos);
+    }
+    in.expect(EQ);
+    if (in.at(DEFAULT_)) {
+      throw in.unsupported("DEFAULT for a part of a column", in.peek(1));
+    }
+    return in.Expression();
   }
 
   private List<SqlNode> returning() throws ParseException {

@@ -87,7 +87,7 @@ final class LockingClause {
       case SqlOrderBy order -> mark(order.query, all);
       case SqlWith with -> mark(with.body, all);
       case SqlSelect select -> {
-        refuse(select.isDistinct() || select instanceof DistinctOn, "DISTINCT clause");
+        refuse(select.isDistinct() || DistinctOn.is(select), "DISTINCT clause");
         refuse(select.getGroup() != null, "GROUP BY clause");
         refuse(select.getHaving() != null, "HAVING clause");
         if (select.getFrom() != null) {

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.expression.CaseOperand;
 import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -20,7 +21,9 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -445,7 +448,25 @@ class QueryParser extends MassifGrammar {
 
   @Override
   protected SqlNode cast(SqlNode operand, SqlDataTypeSpec type, SqlParserPos pos) {
+    // The constants of `ARRAY[1, 'NaN']::float8[]` have no type in common but that one.
+    if (operand instanceof SqlCall array
+        && isArrayOfConstants(array)
+        && type.getTypeNameSpec() instanceof TypeNameSpec name
+        && name.type().isArray()) {
+      for (int i = 0; i < array.operandCount(); i++) {
+        SqlType part =
+            array.operand(i) instanceof SqlLiteral ? name.type().elementType() : name.type();
+        array.setOperand(i, cast(array.operand(i), TypeNameSpec.of(part, pos), pos));
+      }
+    }
     return SqlStdOperatorTable.CAST.createCall(pos, operand, type);
+  }
+
+  private static boolean isArrayOfConstants(SqlNode node) {
+    return node instanceof SqlCall array
+        && array.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR
+        && (array.getOperandList().stream().allMatch(SqlLiteral.class::isInstance)
+            || array.getOperandList().stream().allMatch(QueryParser::isArrayOfConstants));
   }
 
   @Override
@@ -491,7 +512,75 @@ class QueryParser extends MassifGrammar {
 
   @Override
   protected SqlNode distinctOn(SqlSelect select, List<SqlNode> keys, Token on) {
-    return new DistinctOn(select, keys, pos(on));
+    return DistinctOn.of(select, keys, pos(on));
+  }
+
+  /// Below WITH: whoever rewrites a SELECT finds its order right above it.
+  @Override
+  protected SqlNode ordered(
+      SqlNode query,
+      SqlNodeList order,
+      @Nullable SqlNode offset,
+      @Nullable SqlNode limit,
+      SqlParserPos pos) {
+    if (query instanceof SqlOrderBy inner) {
+      // `(… LIMIT 1) ORDER BY …`: the parentheses mean nothing.
+      SqlNode both =
+          once(
+              inner.orderList.isEmpty() ? null : inner.orderList,
+              order.isEmpty() ? null : order,
+              "ORDER BY");
+      return ordered(
+          inner.query,
+          both == null ? SqlNodeList.EMPTY : (SqlNodeList) both,
+          once(inner.offset, offset, "OFFSET"),
+          once(inner.fetch, limit, "LIMIT"),
+          pos);
+    }
+    return query instanceof SqlWith with
+        ? new SqlWith(
+            with.getParserPosition(), with.withList, ordered(with.body, order, offset, limit, pos))
+        : new SqlOrderBy(
+            pos,
+            WithTies.count(limit) == null ? query : WithTies.rankable(query, order),
+            order,
+            offset,
+            limit);
+  }
+
+  private static @Nullable SqlNode once(
+      @Nullable SqlNode inner, @Nullable SqlNode outer, String clause) {
+    if (inner != null && outer != null) {
+      throw new SqlException(SqlState.SYNTAX_ERROR, "multiple " + clause + " clauses not allowed");
+    }
+    return inner == null ? outer : inner;
+  }
+
+  @Override
+  protected List<SqlNode> distinctSets(List<SqlNode> elements) {
+    return List.of(GroupingSets.distinct(elements));
+  }
+
+  /// Calcite copies it into each WHEN.
+  @Override
+  protected SqlNode caseOperand(SqlNode operand) {
+    return SyntaxNodes.isVolatile(operand)
+        ? SyntaxNodes.call(CaseOperand.FUNCTION, List.of(operand), operand.getParserPosition())
+        : operand;
+  }
+
+  @Override
+  protected SqlNode normalized(SqlNode operand, boolean negated) {
+    SqlToken first = peek(0);
+    SqlParserPos pos = pos(first);
+    String form = first.is("normalized") ? "nfc" : first.value;
+    if (!first.is("normalized")) {
+      next();
+    }
+    SqlNode test =
+        SyntaxNodes.call(
+            "is_normalized", List.of(operand, SqlLiteral.createCharString(form, pos)), pos);
+    return negated ? SqlStdOperatorTable.NOT.createCall(pos, test) : test;
   }
 
   @Override

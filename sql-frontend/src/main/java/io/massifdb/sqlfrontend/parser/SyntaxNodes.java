@@ -23,6 +23,7 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUnresolvedFunction;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.OperandTypes;
@@ -98,7 +99,7 @@ public final class SyntaxNodes {
     }
   }
 
-  /// `(row).field`, the row being the operand.
+  /// `(row).field`, the row being the operand; with a second one, the row with that value there.
   public static final class FieldOperator extends SqlFunction {
     private final String field;
 
@@ -159,6 +160,10 @@ public final class SyntaxNodes {
 
   public static SqlNode field(SqlNode row, String field, SqlParserPos pos) {
     return new FieldOperator(field).createCall(pos, row);
+  }
+
+  static SqlNode withField(SqlNode row, String field, SqlNode value, SqlParserPos pos) {
+    return new FieldOperator(field).createCall(pos, row, value);
   }
 
   public static SqlNode wholeRow(List<String> names, List<SqlNode> columns, SqlParserPos pos) {
@@ -285,6 +290,12 @@ public final class SyntaxNodes {
         && call.getOperator() instanceof SqlUnresolvedFunction function
         && function.getSqlIdentifier() != null
         && function.getSqlIdentifier().names.getLast().equals(name);
+  }
+
+  /// Whether it calls a function that gives something else each time.
+  public static boolean isVolatile(SqlNode tree) {
+    return SqlUtil.containsCall(
+        tree, call -> FunctionLibrary.isVolatile(call.getOperator().getName()));
   }
 
   /// The name that the column of a function in FROM gets from the table's alias, if it has only one

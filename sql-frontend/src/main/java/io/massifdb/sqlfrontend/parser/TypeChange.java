@@ -62,6 +62,29 @@ public sealed interface TypeChange {
     }
   }
 
+  /// ALTER TYPE ... ADD, DROP, ALTER and RENAME ATTRIBUTE.
+  record AlterFields(SqlIdentifier name, List<FieldChange> changes) implements TypeChange {
+    @Override
+    public String tag() {
+      return "ALTER TYPE";
+    }
+  }
+
+  record RenameDomainCheck(SqlIdentifier name, String constraint, String newName)
+      implements TypeChange {
+    @Override
+    public String tag() {
+      return "ALTER DOMAIN";
+    }
+  }
+
+  record ValidateDomainCheck(SqlIdentifier name, String constraint) implements TypeChange {
+    @Override
+    public String tag() {
+      return "ALTER DOMAIN";
+    }
+  }
+
   record Rename(SqlIdentifier name, boolean domain, String newName) implements TypeChange {
     @Override
     public String tag() {

@@ -102,6 +102,14 @@ final class TypeParser {
 
   Statement alterType() throws ParseException {
     SqlIdentifier name = statements.name();
+    if (in.word(2, "attribute")) {
+      List<FieldChange> changes = new ArrayList<>();
+      do {
+        changes.add(fieldChange());
+        statements.cascade();
+      } while (in.accept(COMMA));
+      return new Statement.DefineType(new TypeChange.AlterFields(name, changes));
+    }
     SqlToken word = in.next();
     TypeChange change =
         switch (word.value) {
@@ -112,9 +120,7 @@ final class TypeParser {
               in.expect(TO);
               yield new TypeChange.RenameLabel(name, label, statements.string());
             }
-            if (in.word(1, "attribute")) {
-              throw in.unsupported("ALTER TYPE RENAME ATTRIBUTE", word);
-            }
+
             in.expect(TO);
             yield new TypeChange.Rename(name, false, statements.word());
           }
@@ -125,10 +131,29 @@ final class TypeParser {
     return new Statement.DefineType(change);
   }
 
+  private FieldChange fieldChange() throws ParseException {
+    SqlToken verb = in.next();
+    in.expect("attribute");
+    boolean ifExists = verb.is("drop") && statements.ifExists();
+    String field = in.SimpleIdentifier().getSimple();
+    return switch (verb.value) {
+      case "add" -> new FieldChange.Add(field, TypeNames.read(in).type());
+      case "drop" -> new FieldChange.Drop(field, ifExists);
+      case "alter" -> {
+        in.accept("set", "data");
+        in.expect("type");
+        yield new FieldChange.SetType(field, TypeNames.read(in).type());
+      }
+      case "rename" -> {
+        in.expect(TO);
+        yield new FieldChange.Rename(field, statements.word());
+      }
+      default -> throw in.syntaxError(verb);
+    };
+  }
+
   private TypeChange addLabel(SqlIdentifier name) {
-    if (in.word(1, "attribute")) {
-      throw in.unsupported("ALTER TYPE ADD ATTRIBUTE", in.peek(1));
-    }
+
     in.expect("value");
     boolean ifNotExists = statements.ifNotExists();
     String label = statements.string();
@@ -153,8 +178,11 @@ final class TypeParser {
     TypeChange change =
         switch (word.value) {
           case "rename" -> {
+            String constraint = in.accept(CONSTRAINT) ? statements.word() : null;
             in.expect(TO);
-            yield new TypeChange.Rename(name, true, statements.word());
+            yield constraint == null
+                ? new TypeChange.Rename(name, true, statements.word())
+                : new TypeChange.RenameDomainCheck(name, constraint, statements.word());
           }
           case "owner" -> setOwner(name, true);
           case "add" -> {
@@ -168,7 +196,10 @@ final class TypeParser {
           }
           case "set" -> setInDomain(name);
           case "drop" -> dropFromDomain(name);
-          case "validate" -> throw in.unsupported("ALTER DOMAIN VALIDATE CONSTRAINT", word);
+          case "validate" -> {
+            in.expect(CONSTRAINT);
+            yield new TypeChange.ValidateDomainCheck(name, statements.word());
+          }
           default -> throw in.syntaxError(word);
         };
     return new Statement.DefineType(change);

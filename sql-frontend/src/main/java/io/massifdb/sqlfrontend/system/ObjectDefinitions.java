@@ -219,8 +219,9 @@ final class ObjectDefinitions {
 
   /// A type's name; that of a user's type with its schema, unless the search path has it.
   String typeName(SqlType type) {
-    SqlType element = type.isArray() ? type.elementType() : type;
-    String brackets = type.isArray() ? "[]" : "";
+    boolean array = type.isArray() && type.domain() == null;
+    SqlType element = array ? type.elementWithDomain() : type;
+    String brackets = array ? "[]" : "";
     return database.types().stream()
         .filter(found -> found.id() == element.catalogOid())
         .findFirst()

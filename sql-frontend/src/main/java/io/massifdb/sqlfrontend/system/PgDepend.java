@@ -46,7 +46,7 @@ final class PgDepend extends ListedTable {
   }
 
   private static void addPart(RowSet rows, TypeDescriptor type, SqlType part) {
-    SqlType own = part.user() == null && part.isArray() ? part.elementType() : part;
+    SqlType own = part.domain() == null && part.isArray() ? part.elementWithDomain() : part;
     if (own.user() != null) {
       rows.add()
           .set("classid", TYPE_CATALOG)

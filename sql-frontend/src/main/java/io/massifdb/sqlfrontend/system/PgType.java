@@ -74,7 +74,7 @@ final class PgType extends ListedTable {
         .set("typreceive", DOMAIN_RECV)
         .set("typsend", base(domain, "typsend"))
         .set("typnotnull", domain.notNull())
-        .set("typbasetype", domain.base().oid())
+        .set("typbasetype", domain.base().catalogOid())
         .set("typtypmod", domain.base().typmod())
         .set("typdefault", domain.defaultSql());
   }

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
+import io.massifdb.expression.DomainType;
 import io.massifdb.expression.Quoting;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -20,6 +21,8 @@ final class RegisteredNames {
   private static final Pattern TYPE_NAME =
       Pattern.compile(
           "(?<name>.*?)\\s*(\\([0-9, ]*\\))?(?<rest>[^()\\[]*)(?<array>(\\s*\\[[0-9]*\\])*)");
+
+  private static final FixedTable COLLATIONS = new FixedTable("pg_collation");
 
   private final DatabaseView database;
   private final ObjectDefinitions definitions;
@@ -47,6 +50,12 @@ final class RegisteredNames {
       }
       case REGPROC -> function(name);
       case REGPROCEDURE -> procedure(name);
+      case REGOPER -> operator(name, null);
+      case REGOPERATOR -> {
+        List<@Nullable Long> operands = arguments(name);
+        yield operator(name.substring(0, name.indexOf('(')), operands);
+      }
+      case REGCOLLATION -> collation(parts(name));
       default -> throw new AssertionError(kind + " has no names");
     };
   }
@@ -69,6 +78,18 @@ final class RegisteredNames {
           database.catalog().role(oid).map(role -> Quoting.identifier(role.name())).orElse(null);
       case REGPROC -> functionName(oid);
       case REGPROCEDURE -> procedureName(oid);
+      case REGOPER, REGOPERATOR ->
+          FunctionCatalog.operators().stream()
+              .filter(operator -> operator.oid() == oid)
+              .map(operator -> operatorName(operator, kind == TypeKind.REGOPERATOR))
+              .findFirst()
+              .orElse(null);
+      case REGCOLLATION ->
+          COLLATIONS.content().stream()
+              .filter(row -> Long.valueOf(oid).equals(row.getFirst()))
+              .map(row -> Quoting.identifier(String.valueOf(row.get(1))))
+              .findFirst()
+              .orElse(null);
       default -> throw new AssertionError(kind + " has no names");
     };
   }
@@ -133,7 +154,9 @@ final class RegisteredNames {
     if (matcher.group("array").isBlank()) {
       return (long) type.catalogOid();
     }
-    return type.arrayOid() == 0 ? null : (Long) (long) type.arrayOid();
+    DomainType domain = type.domain();
+    long array = domain == null ? type.arrayOid() : domain.arrayOid();
+    return array == 0 ? null : (Long) array;
   }
 
   private static @Nullable SqlType qualifiedType(String name) {
@@ -156,7 +179,7 @@ final class RegisteredNames {
 
   private static @Nullable Long function(String name) {
     List<String> parts = parts(name);
-    if (parts.size() > 1 && !parts.getFirst().equals(SystemSchemas.PG_CATALOG)) {
+    if (!isSystem(parts)) {
       return null;
     }
     List<Long> oids =
@@ -172,6 +195,57 @@ final class RegisteredNames {
   }
 
   private @Nullable Long procedure(String signature) {
+    List<@Nullable Long> arguments = arguments(signature);
+    List<String> name = parts(signature.substring(0, signature.indexOf('(')));
+    return FunctionCatalog.named(name.getLast()).stream()
+        .filter(entry -> isSystem(name) && entry.arguments().equals(arguments))
+        .map(FunctionCatalog.Entry::oid)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static boolean isSystem(List<String> name) {
+    return name.size() == 1 || name.getFirst().equals(SystemSchemas.PG_CATALOG);
+  }
+
+  /// @param operands null for any
+  private static @Nullable Long operator(String name, @Nullable List<@Nullable Long> operands) {
+    String symbol = name.strip().replace(SystemSchemas.PG_CATALOG + ".", "");
+    List<Long> oids =
+        FunctionCatalog.operators().stream()
+            .filter(it -> it.name().equals(symbol))
+            .filter(it -> operands == null || operands.equals(List.of(it.left(), it.right())))
+            .map(FunctionCatalog.OperatorEntry::oid)
+            .toList();
+    if (oids.size() > 1) {
+      throw new SqlException(SqlState.AMBIGUOUS_FUNCTION, "more than one operator named " + name);
+    }
+    return oids.isEmpty() ? null : oids.getFirst();
+  }
+
+  private String operatorName(FunctionCatalog.OperatorEntry operator, boolean withOperands) {
+    if (withOperands) {
+      String left = operator.left() == 0 ? "NONE" : typeName(operator.left());
+      return operator.name() + "(" + left + "," + typeName(operator.right()) + ")";
+    }
+    long namesakes =
+        FunctionCatalog.operators().stream()
+            .filter(it -> it.name().equals(operator.name()))
+            .count();
+    return (namesakes > 1 ? SystemSchemas.PG_CATALOG + "." : "") + operator.name();
+  }
+
+  private static @Nullable Long collation(List<String> name) {
+    for (List<@Nullable Object> row : COLLATIONS.content()) {
+      if (isSystem(name) && name.getLast().equals(row.get(1))) {
+        return (Long) row.getFirst();
+      }
+    }
+    return null;
+  }
+
+  /// The types between the parentheses of a signature; 0 for NONE.
+  private List<@Nullable Long> arguments(String signature) {
     int open = signature.indexOf('(');
     int close = signature.lastIndexOf(')');
     if (open < 0) {
@@ -180,20 +254,10 @@ final class RegisteredNames {
     if (close < open) {
       throw new SqlException(SqlState.INVALID_TEXT_REPRESENTATION, "expected a right parenthesis");
     }
-    String list = signature.substring(open + 1, close).strip();
-    List<@Nullable Long> arguments = list.isEmpty() ? List.of() : arguments(list);
-    List<String> name = parts(signature.substring(0, open));
-    return FunctionCatalog.named(name.getLast()).stream()
-        .filter(entry -> entry.arguments().equals(arguments))
-        .map(FunctionCatalog.Entry::oid)
-        .findFirst()
-        .orElse(null);
-  }
-
-  private List<@Nullable Long> arguments(String list) {
+    String list = signature.substring(open + 1, close);
     List<@Nullable Long> types = new ArrayList<>();
-    for (String part : list.split(",", -1)) {
-      types.add(type(part));
+    for (String part : list.isBlank() ? new String[0] : list.split(",", -1)) {
+      types.add(part.strip().equalsIgnoreCase("none") ? (Long) 0L : type(part));
     }
     return types;
   }

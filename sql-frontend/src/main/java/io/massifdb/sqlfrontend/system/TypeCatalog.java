@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
+import io.massifdb.expression.DomainType;
 import io.massifdb.expression.Quoting;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TypeKind;
@@ -40,7 +41,7 @@ final class TypeCatalog {
   private TypeCatalog() {}
 
   static PgType of(SqlType type) {
-    UserType user = (type.element() == null ? type : type.element()).user();
+    UserType user = (type.user() != null || !type.isArray() ? type : type.elementType()).user();
     if (user != null) {
       return user(type, user);
     }
@@ -53,9 +54,10 @@ final class TypeCatalog {
 
   /// A domain is as the type below, but for its name.
   private static PgType user(SqlType type, UserType user) {
-    String name = Quoting.parseIdentifier(user.name()).getLast();
-    if (type.isArray()) {
-      return new PgType(type.oid(), "_" + name, -1, false, "i", "x", 0, "A");
+    UserType named = user instanceof UserType.DomainArray(DomainType element) ? element : user;
+    String name = Quoting.parseIdentifier(named.name()).getLast();
+    if (type.isArray() && type.domain() == null) {
+      return new PgType(type.catalogOid(), "_" + name, -1, false, "i", "x", 0, "A");
     }
     if (type.row() != null && type.domain() == null) {
       return new PgType(type.oid(), name, -1, false, "d", "x", 0, "C");

@@ -301,7 +301,7 @@ final class CallTyping {
     Meaning meaning =
         name.equals("nullif") && types.size() == 2
             ? nullIf(call, types)
-            : RowTyping.withFields(resolved(call, name, types), name);
+            : RowTyping.withFields(resolved(call, name, withSubscripts(name, types)), name);
     Function function = meaning.function();
     if (function != null && function.kind() == Function.Kind.SET_RETURNING) {
       throw Errors.at(
@@ -310,6 +310,23 @@ final class CallTyping {
           call);
     }
     return meaning;
+  }
+
+  /// Any number may be the subscript of an array.
+  private static List<SqlType> withSubscripts(String function, List<SqlType> types) {
+    int first =
+        switch (function) {
+          case "array_get", "array_slice" -> 1;
+          case "array_set", "array_set_slice" -> 2;
+          default -> types.size();
+        };
+    List<SqlType> taken = new ArrayList<>(types);
+    for (int i = first; i < types.size(); i++) {
+      if (types.getFirst().isArray() && types.get(i).kind().category() == 'N') {
+        taken.set(i, SqlType.INT4);
+      }
+    }
+    return taken;
   }
 
   /// NULLIF compares its operands by `=` and has the type that this takes on the left.

@@ -9,6 +9,7 @@ import io.massifdb.sqlfrontend.validate.CallTyping.Meaning;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexLiteral;
@@ -122,7 +123,9 @@ final class Convertlets implements SqlRexConvertletTable {
     if (operator instanceof SyntaxNodes.FieldOperator && function != null) {
       RexNode index = builder.makeExactLiteral(BigDecimal.valueOf(RowTyping.index(call, operands)));
       return builder.makeCall(
-          type, new ResolvedOperator(function), List.of(operands.getFirst(), index));
+          type,
+          new ResolvedOperator(function),
+          Stream.concat(operands.stream(), Stream.of(index)).toList());
     }
     return switch (operator.getKind()) {
       case CAST -> explicitCast(builder, operands.getFirst(), type);

@@ -6,7 +6,6 @@ import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOrderBy;
-import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +32,7 @@ final class CountQueries {
   }
 
   static SqlNode rewrite(SqlOrderBy order) {
-    if (order.query instanceof SqlWith with) {
-      return QueryTrees.with(
-          with.withList,
-          rewrite(new SqlOrderBy(POS, with.body, order.orderList, order.offset, order.fetch)));
-    }
+
     List<SqlNode> counts = new ArrayList<>();
     SqlNode query =
         new SqlOrderBy(

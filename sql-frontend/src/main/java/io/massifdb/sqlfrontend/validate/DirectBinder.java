@@ -138,7 +138,7 @@ final class DirectBinder {
   NamedRows query(SqlNode query, boolean top) {
     SqlOrderBy order = query instanceof SqlOrderBy given ? given : null;
     SqlNode body = order == null ? query : order.query;
-    if (body instanceof SqlSelect select && !(select instanceof DistinctOn)) {
+    if (body instanceof SqlSelect select && !DistinctOn.is(select)) {
       return new DirectSelect(this, select, from(select.getFrom())).rows(order, top);
     }
     NotPlain.unless(order == null && body.isA(SqlKind.SET_QUERY));

@@ -34,7 +34,7 @@ final class EqualNames {
 
   /// Lets the ORDER BY of a query find its columns.
   static void sorted(SqlOrderBy order) {
-    SqlNode query = order.query instanceof SqlWith with ? with.body : order.query;
+    SqlNode query = order.query;
     if (query instanceof SqlSelect select) {
       sortByFirst(select, order.orderList);
     } else if (query.isA(SqlKind.SET_QUERY)) {
@@ -145,7 +145,7 @@ final class EqualNames {
     return item.getKind() == SqlKind.AS ? ((SqlCall) item).operand(0) : item;
   }
 
-  private static @Nullable String name(SqlNode item) {
+  static @Nullable String name(SqlNode item) {
     if (item.getKind() == SqlKind.AS) {
       return ColumnNames.shown(((SqlIdentifier) ((SqlCall) item).operand(1)).getSimple());
     }

@@ -1,12 +1,16 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.expression.FunctionLibrary;
 import io.massifdb.expression.SqlType;
+import io.massifdb.expression.TypeKind;
 import io.massifdb.sqlfrontend.system.SystemTable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
@@ -18,6 +22,7 @@ import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.validate.SqlValidatorUtil;
+import org.apache.calcite.util.Litmus;
 import org.jspecify.annotations.Nullable;
 
 /// The names of the columns that queries and items of FROM have, before anything is validated. Null
@@ -35,12 +40,32 @@ final class FromColumns {
   /// The columns of the queries of WITH, null for unknown ones.
   private final Map<String, @Nullable List<Column>> queries = new HashMap<>();
 
-  FromColumns(ValidationContext context) {
+  /// Whether the alias of a function is taken to name all its columns, which it mostly does.
+  private final boolean guesses;
+
+  FromColumns(ValidationContext context, boolean guesses) {
     this.context = context;
+    this.guesses = guesses;
   }
 
-  void add(SqlWith with) {
-    with.withList.forEach(item -> add((SqlWithItem) item));
+  /// Does something while the queries of a WITH hide what has their names.
+  ///
+  /// @param each what to do with a query before its columns are noted; it sees those before it
+  <T extends @Nullable Object> T within(
+      SqlWith with, Consumer<SqlWithItem> each, Supplier<T> body) {
+    Map<String, @Nullable List<Column>> around = new HashMap<>(queries);
+    for (SqlNode node : with.withList) {
+      SqlWithItem item = (SqlWithItem) node;
+      if (item.recursive.booleanValue()) {
+        add(item);
+      }
+      each.accept(item);
+      add(item);
+    }
+    T result = body.get();
+    queries.clear();
+    queries.putAll(around);
+    return result;
   }
 
   void add(SqlWithItem item) {
@@ -65,11 +90,58 @@ final class FromColumns {
   @Nullable List<Column> of(SqlNode item) {
     return switch (item) {
       case SqlIdentifier name -> ofRelation(name);
+      case SqlCall call when call.getKind() == SqlKind.AS && mayHaveOtherColumns(call) -> null;
       case SqlCall call when call.getKind() == SqlKind.AS -> renamed(call);
       case SqlCall call when call.getKind() == SqlKind.LATERAL -> of(call.operand(0));
       case SqlCall call when call.isA(SqlKind.QUERY) -> ofQuery(call);
       default -> null;
     };
+  }
+
+  /// A function that returns rows has more columns than its alias names. `unnest` does so only for
+  /// arrays of rows.
+  private boolean mayHaveOtherColumns(SqlCall alias) {
+    SqlNode item = alias.operand(0);
+    if (item.getKind() != SqlKind.LATERAL
+        || !(((SqlCall) item).operand(0) instanceof SqlCall table)
+        || table.getKind() != SqlKind.COLLECTION_TABLE) {
+      return false;
+    }
+    boolean listed =
+        alias.operandCount() > 2 && !alias.operand(2).equalsDeep(alias.operand(1), Litmus.IGNORE);
+    String name = CallTyping.functionName(table.operand(0));
+    List<TypeKind> results =
+        FunctionLibrary.functions(name.substring(name.lastIndexOf('.') + 1)).stream()
+            .map(function -> function.result().kind())
+            .toList();
+    return guesses
+        ? !listed && results.stream().allMatch(TypeKind.RECORD::equals)
+        : results.contains(TypeKind.RECORD) || results.contains(TypeKind.ANYELEMENT);
+  }
+
+  /// Whether an item of FROM is known to have the column.
+  boolean has(SqlNode item, String column) {
+    List<Column> columns = of(item);
+    return columns != null && columns.stream().anyMatch(it -> it.name().equals(column));
+  }
+
+  /// The item of FROM of which the name is a column or the whole row; null when none is known to
+  /// be.
+  @Nullable SqlNode home(SqlIdentifier name, @Nullable SqlNode from) {
+    String table = name.names.get(Math.max(0, name.names.size() - 2));
+    for (SqlNode item : from == null ? List.<SqlNode>of() : items(from)) {
+      if (table.equals(alias(item)) || (name.isSimple() && has(item, name.getSimple()))) {
+        return item;
+      }
+    }
+    return null;
+  }
+
+  /// As [#home], but an item whose columns are unknown may have any.
+  boolean mayHave(SqlIdentifier name, @Nullable SqlNode from) {
+    return from != null
+        && (home(name, from) != null
+            || (name.isSimple() && items(from).stream().anyMatch(it -> of(it) == null)));
   }
 
   private @Nullable List<Column> renamed(SqlCall alias) {
@@ -119,10 +191,8 @@ final class FromColumns {
   private @Nullable List<Column> ofQuery(SqlNode query) {
     return switch (query) {
       case SqlOrderBy order -> ofQuery(order.query);
-      case SqlWith with -> {
-        add(with);
-        yield ofQuery(with.body);
-      }
+      case SqlWith with ->
+          this.<@Nullable List<Column>>within(with, _ -> {}, () -> ofQuery(with.body));
       case SqlSelect select -> ofSelect(select);
       case SqlCall call when call.getKind() == SqlKind.VALUES -> {
         List<Column> names = new ArrayList<>();
@@ -140,7 +210,9 @@ final class FromColumns {
     List<Column> names = new ArrayList<>();
     for (SqlNode item : select.getSelectList()) {
       if (item instanceof SqlIdentifier star && star.isStar()) {
-        List<Column> all = ofStar(star, select.getFrom());
+        SqlNode from = select.getFrom();
+        List<Column> all =
+            from != null && !guesses && UsingJoins.mergesAny(from) ? null : ofStar(star, from);
         if (all == null) {
           return null;
         }
@@ -177,7 +249,7 @@ final class FromColumns {
   }
 
   /// What is joined, from the left to the right.
-  private static List<SqlNode> items(SqlNode from) {
+  static List<SqlNode> items(SqlNode from) {
     if (!(from instanceof SqlJoin join)) {
       return List.of(from);
     }

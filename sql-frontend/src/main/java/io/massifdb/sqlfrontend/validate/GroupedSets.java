@@ -59,7 +59,7 @@ final class GroupedSets extends SqlShuttle {
   }
 
   /// The keys, with items in place of their numbers: the inner query has others.
-  private static @Nullable SqlNodeList group(SqlSelect select) {
+  static @Nullable SqlNodeList group(SqlSelect select) {
     SqlNodeList group = select.getGroup();
     if (group == null) {
       return null;

@@ -15,21 +15,23 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.apache.calcite.sql.SqlBasicCall;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /// Binds INSERT: a query with one column for each column that is written. Values of VALUES are
 /// converted where they stand, so that strings take the column's type; a query's columns are
-/// converted in its own select list if it has one, else around it.
+/// converted around it.
 final class InsertBinder {
   private static final String SOURCE = "?source?";
 
@@ -113,32 +115,38 @@ final class InsertBinder {
     if (source.getKind() == SqlKind.VALUES) {
       return values((SqlCall) source, named, written);
     }
-    SqlNodeList items = source instanceof SqlSelect select ? select.getSelectList() : null;
-    boolean plain =
-        items != null
-            && items.stream().noneMatch(InsertBinder::isStar)
-            && !((SqlSelect) source).isDistinct();
-    if (plain && items != null) {
-      checkCount(items.size(), named, items.get(Math.min(named.size(), items.size() - 1)));
-      SqlNodeList converted = new SqlNodeList(items.getParserPosition());
-      for (int i = 0; i < items.size(); i++) {
-        converted.add(converted(items.get(i), named.get(i), i));
-      }
-      ((SqlSelect) source).setSelectList(converted);
-    }
+    typeConstants(source, named);
     return around(source, named, written);
+  }
+
+  /// What has no type of its own takes that of its column. All else is converted around the query:
+  /// within, it would be grouped and ordered as converted.
+  private static void typeConstants(SqlNode query, List<ColumnDescriptor> named) {
+    switch (query) {
+      case SqlWith with -> typeConstants(with.body, named);
+      case SqlOrderBy order -> typeConstants(order.query, named);
+      case SqlSelect select when !select.isDistinct() -> {
+        SqlNodeList items = select.getSelectList();
+        for (int i = 0; i < Math.min(items.size(), named.size()) && !isStar(items.get(i)); i++) {
+          if (items.get(i) instanceof SqlCall item
+              && item.getKind() == SqlKind.AS
+              && hasNoType(item.operand(0))) {
+            item.setOperand(0, QueryTrees.assigned(item.operand(0), named.get(i)));
+          }
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private static boolean hasNoType(SqlNode value) {
+    return CallTyping.isUntyped(value)
+        || value instanceof SqlDynamicParam
+        || value.getKind() == SqlKind.ROW;
   }
 
   private static boolean isStar(SqlNode item) {
     return item instanceof SqlIdentifier identifier && identifier.isStar();
-  }
-
-  private static SqlNode converted(SqlNode item, ColumnDescriptor column, int i) {
-    if (item.getKind() == SqlKind.AS) {
-      SqlBasicCall as = (SqlBasicCall) item;
-      return QueryTrees.named(QueryTrees.assigned(as.operand(0), column), "c" + i);
-    }
-    return QueryTrees.named(QueryTrees.assigned(item, column), "c" + i);
   }
 
   /// SELECT with conversions and defaults around any query.
@@ -161,8 +169,9 @@ final class InsertBinder {
   private int width(SqlNode source, List<ColumnDescriptor> named) {
     if (source instanceof SqlSelect select
         && select.getSelectList().stream().noneMatch(InsertBinder::isStar)) {
-      checkCount(select.getSelectList().size(), named, source);
-      return select.getSelectList().size();
+      SqlNodeList items = select.getSelectList();
+      checkCount(items.size(), named, items.get(Math.min(named.size(), items.size() - 1)));
+      return items.size();
     }
     SqlNode copy = TreeCopy.of(QueryTrees.with(insert.with(), source));
     int width =
@@ -295,7 +304,7 @@ final class InsertBinder {
       String condition = index.predicateSql();
       boolean applies =
           condition == null
-              || (predicate != null && normal(condition).equals(normal(predicate.sql())));
+              || (predicate != null && SameExpressions.implies(predicate.sql(), condition));
       if (index.unique() && applies && key.equals(wanted)) {
         return index;
       }
@@ -312,31 +321,11 @@ final class InsertBinder {
       if (column.hidden()
           && column.isGenerated()
           && expression != null
-          && normal(expression).equals(normal(sql))) {
+          && SameExpressions.are(expression, sql)) {
         return column.id();
       }
     }
     return 0;
-  }
-
-  /// Expressions are the same when they are written alike but for spaces and case, except in
-  /// quotes.
-  private static String normal(String sql) {
-    StringBuilder normal = new StringBuilder();
-    char quote = 0;
-    for (int i = 0; i < sql.length(); i++) {
-      char c = sql.charAt(i);
-      if (quote != 0) {
-        normal.append(c);
-        quote = c == quote ? 0 : quote;
-      } else if (c == '\'' || c == '"') {
-        normal.append(c);
-        quote = c;
-      } else if (!Character.isWhitespace(c)) {
-        normal.append(Character.toLowerCase(c));
-      }
-    }
-    return normal.toString();
   }
 
   private ConflictUpdate update(

@@ -12,6 +12,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
@@ -26,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 record JoinedColumns(
     List<SqlNode> items, List<StoredRows> tables, List<ValidatedQuery.Column> origins) {
   private static final String PREFIX = "joined.";
+
+  /// Stands for the table of the columns that JOIN USING merges.
+  private static final String MERGED = "?merged?";
+
   private static final JoinedColumns NONE = new JoinedColumns(List.of(), List.of(), List.of());
 
   static JoinedColumns of(
@@ -61,9 +66,11 @@ record JoinedColumns(
     }
     Map<String, List<Integer>> byAlias = new LinkedHashMap<>();
     for (int i = 0; i < select.getSelectList().size(); i++) {
-      if (select.getSelectList().get(i) instanceof SqlIdentifier id && id.names.size() > 1) {
-        byAlias.computeIfAbsent(id.names.get(id.names.size() - 2), _ -> new ArrayList<>()).add(i);
-      }
+      String alias =
+          select.getSelectList().get(i) instanceof SqlIdentifier id && id.names.size() > 1
+              ? id.names.get(id.names.size() - 2)
+              : MERGED;
+      byAlias.computeIfAbsent(alias, _ -> new ArrayList<>()).add(i);
     }
     List<SqlNode> items = new ArrayList<>();
     List<StoredRows> tables = new ArrayList<>();
@@ -72,10 +79,8 @@ record JoinedColumns(
       for (int ordinal : ordinals) {
         ValidatedQuery.Column column = query.columns().get(ordinal);
         columns.add(column);
-        SqlIdentifier found = (SqlIdentifier) select.getSelectList().get(ordinal);
-        items.add(
-            QueryTrees.named(
-                new SqlIdentifier(found.names, SqlParserPos.ZERO), "?joined?" + items.size()));
+        SqlNode value = TreeCopy.of(SqlUtil.stripAs(select.getSelectList().get(ordinal)));
+        items.add(QueryTrees.named(value, "?joined?" + items.size()));
       }
       tables.add(StoredRows.of(PREFIX + alias, columns));
     });

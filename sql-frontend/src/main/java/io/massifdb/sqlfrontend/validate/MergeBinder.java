@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement;
@@ -19,6 +21,7 @@ import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -146,7 +149,7 @@ final class MergeBinder {
           otherwise = number(actionOf(i));
           break;
         }
-        whens.add(TreeCopy.of(condition));
+        whens.add(matched ? TreeCopy.of(condition) : ofSource(TreeCopy.of(condition)));
         thens.add(number(actionOf(i)));
       }
     }
@@ -207,7 +210,40 @@ final class MergeBinder {
             null,
             List.of(),
             null);
-    return new InsertBinder(statement, context, parameters).row(insert.values());
+    return new InsertBinder(statement, context, parameters)
+        .row(insert.values().stream().map(this::ofSource).toList());
+  }
+
+  /// WHEN NOT MATCHED has no row of the target: its names are those of the source.
+  private SqlNode ofSource(SqlNode expression) {
+    FromColumns names = new FromColumns(context, false);
+    if (merge.with() != null) {
+      merge.with().forEach(item -> names.add((SqlWithItem) item));
+    }
+    return new FreeNames(names, name -> ofSource(name, names)).in(expression);
+  }
+
+  private SqlNode ofSource(SqlIdentifier name, FromColumns names) {
+    SqlNode home = names.home(name, merge.source());
+    String source = home == null ? null : FromColumns.alias(home);
+    boolean ofTarget = name.isSimple() && table.column(name.getSimple()).isPresent();
+    if (ofTarget && source != null && !source.equals(name.getSimple())) {
+      return new SqlIdentifier(List.of(source, name.getSimple()), name.getParserPosition());
+    }
+    if (name.names.size() == 2 && name.names.getFirst().equals(alias.getSimple())) {
+      throw Errors.at(
+          new SqlException(
+              SqlState.UNDEFINED_TABLE,
+              "invalid reference to FROM-clause entry for table \"" + alias.getSimple() + "\""),
+          name);
+    }
+    if (ofTarget && !names.mayHave(name, merge.source())) {
+      throw Errors.at(
+          new SqlException(
+              SqlState.UNDEFINED_COLUMN, "column \"" + name.getSimple() + "\" does not exist"),
+          name);
+    }
+    return name;
   }
 
   // ---- the changes

@@ -5,7 +5,9 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.parser.TreeCopy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -38,12 +40,49 @@ import org.jspecify.annotations.Nullable;
 record NumberedRows(
     List<SqlNode> partition, SqlOperator numbering, UnaryOperator<SqlNode> condition) {
   private static final String TABLE = "?numbered?";
+  private static final String BELOW = "?unnumbered?";
   private static final String NUMBER = QueryValidator.HIDDEN + "number";
   private static final SqlParserPos POS = SqlParserPos.ZERO;
 
   /// @param order the ORDER BY around the query, null if there is none
   /// @param fetch how many of the chosen rows are wanted, null for all
   SqlNode rewrite(SqlSelect query, @Nullable SqlOrderBy order, @Nullable SqlNode fetch) {
+    SqlNodeList keys = new SqlNodeList(order == null ? List.of() : order.orderList, POS);
+    keys.addAll(partition);
+    boolean late =
+        Stream.of(query.getSelectList(), keys)
+            .anyMatch(
+                part -> SetCalls.areIn(part) || JoinConditions.has(part, Set.of(SqlKind.OVER)));
+    return late ? above(query, order, fetch) : numbered(query, order, fetch);
+  }
+
+  /// Windows and sets come before the numbers: the query gets its keys as hidden results, and a
+  /// query over it is numbered.
+  private SqlNode above(SqlSelect query, @Nullable SqlOrderBy order, @Nullable SqlNode fetch) {
+    List<SqlNode> originals = List.copyOf(query.getSelectList());
+    SqlNodeList items = new SqlNodeList(originals, POS);
+    UnaryOperator<SqlNode> column =
+        key -> {
+          String name = QueryValidator.HIDDEN + "key" + items.size();
+          items.add(QueryTrees.named(TreeCopy.of(resolve(bare(key), originals)), name));
+          return wrapped(key, new SqlIdentifier(List.of(BELOW, name), POS));
+        };
+    List<SqlNode> keys = partition.stream().map(column).toList();
+    List<SqlNode> sorting =
+        order == null ? List.of() : order.orderList.stream().map(column).toList();
+    query.setSelectList(items);
+    query.setQualify(null);
+    SqlSelect over =
+        QueryTrees.select(List.of(SqlIdentifier.star(POS)), QueryTrees.named(query, BELOW), null);
+    SqlOrderBy sorted =
+        order == null
+            ? null
+            : new SqlOrderBy(
+                order.getParserPosition(), over, new SqlNodeList(sorting, POS), order.offset, null);
+    return new NumberedRows(keys, numbering, condition).numbered(over, sorted, fetch);
+  }
+
+  private SqlNode numbered(SqlSelect query, @Nullable SqlOrderBy order, @Nullable SqlNode fetch) {
     List<SqlNode> items = new ArrayList<>(query.getSelectList().getList());
     List<SqlNode> originals = List.copyOf(items);
     List<SqlNode> sorting = new ArrayList<>();
@@ -110,7 +149,7 @@ record NumberedRows(
     };
   }
 
-  private static SqlNode bare(SqlNode order) {
+  static SqlNode bare(SqlNode order) {
     return isDirection(order) ? bare(((SqlCall) order).operand(0)) : order;
   }
 
@@ -124,7 +163,7 @@ record NumberedRows(
   }
 
   /// A number or the name of a column of the result stands for that column's expression.
-  private static SqlNode resolve(SqlNode key, List<SqlNode> items) {
+  static SqlNode resolve(SqlNode key, List<SqlNode> items) {
     if (key instanceof SqlNumericLiteral number && number.isInteger()) {
       int place = number.intValue(true);
       if (items.stream().anyMatch(it -> it instanceof SqlIdentifier name && name.isStar())) {

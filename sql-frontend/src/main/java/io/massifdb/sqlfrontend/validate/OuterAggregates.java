@@ -12,7 +12,8 @@ import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /// In `SELECT (SELECT sum(t.x)) FROM t` the sum belongs to the outer query, whose columns alone it
-/// names. Calcite would compute it in the inner one; no answer is better than that one.
+/// names. Where [HoistedAggregates] could not tell, Calcite would compute it in the inner one; no
+/// answer is better than that one.
 final class OuterAggregates extends SqlBasicVisitor<@Nullable Void> {
   private final Predicate<SqlIdentifier> isOuter;
   private int outerColumns;

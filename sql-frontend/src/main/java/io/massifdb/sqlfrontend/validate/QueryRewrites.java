@@ -50,7 +50,7 @@ final class QueryRewrites extends SqlShuttle {
           SqlStdOperatorTable.IS_NOT_UNKNOWN);
 
   /// Place of that operand.
-  private static final int JOIN_CONDITION = 5;
+  static final int JOIN_CONDITION = 5;
 
   private final Parameters parameters;
   private final ValidationContext context;
@@ -68,7 +68,10 @@ final class QueryRewrites extends SqlShuttle {
   }
 
   static SqlNode prepare(SqlNode query, Parameters parameters, ValidationContext context) {
+    WrittenStars.rewrite(query, context);
     UsingJoins.rewrite(query, context);
+    GroupNames.rewrite(query, context);
+    HoistedAggregates.rewrite(query, context);
     SqlNode prepared = query.accept(new QueryRewrites(query, parameters, context));
     if (prepared == null) {
       throw new AssertionError("rewriting a query gave nothing");
@@ -106,11 +109,17 @@ final class QueryRewrites extends SqlShuttle {
     if (call instanceof SqlOrderBy order && CountQueries.areIn(order)) {
       return CountQueries.rewrite(order).accept(this);
     }
+    if (ArrayQueries.applies(call)) {
+      return ArrayQueries.overSelect(call).accept(this);
+    }
     if (CorrelatedValues.applies(call)) {
       return CorrelatedValues.asUnion(call).accept(this);
     }
     if (HypotheticalSets.applies(call)) {
       return HypotheticalSets.asCounts(call).accept(this);
+    }
+    if (call instanceof SqlWith with) {
+      StatementSteps.refuseRepeated(with);
     }
     if (call instanceof SqlWithItem item && item.recursive.booleanValue()) {
       RecursionRules.check(item);
@@ -121,10 +130,10 @@ final class QueryRewrites extends SqlShuttle {
     SqlNode ties = call instanceof SqlOrderBy order ? WithTies.count(order.fetch) : null;
     if (ties != null) {
       present = (SqlCall) TiesRewrite.rewrite((SqlOrderBy) call, ties);
-    } else if (call instanceof SqlOrderBy order && order.query instanceof DistinctOn distinct) {
-      present = (SqlCall) DistinctOnRewrite.rewrite(distinct, order);
-    } else if (call instanceof DistinctOn distinct) {
-      present = (SqlCall) DistinctOnRewrite.rewrite(distinct, null);
+    } else if (call instanceof SqlOrderBy order && DistinctOn.is(order.query)) {
+      present = (SqlCall) DistinctOnRewrite.rewrite((SqlSelect) order.query, order);
+    } else if (DistinctOn.is(call)) {
+      present = (SqlCall) DistinctOnRewrite.rewrite((SqlSelect) call, null);
     }
     if (call instanceof SqlOrderBy order) {
       EqualNames.sorted(order);

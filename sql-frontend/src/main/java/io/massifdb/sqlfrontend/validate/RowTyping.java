@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.expression.Casts;
 import io.massifdb.expression.FunctionLibrary;
 import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlException;
@@ -65,10 +66,30 @@ final class RowTyping {
               "column \"" + field.field() + "\" not found in data type " + row.name()),
           call);
     }
+    if (types.size() == 2) {
+      return withField(row, row.fields().get(index), call, types.getLast());
+    }
     return new Meaning(
         types,
         row.fields().get(index).type(),
         FunctionLibrary.resolveOrThrow("record_field", List.of(SqlType.RECORD, SqlType.INT4))
+            .function());
+  }
+
+  private static Meaning withField(RowType row, RowType.Field field, SqlCall call, SqlType value) {
+    if (!Casts.isAssignable(value, field.type())) {
+      throw Errors.at(
+          new SqlException(
+              SqlState.DATATYPE_MISMATCH,
+              "subfield \"%s\" is of type %s but expression is of type %s"
+                  .formatted(field.name(), field.type().displayName(), value.displayName())),
+          call);
+    }
+    SqlType given = value.equals(SqlType.UNKNOWN) ? field.type().asRead() : value;
+    return new Meaning(
+        List.of(SqlType.row(row), given),
+        SqlType.row(row),
+        FunctionLibrary.resolveOrThrow("record_set", List.of(SqlType.RECORD, given, SqlType.INT4))
             .function());
   }
 

@@ -66,7 +66,7 @@ record SimpleView(
 
   private static boolean isPlain(SqlSelect select) {
     return !select.isDistinct()
-        && !(select instanceof DistinctOn)
+        && !DistinctOn.is(select)
         && !SetCalls.isGrouped(select)
         && !SetCalls.areIn(select.getSelectList())
         && select.getWindowList().isEmpty()

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.validate;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.Quoting;
+import io.massifdb.sqlfrontend.parser.ColumnNames;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,10 @@ public final class StarColumns {
     List<ValidatedQuery.Column> wanted = validated.columns();
     validated.tree().accept(new Items(found::noteColumn));
     String written = found.written();
+    if (written.contains(ColumnNames.marked("", 1))
+        || written.contains(ColumnNames.marked("", 2))) {
+      return query;
+    }
     return Validator.validate(QueryTrees.ofView(written), context).columns().equals(wanted)
         ? written
         : query;

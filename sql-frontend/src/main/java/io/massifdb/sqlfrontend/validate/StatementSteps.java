@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.FunctionLibrary;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
@@ -8,20 +7,23 @@ import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.ChangeNode;
 import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.parser.Statement.Change;
+import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import io.massifdb.sqlfrontend.parser.TreeCopy;
 import io.massifdb.sqlfrontend.validate.BoundStatement.Outcome;
 import io.massifdb.sqlfrontend.validate.BoundStatement.RowExpressions;
 import io.massifdb.sqlfrontend.validate.BoundStatement.Step;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /// Binds statements that need several steps ([BoundStatement.WithSteps]). Each INSERT, UPDATE or
@@ -54,10 +56,7 @@ final class StatementSteps {
     if (item.query instanceof ChangeNode change) {
       return change.statement();
     }
-    boolean isVolatile =
-        !item.recursive.booleanValue()
-            && SqlUtil.containsCall(
-                item.query, call -> FunctionLibrary.isVolatile(call.getOperator().getName()));
+    boolean isVolatile = !item.recursive.booleanValue() && SyntaxNodes.isVolatile(item.query);
     return isVolatile ? new Statement.Query(item.query) : null;
   }
 
@@ -142,10 +141,7 @@ final class StatementSteps {
     return switch (statement) {
       case Change change -> change.with();
       case Statement.Merge merge -> merge.with();
-      case Statement.Query query -> {
-        SqlNode node = query.node() instanceof SqlOrderBy order ? order.query : query.node();
-        yield node instanceof SqlWith with ? with.withList : null;
-      }
+      case Statement.Query(SqlWith with) -> with.withList;
       default -> null;
     };
   }
@@ -157,22 +153,10 @@ final class StatementSteps {
       case Statement.Merge it ->
           new Statement.Merge(
               it.table(), it.alias(), it.source(), it.condition(), it.clauses(), with);
-      case Statement.Query it -> new Statement.Query(replaced(it.node(), with));
+      case Statement.Query(SqlNode query) ->
+          new Statement.Query(
+              QueryTrees.with(with, query instanceof SqlWith old ? old.body : query));
       default -> throw new AssertionError("no statement with WITH: " + statement.getClass());
-    };
-  }
-
-  private static SqlNode replaced(SqlNode query, @Nullable SqlNodeList with) {
-    return switch (query) {
-      case SqlOrderBy order ->
-          new SqlOrderBy(
-              order.getParserPosition(),
-              replaced(order.query, with),
-              order.orderList,
-              order.offset,
-              order.fetch);
-      case SqlWith old -> QueryTrees.with(with, old.body);
-      default -> QueryTrees.with(with, query);
     };
   }
 
@@ -219,5 +203,41 @@ final class StatementSteps {
             SqlState.FEATURE_NOT_SUPPORTED,
             "WITH clause containing a data-modifying statement must be at the top level"),
         node);
+  }
+
+  /// A WITH that is left in a tree is computed wherever it is read, and each reader would get other
+  /// rows of a volatile query.
+  static void refuseRepeated(SqlWith with) {
+    for (SqlNode node : with.withList) {
+      SqlWithItem item = (SqlWithItem) node;
+      if (stepOf(item) instanceof Statement.Query && readers(item.name, with) > 1) {
+        throw Errors.at(
+            new SqlException(
+                SqlState.FEATURE_NOT_SUPPORTED,
+                "a volatile query of WITH can be read more than once only at the top level"),
+            item.name);
+      }
+    }
+  }
+
+  private static int readers(SqlIdentifier query, SqlNode tree) {
+    int[] count = {0};
+    tree.accept(
+        new SqlBasicVisitor<@Nullable Void>() {
+          @Override
+          public @Nullable Void visit(SqlCall call) {
+            if (call instanceof SqlSelect select && select.getFrom() != null) {
+              for (SqlNode item : FromColumns.items(select.getFrom())) {
+                count[0] +=
+                    SqlUtil.stripAs(item) instanceof SqlIdentifier name
+                            && name.names.equals(query.names)
+                        ? 1
+                        : 0;
+              }
+            }
+            return super.visit(call);
+          }
+        });
+    return count[0];
   }
 }

@@ -1,8 +1,5 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.parser.DistinctOn;
 import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOrderBy;
@@ -17,15 +14,7 @@ final class TiesRewrite {
   private TiesRewrite() {}
 
   static SqlNode rewrite(SqlOrderBy order, SqlNode count) {
-    if (!(order.query instanceof SqlSelect select)
-        || select.isDistinct()
-        || select instanceof DistinctOn) {
-      throw Errors.at(
-          new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED,
-              "WITH TIES is not supported for DISTINCT and set operations"),
-          order);
-    }
+
     SqlNode last =
         order.offset == null
             ? count
@@ -35,6 +24,6 @@ final class TiesRewrite {
             List.of(),
             SqlStdOperatorTable.RANK,
             number -> SqlStdOperatorTable.LESS_THAN_OR_EQUAL.createCall(POS, number, last));
-    return chosen.rewrite(select, order, null);
+    return chosen.rewrite((SqlSelect) order.query, order, null);
   }
 }

@@ -11,22 +11,16 @@ import java.util.Map;
 import java.util.Objects;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUtil;
-import org.apache.calcite.sql.SqlWith;
-import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
-import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
 
 /// JOIN … USING and NATURAL JOIN as joins with ON. Calcite knows the columns that they merge in a
@@ -34,17 +28,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A merged column is that of the left side, of the right one for RIGHT, and the first of both that
 /// is not NULL for FULL. `*` shows merged columns first.
-final class UsingJoins extends SqlBasicVisitor<@Nullable Void> {
+final class UsingJoins extends SelectRewrite {
   /// A column as `*` shows it.
   private record Shown(String name, @Nullable SqlType type, SqlNode value, boolean merged) {}
 
   /// A part of FROM.
   private record Part(SqlNode tree, List<Shown> columns) {}
 
-  private final FromColumns names;
-
   private UsingJoins(ValidationContext context) {
-    this.names = new FromColumns(context);
+    super(new FromColumns(context, true));
   }
 
   static void rewrite(SqlNode query, ValidationContext context) {
@@ -57,39 +49,8 @@ final class UsingJoins extends SqlBasicVisitor<@Nullable Void> {
     return join.isNatural() || join.getConditionType() == JoinConditionType.USING;
   }
 
-  /// From the inside to the outside, so that the columns of sub-queries are known.
   @Override
-  public @Nullable Void visit(SqlCall call) {
-    if (call instanceof SqlWith with) {
-      for (SqlNode node : with.withList) {
-        SqlWithItem item = (SqlWithItem) node;
-        if (item.recursive.booleanValue()) {
-          names.add(item);
-        }
-        item.query.accept(this);
-        names.add(item);
-      }
-      return with.body.accept(this);
-    }
-    if (call instanceof SqlOrderBy order && order.query instanceof SqlSelect select) {
-      order.orderList.accept(this);
-      super.visit(select);
-      rewrite(select, order.orderList);
-      return null;
-    }
-    super.visit(call);
-    if (call instanceof SqlSelect select) {
-      rewrite(select, SqlNodeList.EMPTY);
-    } else if (call.getKind() == SqlKind.AS && call.operand(0) instanceof SqlJoin join) {
-      SqlSelect all =
-          QueryTrees.select(List.of(SqlIdentifier.star(join.getParserPosition())), join, null);
-      call.setOperand(0, all);
-      rewrite(all, SqlNodeList.EMPTY);
-    }
-    return null;
-  }
-
-  private void rewrite(SqlSelect select, SqlNodeList order) {
+  void rewrite(SqlSelect select, SqlNodeList order) {
     SqlNode from = select.getFrom();
     if (from == null || !mergesAny(from)) {
       return;
@@ -99,18 +60,18 @@ final class UsingJoins extends SqlBasicVisitor<@Nullable Void> {
       return;
     }
     select.setFrom(whole.tree());
-    Replacement replacement = new Replacement(merged(whole.columns()));
-    sort(select, order, replacement);
-    select.setSelectList(items(select.getSelectList(), whole.columns(), replacement));
-    select.setWhere(replacement.in(select.getWhere()));
-    select.setHaving(replacement.in(select.getHaving()));
+    select.setSelectList(items(select.getSelectList(), whole.columns()));
+    FreeNames replacement = replacement(whole.columns());
+    replacement.results(select, order);
+    if (select.getWhere() != null) {
+      select.setWhere(replacement.in(select.getWhere()));
+    }
     if (select.getGroup() != null) {
       select.setGroupBy((SqlNodeList) replacement.in(select.getGroup()));
     }
-    replacement.in(select.getWindowList());
   }
 
-  private static boolean mergesAny(SqlNode from) {
+  static boolean mergesAny(SqlNode from) {
     return from instanceof SqlJoin join
         && (merges(join) || mergesAny(join.getLeft()) || mergesAny(join.getRight()));
   }
@@ -120,13 +81,14 @@ final class UsingJoins extends SqlBasicVisitor<@Nullable Void> {
   private @Nullable Part part(SqlNode from) {
     if (from instanceof SqlJoin join) {
       Part left = part(join.getLeft());
+      if (left != null && SqlUtil.stripAs(join.getRight()).getKind() == SqlKind.LATERAL) {
+        replacement(left.columns()).in(join.getRight());
+      }
       Part right = part(join.getRight());
       return left == null || right == null ? null : joined(join, left, right);
     }
     String alias = FromColumns.alias(from);
-    if (from.getKind() == SqlKind.AS) {
-      EqualNames.distinguish(((SqlCall) from).operand(0));
-    }
+
     List<FromColumns.Column> columns = alias == null ? null : names.of(from);
     if (alias == null || columns == null) {
       return null;
@@ -163,7 +125,7 @@ final class UsingJoins extends SqlBasicVisitor<@Nullable Void> {
     } else if (condition != null) {
       List<Shown> all = new ArrayList<>(rest);
       all.addAll(rightRest);
-      condition = new Replacement(merged(all)).in(condition);
+      condition = replacement(all).in(condition);
     }
     merged.addAll(rest);
     merged.addAll(rightRest);
@@ -228,8 +190,8 @@ final class UsingJoins extends SqlBasicVisitor<@Nullable Void> {
 
   // ---- names
 
-  /// What the names of merged columns stand for, as long as no other column has them.
-  private static Map<String, SqlNode> merged(List<Shown> columns) {
+  /// Of the names of merged columns by what they stand for, as long as no other column has them.
+  private FreeNames replacement(List<Shown> columns) {
     Map<String, SqlNode> merged = new LinkedHashMap<>();
     for (Shown column : columns) {
       long count = columns.stream().filter(it -> it.name().equals(column.name())).count();
@@ -237,10 +199,15 @@ final class UsingJoins extends SqlBasicVisitor<@Nullable Void> {
         merged.put(column.name(), column.value());
       }
     }
-    return merged;
+    return new FreeNames(
+        names,
+        name -> {
+          SqlNode value = name.isSimple() ? merged.get(name.getSimple()) : null;
+          return value == null ? name : TreeCopy.of(value);
+        });
   }
 
-  private static SqlNodeList items(SqlNodeList list, List<Shown> all, Replacement replacement) {
+  private static SqlNodeList items(SqlNodeList list, List<Shown> all) {
     List<SqlNode> items = new ArrayList<>();
     for (SqlNode item : list) {
       if (item instanceof SqlIdentifier name && name.isStar() && name.names.size() == 1) {
@@ -249,87 +216,10 @@ final class UsingJoins extends SqlBasicVisitor<@Nullable Void> {
           items.add(
               value instanceof SqlIdentifier ? value : QueryTrees.named(value, column.name()));
         }
-      } else if (item instanceof SqlIdentifier name && !name.isStar()) {
-        SqlNode value = replacement.in(name);
-        items.add(
-            value instanceof SqlIdentifier
-                ? value
-                : QueryTrees.named(Objects.requireNonNull(value), name.getSimple()));
       } else {
-        items.add(Objects.requireNonNull(replacement.in(item)));
+        items.add(item);
       }
     }
     return new SqlNodeList(items, list.getParserPosition());
-  }
-
-  /// The name alone is that of a column of the result, if there is one.
-  private static void sort(SqlSelect select, SqlNodeList order, Replacement replacement) {
-    boolean all =
-        select.getSelectList().stream()
-            .anyMatch(it -> it instanceof SqlIdentifier id && id.isStar());
-    for (int i = 0; i < order.size(); i++) {
-      SqlNode key = order.get(i);
-      boolean result =
-          key instanceof SqlIdentifier name && name.isSimple() && (all || isResult(select, name));
-      if (!result) {
-        order.set(i, replacement.in(key));
-      }
-    }
-  }
-
-  private static boolean isResult(SqlSelect select, SqlIdentifier name) {
-    return select.getSelectList().stream()
-        .anyMatch(item -> {
-          SqlNode shown = item.getKind() == SqlKind.AS ? ((SqlCall) item).operand(1) : item;
-          return shown instanceof SqlIdentifier id && id.names.getLast().equals(name.getSimple());
-        });
-  }
-
-  /// Puts columns of tables in the place of merged ones, outside of sub-queries that have such a
-  /// column of their own.
-  private final class Replacement extends SqlShuttle {
-    private final Map<String, SqlNode> values;
-
-    Replacement(Map<String, SqlNode> values) {
-      this.values = values;
-    }
-
-    @Nullable SqlNode in(@Nullable SqlNode node) {
-      return node == null || values.isEmpty() ? node : node.accept(this);
-    }
-
-    @Override
-    public @Nullable SqlNode visit(SqlIdentifier name) {
-      SqlNode value = name.isSimple() ? values.get(name.getSimple()) : null;
-      return value == null ? name : TreeCopy.of(value);
-    }
-
-    @Override
-    public @Nullable SqlNode visit(SqlCall call) {
-      if (call.getKind() == SqlKind.AS) {
-        // Behind the operand stand names: of the relation or column, and of its columns.
-        List<@Nullable SqlNode> operands = new ArrayList<>(call.getOperandList());
-        operands.set(0, in(call.operand(0)));
-        return call.getOperator().createCall(call.getParserPosition(), operands);
-      }
-      return call instanceof SqlSelect select ? inside(select) : super.visit(call);
-    }
-
-    /// A sub-query that has no such column itself reads the outer one.
-    private @Nullable SqlNode inside(SqlSelect select) {
-      Map<String, SqlNode> outer = new LinkedHashMap<>(values);
-      if (select.getFrom() != null) {
-        List<FromColumns.Column> own = names.ofAll(select.getFrom());
-        if (own == null) {
-          return select;
-        }
-        own.forEach(column -> outer.remove(column.name()));
-      }
-      return outer.isEmpty() ? select : new Replacement(outer).whole(select);
-    }
-
-    private @Nullable SqlNode whole(SqlSelect select) {
-      return super.visit(select);
-    }
   }
 }

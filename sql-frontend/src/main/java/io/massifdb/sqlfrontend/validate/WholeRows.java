@@ -20,6 +20,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUtil;
+import org.apache.calcite.sql.SqlWindow;
 import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -141,8 +142,12 @@ final class WholeRows extends SqlShuttle {
       return call;
     }
     if (call.getKind() == SqlKind.AS || call.getKind() == SqlKind.OVER) {
-      // What follows is a name, or a window, which has names.
+      // What follows is a name, or a window, which has names beside its keys.
       ((SqlBasicCall) call).setOperand(0, changed(call.operand(0)));
+      if (call.operand(1) instanceof SqlWindow window) {
+        changeAll(window.getPartitionList());
+        changeAll(window.getOrderList());
+      }
       return call;
     }
     SqlNode visited = super.visit(call.getKind() == SqlKind.ROW ? withoutStars(call) : call);
