@@ -15,7 +15,7 @@ public final class MemoryPool {
   ///
   /// @param small for a query that needs little: those have a quarter more among them
   boolean tryReserve(long bytes, boolean small) {
-    if (usedBytes.addAndGet(bytes) <= limitBytes + (small ? limitBytes / 4 : 0)) {
+    if (usedBytes.addAndGet(bytes) - (small ? limitBytes / 4 : 0) <= limitBytes) {
       return true;
     }
     usedBytes.addAndGet(-bytes);
