@@ -11,6 +11,7 @@ import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.Expression.Or;
 import io.massifdb.expression.Function;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.ArrayList;
@@ -80,7 +81,7 @@ final class ConstantFolder {
       return node;
     }
     try {
-      return new Constant(Evaluator.evaluateConstant(node, EvaluationContext.NONE), node.type());
+      return new Constant(Evaluator.evaluateConstant(node, new Impatient()), node.type());
     } catch (SqlException _) {
       return node;
     }
@@ -103,5 +104,20 @@ final class ConstantFolder {
       case 1 -> kept.getFirst();
       default -> neutral ? new And(kept) : new Or(kept);
     };
+  }
+
+  /// Planning cannot be cancelled: what asks again and again whether it is, such as a regular
+  /// expression that backtracks, is left to the execution.
+  private static final class Impatient implements EvaluationContext {
+    private static final int CHECKS_MAX = 64;
+
+    private int checks;
+
+    @Override
+    public void checkCancelled() {
+      if (++checks > CHECKS_MAX) {
+        throw new SqlException(SqlState.QUERY_CANCELED, "too slow to be computed in a plan");
+      }
+    }
   }
 }

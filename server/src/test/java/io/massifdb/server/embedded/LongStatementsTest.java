@@ -47,6 +47,7 @@ class LongStatementsTest {
         "WITH RECURSIVE r (i) AS (SELECT 1 UNION ALL SELECT i FROM r) SELECT count(*) FROM r",
         "SELECT count(*) FROM t WHERE md5(repeat(id::text, 50000)) = ''",
         "SELECT count(*) FROM generate_series(1, 9999) i WHERE md5(repeat(i::text, 900000)) = ''",
+        "SELECT repeat('a', 60) ~ '(.*a){30}b'",
         "SELECT count(*) FROM t WHERE repeat('a', 60 + n) ~ '(.*a){30}b'",
         "SELECT count(*) FROM generate_series(60, 61) i WHERE repeat('a', i) ~ '(.*a){30}b'"
       })

@@ -57,21 +57,21 @@ final class SpecialCalls {
   }
 
   private static SqlNode position(QueryParser in, SqlParserPos pos) throws ParseException {
-    SqlNode part = in.AdditiveExpression();
+    SqlNode part = in.OperatorExpression();
     in.expect(MassifGrammarConstants.IN);
-    SqlNode whole = in.AdditiveExpression();
+    SqlNode whole = in.OperatorExpression();
     return SyntaxNodes.call("position", List.of(whole, part), pos);
   }
 
   private static SqlNode substring(QueryParser in, SqlParserPos pos) throws ParseException {
     List<SqlNode> arguments = new ArrayList<>();
-    arguments.add(in.AdditiveExpression());
+    arguments.add(in.OperatorExpression());
     if (in.accept(MassifGrammarConstants.COMMA)) {
       arguments.addAll(in.ExpressionList());
       return SyntaxNodes.call("substring", arguments, pos);
     }
     if (in.accept(MassifGrammarConstants.SIMILAR)) {
-      arguments.add(in.AdditiveExpression());
+      arguments.add(in.OperatorExpression());
       in.expect("escape");
       arguments.add(in.Expression());
       return SyntaxNodes.call("substring", arguments, pos);
