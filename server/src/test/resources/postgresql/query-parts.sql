@@ -107,5 +107,6 @@ SELECT * FROM drawn;
 SELECT * FROM (WITH r AS (SELECT random() AS v) SELECT x.v = y.v FROM r x, r y) q;
 SELECT (ARRAY['a', 'b'])[ceil(random() * 0 + 1.5)], (ARRAY[1, 2, 3])[count(*):2.2] FROM u WHERE id = 1;
 SELECT sum(id) OVER (ORDER BY id ROWS BETWEEN 9223372036854775807 PRECEDING AND 9223372036854775807 FOLLOWING) FROM u;
+-- section: operators within position and substring
 SELECT position('a' || 'b' IN 'c' || 'ab'), substring('ab' || 'cd' FROM 2 FOR 2), substring('{"k": "abc"}'::jsonb ->> 'k', 1, 2);
 SELECT substring('foo' || 'bar' SIMILAR '%#"o_b' || '#"%' ESCAPE '#'), trim(BOTH 'x' || 'y' FROM 'xya' || 'x'), overlay('ab' || 'c' PLACING 'x' || 'y' FROM 2);
