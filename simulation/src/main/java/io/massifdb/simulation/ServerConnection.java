@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.session.Session;
+import io.massifdb.sqlfrontend.protocol.Authentication;
 import io.massifdb.sqlfrontend.protocol.ConnectionHost;
 import io.massifdb.sqlfrontend.protocol.FrontendDecoder;
 import io.massifdb.sqlfrontend.protocol.MessageWriter;
@@ -76,13 +77,15 @@ final class ServerConnection implements ConnectionHost {
   }
 
   @Override
-  public SessionPort open(Map<String, String> parameters, MessageWriter writer) {
+  public SessionPort open(
+      Map<String, String> parameters, Authentication authentication, MessageWriter writer) {
     Node running = node.get();
     if (running == null) {
       throw new SqlException(
           SqlState.CANNOT_CONNECT_NOW, "the cluster is not initialised or still starting");
     }
-    return new Session(running.services(), writer, processId, random.nextInt(1 << 30), parameters);
+    return new Session(
+        running.services(), writer, processId, random.nextInt(1 << 30), parameters, authentication);
   }
 
   @Override

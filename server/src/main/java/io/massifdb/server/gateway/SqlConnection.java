@@ -8,6 +8,7 @@ import io.massifdb.server.rpc.SocketOutput;
 import io.massifdb.server.session.Session;
 import io.massifdb.server.session.SqlServices;
 import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
+import io.massifdb.sqlfrontend.protocol.Authentication;
 import io.massifdb.sqlfrontend.protocol.ConnectionHost;
 import io.massifdb.sqlfrontend.protocol.FrontendDecoder;
 import io.massifdb.sqlfrontend.protocol.MessageWriter;
@@ -349,11 +350,13 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   }
 
   @Override
-  public SessionPort open(Map<String, String> parameters, MessageWriter writer) {
+  public SessionPort open(
+      Map<String, String> parameters, Authentication authentication, MessageWriter writer) {
     LocalBackends backends = services().backends().local();
     int secretKey = ByteBuffer.wrap(random(Integer.BYTES)).getInt();
     Session opened =
-        new Session(services(), writer, backends.newProcessId(), secretKey, parameters);
+        new Session(
+            services(), writer, backends.newProcessId(), secretKey, parameters, authentication);
     session = opened;
     opened.onNotifications(this::notificationsCame);
     backends.add(new ConnectedBackend(opened, channel.remoteAddress(), this::shutDown));

@@ -136,6 +136,7 @@ final class SchemaRunner {
   private void define(Statement statement, String sql) {
     transaction.open().beginStatement();
     CatalogSnapshot before = transaction.catalogForChange();
+    session.sessionUser().requireRole(before);
     SchemaContext context = context(before);
     SchemaChange change = SchemaStatements.withDefaultGrants(change(statement, context), context);
     if (statement instanceof Statement.Drop drop && drop.kind() == Statement.ObjectKind.DATABASE) {

@@ -17,6 +17,7 @@ import io.massifdb.sqlfrontend.parser.FingerprintLexer;
 import io.massifdb.sqlfrontend.parser.ParsedStatement;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.parser.Statement;
+import io.massifdb.sqlfrontend.protocol.Authentication;
 import io.massifdb.sqlfrontend.protocol.FrontendMessage;
 import io.massifdb.sqlfrontend.protocol.MessageWriter;
 import io.massifdb.sqlfrontend.protocol.SessionPort;
@@ -79,19 +80,22 @@ public final class Session implements SessionPort {
 
   /**
    * @param parameters {@code user}, {@code database} and settings of the start-up message
-   * @throws SqlException 3D000 when there is no such database
+   * @throws SqlException 28000 when the authenticated role is gone, 3D000 when there is no such
+   *     database
    */
   public Session(
       SqlServices services,
       MessageWriter writer,
       int processId,
       int secretKey,
-      Map<String, String> parameters) {
+      Map<String, String> parameters,
+      Authentication authentication) {
     this.services = services;
     this.writer = writer;
     this.processId = processId;
     this.secretKey = secretKey;
     this.login = parameters.getOrDefault("user", "massif");
+    Login identity = Login.of(login, authentication, services.catalog().latest());
     String database = parameters.getOrDefault("database", login);
     this.databaseId =
         services
@@ -103,7 +107,7 @@ public final class Session implements SessionPort {
                     SqlState.INVALID_CATALOG_NAME, "database \"" + database + "\" does not exist"))
             .id();
     this.settings = new SessionSettings();
-    settings.fix("is_superuser", isSuperuser(login) ? "on" : "off");
+    settings.fix("is_superuser", identity.superuser() ? "on" : "off");
     SessionStart start =
         new SessionStart(
             settings,
@@ -114,12 +118,7 @@ public final class Session implements SessionPort {
     settings.onChange(this::settingChanged);
     this.transaction =
         new SessionTransaction(services.transactions(), services.catalog(), settings);
-    this.user =
-        new SessionUser(
-            login,
-            services.catalog().latest().role(login).isEmpty(),
-            settings,
-            this::catalogOfRights);
+    this.user = new SessionUser(identity, settings, this::catalogOfRights);
     requireConnect(database);
     start.role(user);
     this.searchPath = new SearchPath(transaction, databaseId, settings, user);
@@ -168,10 +167,6 @@ public final class Session implements SessionPort {
           "User does not have CONNECT privilege.",
           null);
     }
-  }
-
-  private boolean isSuperuser(String login) {
-    return services.catalog().latest().role(login).map(it -> it.superuser()).orElse(true);
   }
 
   // ---- facts

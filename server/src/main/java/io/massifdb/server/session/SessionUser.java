@@ -21,19 +21,15 @@ final class SessionUser {
   static final String NONE = "none";
 
   private final String login;
-  private final boolean withoutRole;
+  private final Login identity;
   private final SessionSettings settings;
   private final Supplier<CatalogSnapshot> catalog;
   private @Nullable Rights rights;
   private @Nullable CatalogSnapshot rightsCatalog;
 
-  SessionUser(
-      String login,
-      boolean withoutRole,
-      SessionSettings settings,
-      Supplier<CatalogSnapshot> catalog) {
-    this.login = login;
-    this.withoutRole = withoutRole;
+  SessionUser(Login identity, SessionSettings settings, Supplier<CatalogSnapshot> catalog) {
+    this.login = identity.name();
+    this.identity = identity;
     this.settings = settings;
     this.catalog = catalog;
     settings.fix(SESSION, login);
@@ -56,7 +52,7 @@ final class SessionUser {
   }
 
   private boolean isTrusted(String user) {
-    return withoutRole && user.equals(login);
+    return identity.trusted() && user.equals(login);
   }
 
   /** What the current user may do. */
@@ -65,6 +61,7 @@ final class SessionUser {
     CatalogSnapshot now = catalog.get();
     Rights known = rights;
     if (known == null || rightsCatalog != now || !known.user().equals(current())) {
+      identity.requireNoNamesake(now);
       known = Rights.of(now, current(), isTrusted());
       rights = known;
       rightsCatalog = now;
@@ -73,7 +70,22 @@ final class SessionUser {
   }
 
   private Rights rightsOf(String user) {
-    return Rights.of(catalog.get(), user, isTrusted(user));
+    CatalogSnapshot now = catalog.get();
+    identity.requireNoNamesake(now);
+    return Rights.of(now, user, isTrusted(user));
+  }
+
+  /**
+   * Refuses DDL by a session whose role was dropped: it would create objects whose owner has no
+   * role, and a view of such an owner may read every table.
+   */
+  void requireRole(CatalogSnapshot changed) {
+    identity.requireNoNamesake(changed);
+    if (!isTrusted() && changed.role(current()).isEmpty()) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: role \"" + current() + "\" no longer exists");
+    }
   }
 
   /** SET ROLE; null for its default. */

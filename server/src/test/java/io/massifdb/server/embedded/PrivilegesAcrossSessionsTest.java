@@ -4,11 +4,19 @@ import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.server.session.Session;
+import io.massifdb.server.session.SqlServices;
+import io.massifdb.sqlfrontend.protocol.Authentication;
+import io.massifdb.sqlfrontend.protocol.MessageWriter;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -126,7 +134,59 @@ class PrivilegesAcrossSessionsTest {
       assertDenied(() -> count(gone, "SELECT id FROM kept"));
       assertDenied(() -> run(gone, "SET SESSION AUTHORIZATION massif"));
       assertDenied(() -> run(gone, "DROP TABLE kept"));
+      assertDenied(() -> run(gone, "CREATE TEMP VIEW borrowed AS SELECT * FROM kept"));
+      run(owner, "CREATE ROLE soon_gone SUPERUSER");
+      assertDenied(() -> count(gone, "SELECT id FROM kept"));
+      assertDenied(() -> run(gone, "SET SESSION AUTHORIZATION massif"));
     }
+  }
+
+  @Test
+  void aViewCannotBeGivenToARoleWithMoreRights() throws SQLException {
+    try (Connection owner = connect(0, "massif");
+        Connection clerk = makeAndConnect(owner, "clerk")) {
+      run(owner, "CREATE ROLE payroll", "CREATE TABLE salary (amount int)");
+      run(owner, "ALTER TABLE salary OWNER TO payroll");
+      run(clerk, "CREATE TEMP VIEW v AS SELECT * FROM salary", "GRANT ALL ON v TO PUBLIC");
+      assertDenied(() -> run(clerk, "REASSIGN OWNED BY clerk TO payroll"));
+      assertDenied(() -> run(clerk, "ALTER VIEW v OWNER TO payroll"));
+      assertDenied(() -> count(clerk, "SELECT * FROM v"));
+      run(owner, "GRANT payroll TO clerk");
+      run(clerk, "REASSIGN OWNED BY clerk TO payroll");
+      assertThat(count(clerk, "SELECT * FROM v")).isZero();
+    }
+  }
+
+  @Test
+  void aRoleThatChangesDuringThePasswordExchangeIsNotLetIn() throws SQLException {
+    try (Connection owner = connect(0, "massif")) {
+      for (String change :
+          List.of(
+              "DROP ROLE racer",
+              "DROP ROLE racer; CREATE ROLE racer LOGIN SUPERUSER PASSWORD 'x'",
+              "ALTER ROLE racer NOLOGIN",
+              "ALTER ROLE racer PASSWORD 'y'")) {
+        run(owner, "DROP ROLE IF EXISTS racer", "CREATE ROLE racer LOGIN PASSWORD 'x'");
+        SqlServices services = CLUSTER.running().nodes().getFirst().node().services();
+        Authentication proof =
+            new Authentication.Password(
+                services.catalog().latest().role("racer").orElseThrow().scramVerifier());
+        open(services, proof).close();
+        run(owner, change);
+        assertThatThrownBy(() -> open(services, proof))
+            .as(change)
+            .isInstanceOfSatisfying(
+                SqlException.class,
+                error ->
+                    assertThat(error.state())
+                        .isEqualTo(SqlState.INVALID_AUTHORIZATION_SPECIFICATION));
+      }
+    }
+  }
+
+  private static Session open(SqlServices services, Authentication proof) {
+    Map<String, String> parameters = Map.of("user", "racer", "database", "massif");
+    return new Session(services, new MessageWriter((_, _) -> {}), 1, 1, parameters, proof);
   }
 
   @Test

@@ -27,7 +27,8 @@ public interface ConnectionHost {
    *     settings
    * @throws io.massifdb.expression.SqlException 3D000 unknown database, 53300, 57P03 ...
    */
-  SessionPort open(Map<String, String> parameters, MessageWriter writer);
+  SessionPort open(
+      Map<String, String> parameters, Authentication authentication, MessageWriter writer);
 
   /** Asks another connection's statement to end; silently ignored when the key does not fit. */
   void cancel(int processId, int secretKey);

@@ -38,6 +38,10 @@ public final class PgConnection {
   private State state = State.STARTUP;
   private Map<String, String> parameters = Map.of();
   private @Nullable ScramExchange exchange;
+
+  /** The stored verifier that the exchange checks against; empty for an unknown user. */
+  private String storedVerifier = "";
+
   private @Nullable Round round;
 
   /** Whether the COPY FROM STDIN under way was begun by an Execute, so that Sync ends it. */
@@ -182,7 +186,7 @@ public final class PgConnection {
       writer.negotiateProtocolVersion(unknown);
     }
     if (host.trusts()) {
-      return welcome();
+      return welcome(new Authentication.Trust());
     }
     exchange = scram(user);
     state = State.SASL_FIRST;
@@ -191,7 +195,8 @@ public final class PgConnection {
   }
 
   private ScramExchange scram(String user) {
-    Optional<ScramVerifier> verifier = host.verifier(user).flatMap(ScramVerifier::parse);
+    storedVerifier = host.verifier(user).orElse("");
+    Optional<ScramVerifier> verifier = ScramVerifier.parse(storedVerifier);
     String nonce = Base64.getEncoder().encodeToString(host.random(18));
     return new ScramExchange(
         verifier.orElseGet(() ->
@@ -213,7 +218,7 @@ public final class PgConnection {
     }
     String user = parameters.getOrDefault("user", DEFAULT_NAME);
     writer.authenticationSaslFinal(scram.last(utf8(content), user).getBytes(UTF_8));
-    return welcome();
+    return welcome(new Authentication.Password(storedVerifier));
   }
 
   /** Mechanism, zero byte, length, client-first message. */
@@ -238,8 +243,8 @@ public final class PgConnection {
     }
   }
 
-  private Next welcome() {
-    SessionPort opened = host.open(parameters, writer);
+  private Next welcome(Authentication authentication) {
+    SessionPort opened = host.open(parameters, authentication, writer);
     session = opened;
     exchange = null;
     decoder.loggedIn();
