@@ -134,7 +134,7 @@ final class VoterChangeWorld {
   }
 
   private static boolean isEmpty(StoreWorld.Node node, KeySpan span) {
-    for (Family family : List.of(Family.DATA, Family.INTENT)) {
+    for (Family family : List.of(Family.DATA, Family.HISTORY, Family.INTENT)) {
       try (EngineIterator it =
           node.engine.iterator(family, span.start().bytes(), span.end().bytes())) {
         it.seekToFirst();

@@ -81,7 +81,7 @@ final class ReplicaComparison {
     if (!one.status.descriptor().equals(other.status.descriptor())) {
       return where + " differ in their descriptor";
     }
-    for (Family family : new Family[] {Family.DATA, Family.INTENT}) {
+    for (Family family : new Family[] {Family.DATA, Family.HISTORY, Family.INTENT}) {
       EngineIterator left = one.engine.iterator(family, span.start().bytes(), span.end().bytes());
       EngineIterator right =
           other.engine.iterator(family, span.start().bytes(), span.end().bytes());

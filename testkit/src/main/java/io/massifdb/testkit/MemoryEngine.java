@@ -125,15 +125,21 @@ public final class MemoryEngine implements Engine {
 
   /** One immutable state of all families. */
   private record Image(
-      @Nullable SortedTree data, @Nullable SortedTree intent, @Nullable SortedTree meta)
+      @Nullable SortedTree data,
+      @Nullable SortedTree intent,
+      @Nullable SortedTree meta,
+      @Nullable SortedTree history)
       implements Snapshot {
-    static final Image EMPTY = new Image(null, null, null);
+    static final Image EMPTY = new Image(null, null, null, null);
 
     Image apply(WriteBatch batch) {
       Changes changes = new Changes(this);
       batch.forEach(changes);
       return new Image(
-          changes.tree(Family.DATA), changes.tree(Family.INTENT), changes.tree(Family.META));
+          changes.tree(Family.DATA),
+          changes.tree(Family.INTENT),
+          changes.tree(Family.META),
+          changes.tree(Family.HISTORY));
     }
 
     @Nullable SortedTree tree(Family family) {
@@ -141,6 +147,7 @@ public final class MemoryEngine implements Engine {
         case DATA -> data;
         case INTENT -> intent;
         case META -> meta;
+        case HISTORY -> history;
       };
     }
 

@@ -7,9 +7,11 @@ public enum Family {
   /** Intents: row key -> transaction, anchor, timestamp, values by sequence. */
   INTENT(2),
   /** Unversioned: range states, applied indexes, transaction records, system area, directory. */
-  META(3);
+  META(3),
+  /** Superseded versions and deletions that were moved out of DATA, under the same keys. */
+  HISTORY(4);
 
-  private static final Family[] BY_ID = {DATA, INTENT, META};
+  private static final Family[] BY_ID = {DATA, INTENT, META, HISTORY};
 
   private final int id;
 

@@ -22,6 +22,10 @@ final class FamilyOptions {
           options(cache, DATA_BLOCK_BYTES)
               .setWriteBufferSize(writeBufferBytes / 2)
               .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);
+      case HISTORY ->
+          options(cache, DATA_BLOCK_BYTES)
+              .setWriteBufferSize(writeBufferBytes / 4)
+              .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);
       case INTENT, META ->
           options(cache, SMALL_BLOCK_BYTES).setWriteBufferSize(writeBufferBytes / 4);
     };

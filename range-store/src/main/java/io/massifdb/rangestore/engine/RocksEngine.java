@@ -146,6 +146,7 @@ public final class RocksEngine implements Engine {
       case DATA -> new byte[] {'d', 'a', 't', 'a'};
       case INTENT -> new byte[] {'i', 'n', 't', 'e', 'n', 't'};
       case META -> new byte[] {'m', 'e', 't', 'a'};
+      case HISTORY -> new byte[] {'h', 'i', 's', 't', 'o', 'r', 'y'};
     };
   }
 
@@ -278,6 +279,7 @@ public final class RocksEngine implements Engine {
     try {
       if (!closed) {
         database.deleteFilesInRanges(handle(Family.DATA), List.of(lower, upper), false);
+        database.deleteFilesInRanges(handle(Family.HISTORY), List.of(lower, upper), false);
       }
     } catch (RocksDBException e) {
       throw new EngineFailure("dropping files failed", e);

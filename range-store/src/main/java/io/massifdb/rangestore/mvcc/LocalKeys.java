@@ -58,6 +58,7 @@ public final class LocalKeys {
     KeySpan keys = range.span();
     List<EngineSpan> spans = new ArrayList<>();
     spans.add(span(Family.DATA, keys));
+    spans.add(span(Family.HISTORY, keys));
     spans.add(span(Family.INTENT, keys));
     // Only the system area and the directory have unversioned entries.
     KeySpan unversioned = keys.intersect(new KeySpan(Key.MIN, Keys.CATALOG_START));
