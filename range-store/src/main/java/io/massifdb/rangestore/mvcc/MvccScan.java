@@ -25,8 +25,8 @@ public final class MvccScan {
   /** Intents reported at once: enough to resolve a large transaction in few turns. */
   private static final int CONFLICTS_MAX = 256;
 
-  /** Own intents merged at once: a large transaction that reads what it wrote does so in parts. */
-  private static final int OWN_INTENTS_MAX = 10_000;
+  /** Intents that one page looks at. The page ends before the next one. */
+  private static final int INTENTS_MAX = 4_096;
 
   private final MvccReader reader;
   private final Spec spec;
@@ -126,28 +126,26 @@ public final class MvccScan {
     if (reader.intents().isEmptyIn(hull)) {
       return;
     }
-    var keys = reader.intents().in(hull);
-    for (Key key : spec.reverse() ? keys.descendingSet() : keys) {
-      if (!spec.spans().contains(key)) {
-        continue;
-      }
-      Intent intent = reader.intent(key);
-      if (intent == null) {
-        continue;
-      }
-      if (intent.isOf(spec.own())) {
-        if (layer.size() == OWN_INTENTS_MAX) {
+    int seen = 0;
+    for (KeySpan span : spec.spans().all()) {
+      var keys = reader.intents().in(span);
+      for (Key key : spec.reverse() ? keys.descendingSet() : keys) {
+        if (seen++ == INTENTS_MAX || conflicts.size() == CONFLICTS_MAX) {
           cut = key;
           return;
         }
-        Intent.Provisional own = intent.visible(spec.readSequence());
-        if (own != null) {
-          layer.put(key, new KeyValue(key, own.value()));
+        Intent intent = reader.intent(key);
+        if (intent == null) {
+          continue;
         }
-      } else if (conflicts.size() < CONFLICTS_MAX
-          && !spec.skipped().test(key)
-          && spec.conflicting().test(intent)) {
-        conflicts.put(key, intent);
+        if (intent.isOf(spec.own())) {
+          Intent.Provisional own = intent.visible(spec.readSequence());
+          if (own != null) {
+            layer.put(key, new KeyValue(key, own.value()));
+          }
+        } else if (!spec.skipped().test(key) && spec.conflicting().test(intent)) {
+          conflicts.put(key, intent);
+        }
       }
     }
   }

@@ -139,7 +139,7 @@ class WriteThroughRulesTest {
     }
     client.send(puts.toArray(new Request[0]));
     for (boolean reverse : new boolean[] {false, true}) {
-      assertThat(pages(client, reverse)).containsExactly(10_000, 501);
+      assertThat(pages(client, reverse)).containsExactly(4_096, 4_096, 2_309);
     }
   }
 
