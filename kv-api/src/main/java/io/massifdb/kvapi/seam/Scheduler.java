@@ -8,6 +8,20 @@ public interface Scheduler {
   /** Starts a thread that may hold its carrier (JNI, fsync): Raft loop, log writer, workers. */
   Task spawnLoop(String name, Runnable body);
 
+  /**
+   * As {@link #spawn}, for a job that no client waits for: at its checkpoints it gives way to
+   * statements. A scheduler without admission control runs it like any other thread.
+   */
+  default Task spawnBackground(String name, Runnable body) {
+    return spawn(name, body);
+  }
+
+  /**
+   * Lets this many more virtual threads run at once, or fewer if negative. Means nothing to a
+   * scheduler that has no carrier threads.
+   */
+  default void addCarriers(int count) {}
+
   /** A started thread. */
   interface Task {
     void interrupt();

@@ -1,0 +1,264 @@
+package io.massifdb.kvapi.admission;
+
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * The slots in which long tasks compute, and the tasks that wait for one. While a slot is in use, a
+ * timer takes slots back from tasks that block or overrun, and wakes waiting tasks that were
+ * stopped. Thread-safe.
+ */
+final class SlotQueue {
+  /** One slot stays unused for this long after short work was seen. */
+  private static final long RESERVE_NANOS = 1_000_000_000;
+
+  /** A task that reaches no checkpoint for this many slices no longer holds up the queue. */
+  private static final int OVERRUN_SLICES = 20;
+
+  /** The timer stops, and the extra carriers go, after this many slices without long work. */
+  private static final int IDLE_TICKS = 20;
+
+  private final AdmissionSettings settings;
+  private final Clock clock;
+  private final Scheduler scheduler;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final List<Ticket> running = new ArrayList<>();
+  private final PriorityQueue<Ticket> waiting =
+      new PriorityQueue<>(
+          Comparator.<Ticket>comparingLong(ticket -> ticket.dueNanos)
+              .thenComparingLong(ticket -> ticket.arrival));
+  private volatile boolean shortWorkSeen;
+  private long reservedUntilNanos;
+  private boolean ticking;
+  private int idleTicks;
+  private boolean closed;
+  private long arrivals;
+  private long waits;
+  private long refusals;
+
+  /** One thread's place. The queue's lock guards what is not volatile. */
+  static final class Ticket {
+    private final Thread thread = Thread.currentThread();
+    private volatile boolean holdsSlot;
+    private volatile boolean queued;
+    private StopSignal stop = StopSignal.NEVER;
+    private long dueNanos;
+    private long arrival;
+    private long grantedNanos;
+
+    /** Granted a slot, but not yet running again. */
+    private volatile boolean waking;
+
+    /** The thread sleeps, but stands for one that computes. */
+    volatile boolean simulatingCost;
+  }
+
+  SlotQueue(AdmissionSettings settings, Clock clock, Scheduler scheduler) {
+    this.settings = settings;
+    this.clock = clock;
+    this.scheduler = scheduler;
+    this.reservedUntilNanos = clock.monotonicNanos();
+  }
+
+  /**
+   * Gives up the ticket's slot, if it has one, and waits for the next. Returns false without a slot
+   * when the thread is interrupted, the signal says stop or the node closes.
+   *
+   * @throws OverloadedException when {@code mayRefuse} is set and the queue is full
+   */
+  boolean acquire(Ticket ticket, Priority priority, StopSignal stop, boolean mayRefuse) {
+    if (!enqueue(ticket, priority, stop, mayRefuse)) {
+      return false;
+    }
+    while (ticket.queued && !Thread.currentThread().isInterrupted()) {
+      LockSupport.park(this);
+    }
+    if (ticket.queued) {
+      leave(ticket);
+    }
+    ticket.waking = false;
+    return ticket.holdsSlot;
+  }
+
+  private boolean enqueue(Ticket ticket, Priority priority, StopSignal stop, boolean mayRefuse) {
+    boolean firstLongWork;
+    lock.lock();
+    try {
+      if (closed) {
+        return false;
+      }
+      long now = clock.monotonicNanos();
+      if (mayRefuse && isFull(now)) {
+        refusals++;
+        throw new OverloadedException(waiting.size());
+      }
+      vacate(ticket);
+      ticket.stop = stop;
+      ticket.dueNanos = now + priority.delayNanos();
+      ticket.arrival = arrivals++;
+      ticket.queued = true;
+      ticket.waking = true;
+      waiting.add(ticket);
+      grant(now);
+      if (ticket.queued) {
+        waits++;
+      }
+      idleTicks = 0;
+      firstLongWork = !ticking;
+      ticking = true;
+    } finally {
+      lock.unlock();
+    }
+    if (firstLongWork) {
+      scheduler.addCarriers(settings.slots());
+      var _ = clock.schedule(settings.slice(), this::tick);
+    }
+    return true;
+  }
+
+  private void leave(Ticket ticket) {
+    lock.lock();
+    try {
+      waiting.remove(ticket);
+      ticket.queued = false;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Takes no lock when the ticket has no slot. */
+  void release(Ticket ticket) {
+    if (!ticket.holdsSlot) {
+      return;
+    }
+    lock.lock();
+    try {
+      vacate(ticket);
+      grant(clock.monotonicNanos());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Writes only when the flag changes, so that short statements share no hot cache line. */
+  void noteShortWork() {
+    if (!shortWorkSeen) {
+      shortWorkSeen = true;
+    }
+  }
+
+  private void vacate(Ticket ticket) {
+    running.remove(ticket);
+    ticket.holdsSlot = false;
+  }
+
+  private boolean isFull(long now) {
+    return waiting.size() >= settings.queueLimit() && running.size() >= usableSlots(now);
+  }
+
+  private int usableSlots(long now) {
+    // Without the timer nobody clears the flag, so it may be arbitrarily old.
+    if (shortWorkSeen) {
+      shortWorkSeen = false;
+      reservedUntilNanos = ticking ? now + RESERVE_NANOS : now;
+    }
+    boolean reserved = reservedUntilNanos - now > 0;
+    return Math.max(1, settings.slots() - (reserved ? 1 : 0));
+  }
+
+  private void grant(long now) {
+    int slots = usableSlots(now);
+    while (running.size() < slots && !waiting.isEmpty()) {
+      Ticket next = waiting.remove();
+      running.add(next);
+      next.grantedNanos = now;
+      next.holdsSlot = true;
+      wake(next);
+    }
+  }
+
+  private static void wake(Ticket ticket) {
+    ticket.queued = false;
+    if (!ticket.thread.equals(Thread.currentThread())) {
+      LockSupport.unpark(ticket.thread);
+    }
+  }
+
+  private void tick() {
+    lock.lock();
+    try {
+      if (closed) {
+        return;
+      }
+      long now = clock.monotonicNanos();
+      for (Ticket ticket : List.copyOf(running)) {
+        if (hasLeftItsSlot(ticket, now)) {
+          vacate(ticket);
+        }
+      }
+      wakeStopped();
+      grant(now);
+      idleTicks = running.isEmpty() ? idleTicks + 1 : 0;
+      if (idleTicks < IDLE_TICKS) {
+        var _ = clock.schedule(settings.slice(), this::tick);
+        return;
+      }
+      ticking = false;
+    } finally {
+      lock.unlock();
+    }
+    scheduler.addCarriers(-settings.slots());
+  }
+
+  private boolean hasLeftItsSlot(Ticket ticket, long now) {
+    boolean blocked =
+        !ticket.waking
+            && !ticket.simulatingCost
+            && ticket.thread.getState() != Thread.State.RUNNABLE;
+    return blocked || now - ticket.grantedNanos > OVERRUN_SLICES * settings.slice().toNanos();
+  }
+
+  private void wakeStopped() {
+    for (Iterator<Ticket> tickets = waiting.iterator(); tickets.hasNext(); ) {
+      Ticket ticket = tickets.next();
+      if (closed || ticket.stop.reason() != null) {
+        tickets.remove();
+        wake(ticket);
+      }
+    }
+  }
+
+  Load load(Duration stall) {
+    lock.lock();
+    try {
+      boolean full = isFull(clock.monotonicNanos());
+      return new Load(running.size(), waiting.size(), full, waits, refusals, stall);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Lets all waiting tasks go, and queues none from now on. */
+  void close() {
+    boolean hadCarriers;
+    lock.lock();
+    try {
+      hadCarriers = ticking && !closed;
+      closed = true;
+      wakeStopped();
+    } finally {
+      lock.unlock();
+    }
+    if (hadCarriers) {
+      scheduler.addCarriers(-settings.slots());
+    }
+  }
+}
