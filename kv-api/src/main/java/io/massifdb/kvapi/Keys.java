@@ -31,11 +31,17 @@ public final class Keys {
   /** + 4 bytes node id -> 1 byte, what the cluster makes of the node; absent: it never started. */
   public static final Key NODE_STANDING = Key.of(0x01, 0x21);
 
+  /** + 4 bytes node id -> the oldest and the newest format version it speaks, 4 bytes each. */
+  public static final Key NODE_VERSIONS = Key.of(0x01, 0x22);
+
   /** The last range id given out; 8 bytes big-endian. */
   public static final Key LAST_RANGE_ID = Key.of(0x01, 0x30);
 
   /** Cluster id and other facts of the bootstrap. */
   public static final Key CLUSTER = Key.of(0x01, 0x40);
+
+  /** The cluster's active format version; 4 bytes big-endian. Absent: 1. */
+  public static final Key ACTIVE_VERSION = Key.of(0x01, 0x41);
 
   /** Prefix of the cluster settings: + UTF-8 name -> UTF-8 value. */
   public static final Key SETTINGS = Key.of(0x01, 0x50);

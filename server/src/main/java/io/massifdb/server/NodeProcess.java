@@ -22,6 +22,7 @@ import io.massifdb.server.gateway.SqlServer;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.node.NodeSeams;
 import io.massifdb.server.node.NodeSettings;
+import io.massifdb.server.rpc.AddressBook;
 import io.massifdb.server.rpc.HostAndPort;
 import io.massifdb.server.rpc.NettyTransport;
 import io.massifdb.server.rpc.TransportConfiguration;
@@ -29,9 +30,9 @@ import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
 import io.massifdb.server.seam.VirtualThreadScheduler;
 import io.massifdb.server.session.Version;
+import io.massifdb.server.version.StoreFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -60,6 +61,7 @@ public final class NodeProcess implements AutoCloseable {
   private final NodeAddresses addresses = new NodeAddresses();
   private final Metrics metrics = new Metrics();
   private final FileDisk disk;
+  private final StoreFormat format;
   private final NettyTransport transport;
   private final SqlServer sql;
   private final Console console;
@@ -72,11 +74,13 @@ public final class NodeProcess implements AutoCloseable {
   private boolean closed;
   private final ReentrantLock life = new ReentrantLock();
 
-  private NodeProcess(NodeConfiguration configuration) throws IOException {
+  private NodeProcess(NodeConfiguration configuration, @Nullable AddressBook routes)
+      throws IOException {
     this.configuration = configuration;
     Certificates certificates = configuration.certificates();
-    Files.createDirectories(configuration.data());
     this.disk = new FileDisk(configuration.data());
+    this.format = new StoreFormat(disk, configuration.data().toString());
+    format.check();
     this.transport =
         new NettyTransport(
             new TransportConfiguration(
@@ -85,7 +89,7 @@ public final class NodeProcess implements AutoCloseable {
                 certificates == null ? null : certificates.rpcServer(),
                 certificates == null ? null : certificates.rpcClient()),
             clock,
-            addresses);
+            routes == null ? addresses : routes);
     this.sql =
         new SqlServer(
             configuration.sql(),
@@ -121,8 +125,15 @@ public final class NodeProcess implements AutoCloseable {
 
   /** Binds the ports and goes on in the background. */
   public static NodeProcess start(NodeConfiguration configuration) {
+    return start(configuration, null);
+  }
+
+  /**
+   * @param routes where the other nodes listen, if not at the addresses that the cluster has stored
+   */
+  static NodeProcess start(NodeConfiguration configuration, @Nullable AddressBook routes) {
     try {
-      NodeProcess process = new NodeProcess(configuration);
+      NodeProcess process = new NodeProcess(configuration, routes);
       var _ =
           process
               .membership
@@ -170,6 +181,8 @@ public final class NodeProcess implements AutoCloseable {
     if (closed) {
       throw new IllegalStateException("closed while starting");
     }
+    format.stamp();
+    new IdentityFile(disk).upgrade();
     addresses.learn(identity.founders());
     addresses.learn(List.of(numbered(identity.self())));
     transport.becomeMember(identity.clusterId(), identity.self());
@@ -188,6 +201,7 @@ public final class NodeProcess implements AutoCloseable {
               LOG.error("the store stops: {}", message, cause);
               fail(message);
             });
+    transport.followActiveVersion(member.version()::active);
     metrics.gauge("massif_sql_connections", "Open SQL connections", sql::connections);
     metrics.gauge(
         "massif_replicas", "Replicas of this node", () -> member.store().replicas().size());

@@ -26,6 +26,9 @@ import io.massifdb.server.proto.SetStanding;
 import io.massifdb.server.proto.Standing;
 import io.massifdb.server.proto.Status;
 import io.massifdb.server.proto.StatusReply;
+import io.massifdb.server.proto.Versions;
+import io.massifdb.server.proto.VersionsReply;
+import io.massifdb.server.version.VersionRange;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -51,6 +54,7 @@ public final class ClusterMessageCodec {
                   .setHttpAddress(candidate.httpAddress())
                   .setVersion(candidate.version()));
       case ClusterRequest.Status _ -> message.setStatus(Status.getDefaultInstance());
+      case ClusterRequest.Versions _ -> message.setVersions(Versions.getDefaultInstance());
       case ClusterRequest.SetStanding(NodeId node, NodeStanding standing) ->
           message.setSetStanding(standing(node, standing));
       case ClusterRequest.MoveReplica(long range, NodeId from, NodeId to) ->
@@ -74,6 +78,7 @@ public final class ClusterMessageCodec {
         case INITIALISE -> new ClusterRequest.Initialise(message.getInitialise().getPassword());
         case JOIN -> new ClusterRequest.Join(candidate(message.getJoin()));
         case STATUS -> new ClusterRequest.Status();
+        case VERSIONS -> new ClusterRequest.Versions();
         case SET_STANDING ->
             new ClusterRequest.SetStanding(
                 new NodeId(message.getSetStanding().getNode()),
@@ -119,6 +124,7 @@ public final class ClusterMessageCodec {
       case ClusterReply.Joined joined -> message.setJoined(joined(joined));
       case ClusterReply.Done _ -> message.setDone(Done.getDefaultInstance());
       case ClusterReply.StatusReport report -> message.setStatus(status(report));
+      case ClusterReply.Versions versions -> message.setVersions(versions(versions));
       case ClusterReply.Refused(String text) ->
           message.setRefused(Refused.newBuilder().setMessage(text));
     }
@@ -136,6 +142,7 @@ public final class ClusterMessageCodec {
                 message.getInitialised().getClusterId(), message.getInitialised().getAlready());
         case JOINED -> joined(message.getJoined());
         case STATUS -> status(message.getStatus());
+        case VERSIONS -> versions(message.getVersions());
         case DONE -> new ClusterReply.Done();
         case REFUSED -> new ClusterReply.Refused(message.getRefused().getMessage());
         case REPLY_NOT_SET -> throw new IllegalArgumentException("empty cluster reply");
@@ -182,6 +189,27 @@ public final class ClusterMessageCodec {
         new KnownCluster(
             members(joined.getKnownList()),
             systemRange.isEmpty() ? null : DescriptorCodec.decodeRange(systemRange.toByteArray())));
+  }
+
+  private static VersionsReply versions(ClusterReply.Versions versions) {
+    VersionsReply.Builder reply = VersionsReply.newBuilder().setActive(versions.active());
+    versions
+        .spoken()
+        .forEach((node, range) ->
+            reply
+                .addSpokenBuilder()
+                .setNode(node.value())
+                .setOldest(range.oldest())
+                .setNewest(range.newest()));
+    return reply.build();
+  }
+
+  private static ClusterReply versions(VersionsReply reply) {
+    Map<NodeId, VersionRange> spoken = new TreeMap<>();
+    for (VersionsReply.Spoken each : reply.getSpokenList()) {
+      spoken.put(new NodeId(each.getNode()), new VersionRange(each.getOldest(), each.getNewest()));
+    }
+    return new ClusterReply.Versions(reply.getActive(), spoken);
   }
 
   private static SetStanding standing(NodeId node, NodeStanding standing) {

@@ -3,6 +3,7 @@ package io.massifdb.server.cluster;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.server.version.VersionRange;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,9 @@ public sealed interface ClusterReply {
       return ranges.stream().filter(range -> node.equals(range.leaseholder())).count();
     }
   }
+
+  /** The active format version, and what each node has published that it speaks. */
+  record Versions(int active, Map<NodeId, VersionRange> spoken) implements ClusterReply {}
 
   record Done() implements ClusterReply {}
 

@@ -23,6 +23,9 @@ public sealed interface ClusterRequest {
 
   record Status() implements ClusterRequest {}
 
+  /** Asks for the format versions of the cluster and its members. */
+  record Versions() implements ClusterRequest {}
+
   /** Decommissions or recommissions a node. */
   record SetStanding(NodeId node, NodeStanding standing) implements ClusterRequest {}
 

@@ -30,6 +30,9 @@ public interface ClusterService {
   /** Blocks shortly. */
   ClusterReply moveLease(long range, NodeId to);
 
+  /** The format versions as this node read them last. */
+  ClusterReply.Versions versions();
+
   /** Members and ranges as this node sees them. Blocks shortly. */
   ClusterReply.StatusReport status();
 }

@@ -123,6 +123,7 @@ public final class Membership {
       case ClusterRequest.Initialise(var password) -> initialise(password);
       case ClusterRequest.Join(var candidate) -> admit(candidate);
       case ClusterRequest.Status _ -> service.isDone() ? service.join().status() : notRunning();
+      case ClusterRequest.Versions _ -> service.isDone() ? service.join().versions() : notRunning();
       case ClusterRequest.SetStanding(var node, var standing) ->
           service.isDone() ? service.join().setStanding(node, standing) : notRunning();
       case ClusterRequest.MoveReplica(long range, var from, var to) ->
@@ -254,6 +255,7 @@ public final class Membership {
             ClusterReply.Initialised _,
             ClusterReply.Joined _,
             ClusterReply.Done _,
+            ClusterReply.Versions _,
             ClusterReply.StatusReport _ ->
             throw new AssertionError("answer to Identify: " + reply);
       }

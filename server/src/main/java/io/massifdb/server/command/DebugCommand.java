@@ -2,6 +2,7 @@ package io.massifdb.server.command;
 
 import io.massifdb.rangestore.log.FileDisk;
 import io.massifdb.rangestore.log.LogInspection;
+import io.massifdb.server.version.StoreFormat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -55,15 +56,16 @@ public final class DebugCommand {
     }
     RaftLogPrinter printer = new RaftLogPrinter(out, range, summary);
     try {
-      List<String> damage =
-          new LogInspection(new FileDisk(parent), String.valueOf(log.getFileName())).run(printer);
+      FileDisk disk = new FileDisk(parent);
+      new StoreFormat(disk, parent.toString()).check();
+      List<String> damage = new LogInspection(disk, String.valueOf(log.getFileName())).run(printer);
       if (!printer.end()) {
         err.println("massif debug raft-log: no Raft log in " + directory);
         return UNREADABLE;
       }
       damage.forEach(each -> out.println("DAMAGED: " + each));
       return damage.isEmpty() ? 0 : DAMAGED;
-    } catch (IOException e) {
+    } catch (IOException | IllegalStateException e) {
       err.println("massif debug raft-log: " + e.getMessage());
       return UNREADABLE;
     } finally {

@@ -9,6 +9,7 @@ import io.massifdb.server.cluster.ClusterRequest;
 import io.massifdb.server.cluster.NodeStanding;
 import io.massifdb.server.cluster.NodeStates;
 import io.massifdb.server.seam.SystemClock;
+import io.massifdb.server.version.VersionRange;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,16 +25,30 @@ public final class NodeCommand {
   private static final int EMPTY_LOOKS = 2;
   private static final Duration LOOK = Duration.ofSeconds(1);
 
-  /** Prints the members, one a line, with what they hold. */
+  /** Prints the members, one a line, with what they hold and the format versions. */
   @Command(name = "status", description = "List the nodes.", mixinStandardHelpOptions = true)
   int status(@Mixin AdminConnection connection) throws InterruptedException {
     StatusReport report = report(connection);
+    if (!(connection.call(new ClusterRequest.Versions(), CALL)
+        instanceof ClusterReply.Versions versions)) {
+      throw new IllegalStateException("unexpected answer to Versions");
+    }
     System.out.printf(
-        "%-5s %-16s %8s %7s %-22s %-22s %-22s %s%n",
-        "node", "state", "replicas", "leases", "sql", "rpc", "http", "version");
+        "%-5s %-16s %8s %7s %-22s %-22s %-22s %-8s %-8s %s%n",
+        "node",
+        "state",
+        "replicas",
+        "leases",
+        "sql",
+        "rpc",
+        "http",
+        "version",
+        "formats",
+        "active");
     for (NodeDescriptor node : report.members()) {
+      VersionRange spoken = versions.spoken().get(node.id());
       System.out.printf(
-          "%-5d %-16s %8d %7d %-22s %-22s %-22s %s%n",
+          "%-5d %-16s %8d %7d %-22s %-22s %-22s %-8s %-8s %d%n",
           node.id().value(),
           NodeStates.of(node.id(), report),
           report.replicasOn(node.id()),
@@ -41,7 +56,9 @@ public final class NodeCommand {
           node.sqlAddress(),
           node.rpcAddress(),
           node.httpAddress(),
-          node.version());
+          node.version(),
+          spoken == null ? "unknown" : spoken,
+          versions.active());
     }
     return 0;
   }

@@ -42,6 +42,8 @@ import io.massifdb.server.session.StatementPlanner;
 import io.massifdb.server.statistics.StatisticsCollection;
 import io.massifdb.server.statistics.StatisticsStore;
 import io.massifdb.server.statistics.TableSampler;
+import io.massifdb.server.version.ClusterVersion;
+import io.massifdb.server.version.VersionRange;
 import io.massifdb.sqlfrontend.protocol.Passwords;
 import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.txnlayer.GatewayTransactions;
@@ -92,6 +94,7 @@ public final class Node implements ClusterService, AutoCloseable {
   private final CatalogStore catalog;
   private final NodeRegistry registry;
   private final ClusterStatus status;
+  private final ClusterVersion version;
   private final SnapshotClient snapshots;
   private final DroppedData dropped;
   private final Store store;
@@ -211,6 +214,13 @@ public final class Node implements ClusterService, AutoCloseable {
     this.status =
         new ClusterStatus(
             transport, seams.clock(), addresses, store::replicas, registry::standings);
+    this.version =
+        new ClusterVersion(
+            self.id(),
+            VersionRange.THIS_BUILD,
+            catalog.entries(),
+            new RegisteredMembers(registry, identity.founders(), status),
+            reason -> failure.failed(reason, new IllegalStateException(reason)));
     this.moves = new RangeMoves(sender, status::gather);
     this.allocator =
         new Allocator(
@@ -309,6 +319,7 @@ public final class Node implements ClusterService, AutoCloseable {
         .filter(range -> range.id().equals(RangeId.SYSTEM))
         .forEach(ranges::insert);
     registry.start(seams.scheduler());
+    version.start(seams.scheduler(), seams.clock());
     snapshots.start(seams.scheduler());
     dropped.start(seams.scheduler());
     catalog.start();
@@ -342,6 +353,7 @@ public final class Node implements ClusterService, AutoCloseable {
   public void close() {
     closed = true;
     registry.close();
+    version.close();
     snapshots.close();
     statistics.close();
     indexJobs.close();
@@ -365,6 +377,16 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public Identity identity() {
     return identity;
+  }
+
+  /** Gates what older members would not understand. */
+  public ClusterVersion version() {
+    return version;
+  }
+
+  @Override
+  public ClusterReply.Versions versions() {
+    return new ClusterReply.Versions(version.active(), version.published());
   }
 
   public Store store() {

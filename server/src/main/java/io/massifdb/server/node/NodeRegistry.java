@@ -128,7 +128,8 @@ final class NodeRegistry {
     }
   }
 
-  private List<NodeDescriptor> read() {
+  /** The registered members, from the system range. Blocks. */
+  List<NodeDescriptor> read() {
     List<NodeDescriptor> nodes = new ArrayList<>();
     for (KeyValue pair : entries.scan(Keys.NODE_REGISTRY)) {
       byte[] value = pair.value();

@@ -1,13 +1,15 @@
 package io.massifdb.server.rpc;
 
 import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.server.version.VersionRange;
 
 /** One message between two nodes. */
 sealed interface Frame {
   /**
    * First on each connection: who is calling; node 0 and an empty cluster id before initialisation.
    */
-  record Greeting(String clusterId, int node) implements Frame {}
+  record Greeting(String clusterId, int node, VersionRange versions, int activeVersion)
+      implements Frame {}
 
   record Call(long id, Channel channel, byte[] payload) implements Frame {}
 

@@ -6,6 +6,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.server.proto.Envelope;
 import io.massifdb.server.proto.Hello;
+import io.massifdb.server.version.VersionRange;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
 import java.io.IOException;
@@ -17,7 +18,8 @@ import java.nio.ByteBuffer;
  * classes.
  */
 final class FrameCodec {
-  static final String PROTOCOL = "massif-rpc/1";
+  static final String PROTOCOL = "massif-rpc/2";
+  private static final String PROTOCOL_WITHOUT_VERSIONS = "massif-rpc/1";
   private static final Channel[] CHANNELS = Channel.values();
 
   private FrameCodec() {}
@@ -25,7 +27,7 @@ final class FrameCodec {
   static ByteBuffer encode(Frame frame) {
     Envelope.Builder envelope = Envelope.newBuilder();
     switch (frame) {
-      case Frame.Greeting(String clusterId, int node) ->
+      case Frame.Greeting(String clusterId, int node, VersionRange versions, int active) ->
           envelope
               .setKind(Envelope.Kind.HELLO)
               .setPayload(
@@ -33,6 +35,9 @@ final class FrameCodec {
                       .setProtocol(PROTOCOL)
                       .setClusterId(clusterId)
                       .setNode(node)
+                      .setOldestVersion(versions.oldest())
+                      .setNewestVersion(versions.newest())
+                      .setActiveVersion(active)
                       .build()
                       .toByteString());
       case Frame.Call(long id, Channel channel, byte[] payload) ->
@@ -91,10 +96,18 @@ final class FrameCodec {
   }
 
   private static Frame greeting(Hello hello) {
+    if (hello.getProtocol().equals(PROTOCOL_WITHOUT_VERSIONS)) {
+      return new Frame.Greeting(
+          hello.getClusterId(), hello.getNode(), VersionRange.FIRST_RELEASE, 1);
+    }
     if (!hello.getProtocol().equals(PROTOCOL)) {
       throw new CorruptedFrameException("not " + PROTOCOL);
     }
-    return new Frame.Greeting(hello.getClusterId(), hello.getNode());
+    return new Frame.Greeting(
+        hello.getClusterId(),
+        hello.getNode(),
+        new VersionRange(hello.getOldestVersion(), hello.getNewestVersion()),
+        hello.getActiveVersion());
   }
 
   private static int number(Channel channel) {

@@ -7,6 +7,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,9 +22,13 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   private static final Logger LOG = LoggerFactory.getLogger(IncomingConnection.class);
   private static final int GREETING_BYTES_MAX = 1024;
 
+  /** Time for a refused caller to read the reason; it also paces its attempts. */
+  private static final long REFUSED_LINGER_MILLIS = 1000;
+
   private final NettyTransport transport;
   private final SocketOutput output;
   private @Nullable NodeId peer;
+  private @Nullable String refusal;
   private boolean reading;
 
   IncomingConnection(NettyTransport transport, SocketOutput output) {
@@ -33,6 +39,13 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   @Override
   protected void channelRead0(ChannelHandlerContext context, ByteBuf body) {
     reading = true;
+    if (refusal != null) {
+      // A caller of version 1 shows the errors of its calls, but not that of its greeting.
+      if (FrameCodec.decode(body) instanceof Frame.Call call) {
+        new ConnectionReply(context.channel().eventLoop(), call.id()).error(refusal);
+      }
+      return;
+    }
     NodeId from = peer;
     if (from == null) {
       greet(context, body);
@@ -52,14 +65,26 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   private void greet(ChannelHandlerContext context, ByteBuf body) {
-    if (body.readableBytes() <= GREETING_BYTES_MAX
-        && FrameCodec.decode(body) instanceof Frame.Greeting greeting
-        && transport.greeter().accepts(greeting)) {
-      peer = new NodeId(greeting.node());
-    } else {
+    if (body.readableBytes() > GREETING_BYTES_MAX
+        || !(FrameCodec.decode(body) instanceof Frame.Greeting greeting)) {
       LOG.warn("turned away {}: no greeting of this cluster", context.channel().remoteAddress());
       context.close();
+      return;
     }
+    Reply reply = new ConnectionReply(context.channel().eventLoop(), Handshake.GREETING_ID);
+    String reason = transport.handshake().refusal(greeting);
+    if (reason == null) {
+      peer = new NodeId(greeting.node());
+      reply.ok(new byte[0]);
+      return;
+    }
+    refusal = reason;
+    reply.error(reason);
+    String host = ((InetSocketAddress) context.channel().remoteAddress()).getHostString();
+    transport.handshake().warnOnce("refused a connection from " + host + ": " + reason);
+    context
+        .executor()
+        .schedule(() -> context.close(), REFUSED_LINGER_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void dispatch(NodeId from, Frame.Call call, Reply reply) {

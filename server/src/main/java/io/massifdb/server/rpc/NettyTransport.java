@@ -4,6 +4,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.TransportException;
+import io.massifdb.server.version.VersionRange;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -21,13 +22,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The production twin of {@link Transport}: one outgoing TCP connection per peer and lane, opened
  * on demand and again after a failure; calls and sends travel on it as frames of {@link
  * FrameCodec}, answers come back on the same connection. Incoming connections are greeted first; a
- * peer of another cluster is turned away.
+ * peer of another cluster or of unfit format versions is refused ({@link Handshake}).
  *
  * <p>Thread-safe. Handlers run on Netty's event loops and must not block.
  */
@@ -46,22 +48,8 @@ public final class NettyTransport implements Transport {
   private final ChannelGroup incoming = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
   private final io.netty.channel.@Nullable Channel listener;
-  private volatile Greeter greeter = new Greeter("", 0);
+  private final Handshake handshake = new Handshake(VersionRange.THIS_BUILD);
   private volatile boolean closed;
-
-  /** Who this node says it is. */
-  record Greeter(String clusterId, int node) {
-    Frame.Greeting frame() {
-      return new Frame.Greeting(clusterId, node);
-    }
-
-    /** Nodes without a cluster may talk to anybody: that is how they find one. */
-    boolean accepts(Frame.Greeting greeting) {
-      return clusterId.isEmpty()
-          || greeting.clusterId().isEmpty()
-          || clusterId.equals(greeting.clusterId());
-    }
-  }
 
   /**
    * Binds the listening socket; traffic is handled once {@link #register} was called for the
@@ -121,13 +109,18 @@ public final class NettyTransport implements Transport {
    * From now on this node is a member; connections made before are greeted anew when they reopen.
    */
   public void becomeMember(String clusterId, NodeId node) {
-    greeter = new Greeter(clusterId, node.value());
+    handshake.becomeMember(clusterId, node.value());
     peers.values().forEach(Peer::reconnect);
+  }
+
+  /** Nodes that do not speak this version are refused when they connect. */
+  public void followActiveVersion(IntSupplier version) {
+    handshake.followActiveVersion(version);
   }
 
   @Override
   public NodeId self() {
-    return new NodeId(greeter.node());
+    return new NodeId(handshake.node());
   }
 
   @Override
@@ -180,8 +173,8 @@ public final class NettyTransport implements Transport {
     return handlers.get(channel);
   }
 
-  Greeter greeter() {
-    return greeter;
+  Handshake handshake() {
+    return handshake;
   }
 
   TransportConfiguration configuration() {

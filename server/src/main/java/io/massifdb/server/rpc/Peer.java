@@ -41,6 +41,7 @@ final class Peer {
   private static final Duration SWEEP = Duration.ofMillis(50);
   private static final int WAITING_FRAMES_MAX = 4096;
   private static final int SEND_BUFFER_BYTES_MAX = 32 << 20;
+  private static final int UNANSWERED_GREETINGS_BEFORE_WARNING = 3;
 
   private final NettyTransport transport;
   private final String address;
@@ -57,6 +58,9 @@ final class Peer {
   private boolean connecting;
   private boolean closed;
   private long retryAtNanos;
+
+  /** Connections in a row on which the greeting got no answer. */
+  private int unansweredGreetings;
 
   private record Connection(io.netty.channel.Channel channel, SocketOutput output) {
     void write(Frame frame) {
@@ -203,7 +207,8 @@ final class Peer {
     }
     boolean encrypted = transport.configuration().clientTls() != null;
     var opened = new Connection(done.channel(), new SocketOutput(done.channel(), encrypted));
-    opened.write(transport.greeter().frame());
+    unansweredGreetings++;
+    opened.write(transport.handshake().greeting());
     for (Frame frame = waiting.poll(); frame != null; frame = waiting.poll()) {
       opened.write(frame);
     }
@@ -213,7 +218,16 @@ final class Peer {
   private void disconnected() {
     connection = null;
     retryAtNanos = transport.clock().monotonicNanos() + RETRY.toNanos();
-    failAll("connection to " + address + " was lost", true);
+    String message = "connection to " + address + " was lost";
+    if (unansweredGreetings > 0) {
+      message +=
+          " before the greeting was answered: the node may run format version 1, which this"
+              + " build does not speak, or have other TLS settings";
+    }
+    if (unansweredGreetings == UNANSWERED_GREETINGS_BEFORE_WARNING) {
+      transport.handshake().warnOnce(message);
+    }
+    failAll(message, true);
   }
 
   private void failAll(String message, boolean sent) {
@@ -251,7 +265,13 @@ final class Peer {
   private final class Answers extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf body) {
+      unansweredGreetings = 0;
       switch (FrameCodec.decode(body)) {
+        case Frame.Failure(long id, String error) when id == Handshake.GREETING_ID -> {
+          String message = address + " refuses the connection: " + error;
+          transport.handshake().warnOnce(message);
+          failAll(message, true);
+        }
         case Frame.Reply(long id, byte[] payload) -> {
           Pending call = pending.remove(id);
           if (call != null) {

@@ -2,16 +2,10 @@ package io.massifdb.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.kvapi.Answer;
-import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
-import io.massifdb.kvapi.Request;
-import io.massifdb.kvapi.Timestamp;
-import io.massifdb.kvapi.TransactionHeader;
-import io.massifdb.kvapi.port.KvSender;
+import io.massifdb.server.InMemoryEntries;
 import io.massifdb.server.catalog.MetaEntries;
 import io.massifdb.server.cluster.InitialRanges;
 import io.massifdb.server.cluster.KnownClusterFile;
@@ -23,17 +17,14 @@ import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
 import io.massifdb.testkit.VirtualClock;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Who gets which number, above all who comes back with an empty directory. */
 class NodeRegistryTest {
   private static final List<NodeDescriptor> FOUNDERS = List.of(node(1), node(2), node(3));
 
-  private final Entries entries = new Entries();
+  private final InMemoryEntries entries = new InMemoryEntries();
   private final Timeline timeline = new Timeline(new SeededRandom(1));
   private final NodeAddresses addresses = new NodeAddresses();
   private final SimulatedDisk disk = new SimulatedDisk();
@@ -128,37 +119,5 @@ class NodeRegistryTest {
     start(node(2));
     registry.setStanding(new NodeId(1), NodeStanding.ACTIVE);
     assertThat(registry.standings()).containsEntry(new NodeId(2), NodeStanding.DECOMMISSIONING);
-  }
-
-  /** The unversioned entries of a range, without any range. */
-  private static final class Entries implements KvSender {
-    private final TreeMap<Key, byte[]> entries = new TreeMap<>();
-
-    @Override
-    public List<Answer> send(
-        @Nullable TransactionHeader transaction, List<Request> requests, Duration budget) {
-      return requests.stream().map(this::answer).toList();
-    }
-
-    private Answer answer(Request request) {
-      return switch (request) {
-        case Request.MetaGet get -> new Answer.Value(entries.get(get.key()), Timestamp.ZERO);
-        case Request.MetaScan scan ->
-            new Answer.Pairs(
-                entries.subMap(scan.span().start(), scan.span().end()).entrySet().stream()
-                    .map(entry -> new KeyValue(entry.getKey(), entry.getValue()))
-                    .toList(),
-                null);
-        case Request.MetaPut put -> {
-          byte[] present = entries.get(put.key());
-          if (!Arrays.equals(present, put.expected())) {
-            yield new Answer.MetaConflict(present);
-          }
-          entries.put(put.key(), put.value());
-          yield new Answer.Done();
-        }
-        default -> throw new AssertionError(request);
-      };
-    }
   }
 }

@@ -1,0 +1,104 @@
+package io.massifdb.server;
+
+import io.massifdb.rangestore.loop.LeaseSettings;
+import io.massifdb.server.embedded.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/** The three nodes of an unpacked fixture, in this process and on free ports. */
+final class FixtureCluster implements AutoCloseable {
+  static final int NODES = 3;
+
+  private final List<NodeProcess> nodes = new ArrayList<>();
+
+  private FixtureCluster() {}
+
+  static void unpack(Path archive, Path directory) throws IOException {
+    try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(archive))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        Path target = directory.resolve(entry.getName());
+        if (entry.isDirectory()) {
+          Files.createDirectories(target);
+        } else {
+          Files.copy(zip, target);
+        }
+      }
+    }
+  }
+
+  static FixtureCluster start(Path directory) throws Exception {
+    List<String> rpc = FreePorts.addresses(NODES);
+    FixtureCluster cluster = new FixtureCluster();
+    try {
+      for (int i = 0; i < NODES; i++) {
+        cluster.nodes.add(
+            NodeProcess.start(
+                configuration(directory, i, rpc), node -> Optional.of(rpc.get(node.value() - 1))));
+      }
+      for (NodeProcess node : cluster.nodes) {
+        node.ready().get(90, TimeUnit.SECONDS);
+      }
+      return cluster;
+    } catch (Exception e) {
+      cluster.close();
+      throw e;
+    }
+  }
+
+  /** However old the fixture is, the oracle accepts the date and its old versions are kept. */
+  static NodeConfiguration configuration(Path directory, int node, List<String> rpc)
+      throws IOException {
+    Instant written = Instant.parse(Files.readString(directory.resolve("written-at")).strip());
+    Duration gcTtl = Duration.between(written, Instant.now()).abs().plusDays(1);
+    return new NodeConfiguration(
+        directory.resolve("node" + (node + 1)),
+        "127.0.0.1:0",
+        rpc.get(node),
+        "127.0.0.1:0",
+        rpc,
+        /* trust= */ true,
+        null,
+        NodeConfiguration.RANGE_SPLIT_BYTES,
+        gcTtl,
+        NodeConfiguration.DEAD_AFTER,
+        LeaseSettings.DEFAULT,
+        /* acceptsClock= */ true,
+        NODES + 1);
+  }
+
+  NodeProcess node(int index) {
+    return nodes.get(index);
+  }
+
+  /** A session whose values come as the text that psql shows. */
+  Connection connect(int node, String database) throws SQLException {
+    Connection connection =
+        DriverManager.getConnection(
+            "jdbc:postgresql://%s/%s?preferQueryMode=simple&socketTimeout=90"
+                .formatted(nodes.get(node).sqlAddress(), database),
+            "massif",
+            "");
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SET TIME ZONE 'UTC'");
+    }
+    return connection;
+  }
+
+  @Override
+  public void close() {
+    nodes.parallelStream().forEach(NodeProcess::close);
+  }
+}

@@ -1,0 +1,199 @@
+package io.massifdb.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.massifdb.kvapi.Keys;
+import io.massifdb.server.catalog.MetaEntries;
+import io.massifdb.server.cluster.ClusterMessageCodec;
+import io.massifdb.server.embedded.FreePorts;
+import io.massifdb.server.version.StoreFormat;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Data directories that releases wrote, killed in the middle of a transaction, open with this
+ * build. src/test/fixtures/make-fixture.sh makes them.
+ */
+class FixtureTest {
+  private static final Path FIXTURES = Path.of("src/test/resources/fixtures");
+  private static final String QUERY = "> ";
+
+  static List<Path> fixtures() throws IOException {
+    try (Stream<Path> files = Files.list(FIXTURES)) {
+      return files.sorted().toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("fixtures")
+  void opensReadsWholeAndWrites(Path archive, @TempDir Path directory) throws Exception {
+    FixtureCluster.unpack(archive, directory);
+    List<String> recorded = Files.readAllLines(directory.resolve("answers"));
+    assertThat(recorded).hasSizeGreaterThan(500);
+    try (FixtureCluster cluster = FixtureCluster.start(directory)) {
+      // Node 3 was behind when the others were killed.
+      try (Connection session = cluster.connect(2, "massif")) {
+        assertThat(answers(session, recorded)).containsExactlyElementsOf(recorded);
+      }
+      try (Connection session = cluster.connect(1, "other")) {
+        assertThat(rows(session, "TABLE elsewhere")).containsExactly("1|in another database");
+      }
+      try (Connection session = cluster.connect(0, "massif")) {
+        write(session);
+        checkConstraints(session);
+      }
+      awaitActiveVersion(cluster.node(0));
+    }
+    try (FixtureCluster cluster = FixtureCluster.start(directory);
+        Connection session = cluster.connect(1, "massif")) {
+      checkWritten(session);
+    }
+    Path data = directory.resolve("node1");
+    assertThat(data.resolve("format")).hasContent(Integer.toString(StoreFormat.CURRENT));
+    // This is how a build of version 1 reads the identity, before any other file.
+    byte[] identity = Files.readAllBytes(data.resolve("identity"));
+    assertThatThrownBy(() -> ClusterMessageCodec.decodeReply(identity))
+        .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  private static void awaitActiveVersion(NodeProcess process) throws InterruptedException {
+    MetaEntries entries = Objects.requireNonNull(process.node()).services().catalog().entries();
+    byte[] current = ByteBuffer.allocate(4).putInt(StoreFormat.CURRENT).array();
+    for (int i = 0; i < 600 && !Arrays.equals(entries.get(Keys.ACTIVE_VERSION), current); i++) {
+      Thread.sleep(50);
+    }
+    assertThat(entries.get(Keys.ACTIVE_VERSION)).isEqualTo(current);
+    assertThat(Main.run("node", "status", "--rpc", process.rpcAddress())).isZero();
+  }
+
+  /** Among the rows are those on which the killed transaction left intents. */
+  private static void write(Connection session) throws SQLException {
+    try (Statement statement = session.createStatement()) {
+      for (String sql :
+          List.of(
+              "UPDATE accounts SET balance = 123456 WHERE id IN (5, 150, 300)",
+              "INSERT INTO documents SELECT g, 'written' FROM generate_series(950, 1149) g",
+              "INSERT INTO jobs VALUES (8, 'written'), (9, 'written')",
+              "DELETE FROM accounts WHERE id = 10",
+              "INSERT INTO shop.orders (account, item) VALUES (5, 'written')",
+              "INSERT INTO keyless VALUES ('written', 3)",
+              "INSERT INTO every_type (id, a_enum) VALUES (4, 'happy')",
+              "CREATE INDEX jobs_state ON jobs (state)",
+              "ALTER TABLE late ALTER COLUMN id TYPE bigint",
+              "CREATE TABLE written AS SELECT id FROM rich WHERE balance = 123456",
+              "REFRESH MATERIALIZED VIEW totals")) {
+        statement.execute(sql);
+      }
+    }
+  }
+
+  private static void checkConstraints(Connection session) {
+    Map.of(
+            "INSERT INTO accounts (id, owner) VALUES (1000, 'owner 42')", "23505",
+            "UPDATE accounts SET balance = -1 WHERE id = 1", "23514",
+            "INSERT INTO shop.orders (account) VALUES (99)", "23503",
+            "INSERT INTO every_type (id, a_domain) VALUES (5, 0)", "23514")
+        .forEach((sql, state) ->
+            assertThatThrownBy(() -> rows(session, sql))
+                .isInstanceOfSatisfying(
+                    SQLException.class, e -> assertThat(e.getSQLState()).as(sql).isEqualTo(state)));
+  }
+
+  private static void checkWritten(Connection session) throws SQLException {
+    assertThat(rows(session, "SELECT id, doubled FROM accounts WHERE balance = 123456 ORDER BY 1"))
+        .containsExactly("5|246912", "150|246912", "300|246912");
+    assertThat(rows(session, "SELECT id FROM written ORDER BY 1"))
+        .containsExactly("5", "150", "300");
+    assertThat(rows(session, "SELECT count(*) FROM documents WHERE body = 'written'"))
+        .containsExactly("200");
+    assertThat(rows(session, "SELECT id FROM jobs WHERE state = 'written' ORDER BY 1"))
+        .containsExactly("8", "9");
+    assertThat(rows(session, "SELECT count(*) FROM shop.orders WHERE account = 10"))
+        .containsExactly("0");
+    assertThat(rows(session, "SELECT item FROM shop.orders ORDER BY id DESC LIMIT 1"))
+        .containsExactly("written");
+    assertThat(rows(session, "SELECT count(*) FROM keyless")).containsExactly("4");
+    assertThat(rows(session, "SELECT count(*) FROM late")).containsExactly("18");
+    assertThat(rows(session, "SELECT a_domain FROM every_type WHERE id = 4")).containsExactly("1");
+    assertThat(rows(session, "SELECT sum(total) FROM totals"))
+        .isEqualTo(rows(session, "SELECT sum(balance) FROM accounts"));
+    assertThat(rows(session, "SELECT nextval('tickets') > 100")).containsExactly("t");
+  }
+
+  @Test
+  void aNewerDirectoryIsRefusedAndNotChanged(@TempDir Path directory) throws IOException {
+    FixtureCluster.unpack(FIXTURES.resolve("version-1.zip"), directory);
+    Path data = directory.resolve("node1");
+    int newer = StoreFormat.CURRENT + 1;
+    Files.writeString(data.resolve("format"), newer + "\n");
+    Map<Path, Integer> before = contents(data);
+    NodeConfiguration configuration =
+        FixtureCluster.configuration(directory, 0, FreePorts.addresses(1));
+
+    assertThatThrownBy(() -> NodeProcess.start(configuration))
+        .hasMessageContaining("has format version " + newer);
+    assertThat(Main.run("debug", "raft-log", data.toString())).isEqualTo(2);
+    assertThat(contents(data)).isEqualTo(before);
+
+    Files.writeString(data.resolve("format"), "");
+    assertThatThrownBy(() -> NodeProcess.start(configuration))
+        .hasMessageContaining("holds no format version");
+  }
+
+  private static Map<Path, Integer> contents(Path directory) throws IOException {
+    Map<Path, Integer> hashes = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.toList()) {
+        hashes.put(file, Files.isDirectory(file) ? 0 : Arrays.hashCode(Files.readAllBytes(file)));
+      }
+    }
+    return hashes;
+  }
+
+  /** The recorded queries again, each followed by its rows. */
+  private static List<String> answers(Connection session, List<String> recorded)
+      throws SQLException {
+    List<String> lines = new ArrayList<>();
+    for (String line : recorded) {
+      if (line.startsWith(QUERY)) {
+        lines.add(line);
+        lines.addAll(rows(session, line.substring(QUERY.length())));
+      }
+    }
+    return lines;
+  }
+
+  private static List<String> rows(Connection session, String query) throws SQLException {
+    List<String> lines = new ArrayList<>();
+    try (Statement statement = session.createStatement();
+        ResultSet rows = statement.executeQuery(query)) {
+      while (rows.next()) {
+        StringJoiner line = new StringJoiner("|");
+        for (int column = 1; column <= rows.getMetaData().getColumnCount(); column++) {
+          line.add(Objects.requireNonNullElse(rows.getString(column), "<null>"));
+        }
+        lines.add(line.toString());
+      }
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.massifdb.server.version;
+
+import org.jspecify.annotations.NullMarked;
