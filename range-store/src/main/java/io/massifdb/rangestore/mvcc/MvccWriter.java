@@ -2,6 +2,7 @@ package io.massifdb.rangestore.mvcc;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Family;
@@ -21,20 +22,55 @@ public final class MvccWriter {
   private Timestamp newest = Timestamp.ZERO;
   private boolean touchesIntents;
   private boolean deletesSpans;
+  private final StatisticsDelta statistics;
 
+  /** For commands that write no rows. Rows that it does write make the statistics an estimate. */
+  public MvccWriter() {
+    statistics = new StatisticsDelta(null);
+  }
+
+  /** {@code reader} shows what the writes replace; the caller holds the latches of their keys. */
+  public MvccWriter(MvccReader reader) {
+    statistics = new StatisticsDelta(reader);
+  }
+
+  /** The evaluator has read the key's newest version: writing the key needs no lookup. */
+  public void foundNewest(Key key, @Nullable Version newest) {
+    statistics.foundNewest(key, newest);
+  }
+
+  /** The evaluator has read the key's intent: replacing or removing it needs no lookup. */
+  public void foundIntent(Key key, @Nullable Intent intent) {
+    statistics.foundIntent(key, intent);
+  }
+
+  /** Changes the range's statistics for writes that this writer cannot count by itself. */
+  public void addStatistics(RangeStatistics change) {
+    statistics.add(change);
+  }
+
+  /** What the batch does to the range's statistics. */
+  public RangeStatistics statistics() {
+    return statistics.sum();
+  }
+
+  /** A version above all others of the key. */
   public void version(Key key, Timestamp at, TransactionId writer, byte @Nullable [] value) {
+    statistics.version(key, value);
     batch.put(Family.DATA, VersionKey.encode(key, at), Version.encode(at, writer, value));
     writtenRows.add(key);
     note(at);
   }
 
   public void intent(Key key, Intent intent) {
+    statistics.intent(key, intent);
     batch.put(Family.INTENT, key.bytes(), intent.encode());
     touchesIntents = true;
     note(intent.timestamp());
   }
 
   public void removeIntent(Key key) {
+    statistics.intent(key, null);
     batch.delete(Family.INTENT, key.bytes());
     touchesIntents = true;
   }
@@ -50,6 +86,7 @@ public final class MvccWriter {
       Intent intent,
       @Nullable Timestamp committedAt,
       Supplier<@Nullable Version> beneath) {
+    foundIntent(key, intent);
     if (committedAt != null && !intent.timestamp().isAfter(committedAt)) {
       Intent.Provisional newest = intent.newest();
       Version repeated = newest == null ? beneath.get() : null;
@@ -76,16 +113,26 @@ public final class MvccWriter {
     }
   }
 
-  /** Removes one version, by its key in the engine. */
+  /** Removes one version, by its key in the engine. The statistics become an estimate. */
   public void removeVersion(byte[] engineKey) {
+    addStatistics(RangeStatistics.UNKNOWN);
     batch.delete(Family.DATA, engineKey);
+  }
+
+  /** The same for a version in the given family. */
+  public void removeVersion(Family family, byte[] engineKey) {
+    addStatistics(RangeStatistics.UNKNOWN);
+    batch.delete(family, engineKey);
   }
 
   /** Removes all versions of the span at once; for spans that end at no key's successor. */
   public void clear(KeySpan span) {
+    addStatistics(RangeStatistics.UNKNOWN);
     deletesSpans = true;
-    batch.deleteRange(
-        Family.DATA, VersionKey.lowerBound(span.start()), VersionKey.upperBound(span.end()));
+    for (Family family : List.of(Family.DATA, Family.HISTORY)) {
+      batch.deleteRange(
+          family, VersionKey.lowerBound(span.start()), VersionKey.upperBound(span.end()));
+    }
   }
 
   public WriteBatch batch() {

@@ -3,6 +3,7 @@ package io.massifdb.rangestore.replica;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Family;
@@ -124,7 +125,9 @@ final class Applier implements RangeStateMachine {
     if (refusal != null) {
       return Application.refused(refusal);
     }
-    RangeState next = before.after(command.term(), command.sequence(), command.closed());
+    RangeStatistics statistics = statisticsAfter(command, before.statistics());
+    RangeState next =
+        before.after(command.term(), command.sequence(), command.closed(), statistics);
     Command.Effects effects = command.effects();
     if (effects.raisesThresholds()) {
       next = next.withThresholds(effects.gcThreshold(), effects.recordThreshold());
@@ -148,12 +151,23 @@ final class Applier implements RangeStateMachine {
     writeState(effects, next, into);
     RangeDescriptor right = effects.right();
     if (right != null) {
-      next.ofRightSide(right, effects.byHand()).writeTo(into);
+      RangeStatistics rest = before.statistics().minus(statistics).withEstimates(1);
+      next.ofRightSide(right, effects.byHand(), rest).writeTo(into);
       listener.splitting(right, into);
     }
     state = next;
     newestApplied = Timestamp.max(newestApplied, command.newest());
     return Application.accepted(null, () -> applied(command, writes));
+  }
+
+  private static RangeStatistics statisticsAfter(Command command, RangeStatistics before) {
+    RangeStatistics carried = command.statistics();
+    if (carried == null) {
+      // The same as in a replica that applied the command with a build that kept no statistics.
+      return RangeStatistics.UNKNOWN;
+    }
+    // The left side of a split was counted while writes went on.
+    return command.effects().right() != null ? carried.withEstimates(1) : before.plus(carried);
   }
 
   /**

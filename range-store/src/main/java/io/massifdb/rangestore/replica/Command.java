@@ -2,6 +2,7 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeEpoch;
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.rangestore.mvcc.ByteSink;
@@ -13,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * of the term of its evaluation, to a range of the same epoch, once.
  *
  * <pre>
- * 1 byte format (2), 8 term, 8 sequence, 8 closed timestamp, 8 epoch.configuration, 8 epoch.span, 8 newest timestamp,
+ * 1 byte format (3), 8 term, 8 sequence, 8 closed timestamp, 8 epoch.configuration, 8 epoch.span, 8 newest timestamp,
  * 1 byte flags (1 = touches intents, 2 = descriptor, 4 = right side of a split, 8 = thresholds,
  * 16 = deletes spans, 32 = a step of a merge, 64 = the split is by hand, 128 = the border is released),
- * [descriptor], [right descriptor], [8 GC threshold, 8 record threshold], [step of a merge], write batch in the engine's
+ * statistics (absent in format 2), [descriptor], [right descriptor], [8 GC threshold, 8 record threshold], [step of a merge], write batch in the engine's
  * own format, which followers hand on without looking into it
  * </pre>
  *
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param newest the largest timestamp it lays
  * @param touchesIntents the index of intents must follow
  * @param deletesSpans files can be given back
+ * @param statistics what it adds to the range's; of a split, the estimate for the left side; null
+ *     in format 2
  */
 record Command(
     long term,
@@ -34,8 +37,10 @@ record Command(
     boolean touchesIntents,
     boolean deletesSpans,
     Effects effects,
+    @Nullable RangeStatistics statistics,
     byte[] writes) {
-  private static final int FORMAT = 2;
+  private static final int FORMAT = 3;
+  private static final int FORMAT_WITHOUT_STATISTICS = 2;
   private static final int SEQUENCE_POSITION = 9;
   private static final int CLOSED_POSITION = 17;
   private static final int TOUCHES_INTENTS = 1;
@@ -110,8 +115,8 @@ record Command(
     RangeDescriptor descriptor = effects.descriptor;
     RangeDescriptor right = effects.right;
     ByteSink sink =
-        new ByteSink(64 + writes.length)
-            .u8(FORMAT)
+        new ByteSink(96 + writes.length)
+            .u8(statistics == null ? FORMAT_WITHOUT_STATISTICS : FORMAT)
             .i64(term)
             .i64(sequence)
             .i64(closed.value())
@@ -127,6 +132,9 @@ record Command(
                     | (effects.merge != null ? MERGE : 0)
                     | (effects.byHand ? BY_HAND : 0)
                     | (effects.releasesBorder ? RELEASES_BORDER : 0));
+    if (statistics != null) {
+      StatisticsCodec.encode(statistics, sink);
+    }
     if (descriptor != null) {
       sink.bytes(DescriptorCodec.encode(descriptor));
     }
@@ -158,7 +166,7 @@ record Command(
   static Command decode(byte[] encoded) {
     ByteSource source = new ByteSource(encoded);
     int format = source.u8();
-    if (format != FORMAT) {
+    if (format != FORMAT && format != FORMAT_WITHOUT_STATISTICS) {
       throw new AssertionError("command of unknown format " + format);
     }
     long term = source.i64();
@@ -167,6 +175,7 @@ record Command(
     RangeEpoch epoch = new RangeEpoch(source.i64(), source.i64());
     Timestamp newest = source.timestamp();
     int flags = source.u8();
+    RangeStatistics statistics = format == FORMAT ? StatisticsCodec.decode(source) : null;
     RangeDescriptor descriptor = (flags & DESCRIPTOR) != 0 ? descriptor(source) : null;
     RangeDescriptor right = (flags & RIGHT) != 0 ? descriptor(source) : null;
     boolean thresholds = (flags & THRESHOLDS) != 0;
@@ -190,6 +199,7 @@ record Command(
         touchesIntents,
         deletesSpans,
         effects,
+        statistics,
         source.rest());
   }
 

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.MergeStep;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
@@ -107,7 +108,9 @@ final class MergeExecution {
     }
     BatchResult prepared =
         AdministrativeOutcome.await(
-            replica, propose(tenure, new MergeChange.Prepare(right.id(), attempt)), deadline);
+            replica,
+            propose(tenure, new MergeChange.Prepare(right.id(), attempt), RangeStatistics.ZERO),
+            deadline);
     if (!isDone(prepared)) {
       return prepared;
     }
@@ -160,7 +163,8 @@ final class MergeExecution {
                       other.descriptor(),
                       other.gcThreshold(),
                       other.recordThreshold(),
-                      mark))
+                      mark),
+                  other.statistics())
               .thenApply(outcome -> inheriting(outcome, locks));
     } finally {
       if (proposal == null) {
@@ -201,10 +205,11 @@ final class MergeExecution {
     tenure.liveness().forgetAll();
   }
 
-  private CompletableFuture<ProposalOutcome> propose(Tenure tenure, MergeChange change) {
-    return replica
-        .proposer()
-        .propose(tenure, left.epoch(), new MvccWriter(), Command.Effects.merge(change));
+  private CompletableFuture<ProposalOutcome> propose(
+      Tenure tenure, MergeChange change, RangeStatistics gained) {
+    MvccWriter writer = new MvccWriter();
+    writer.addStatistics(gained);
+    return replica.proposer().propose(tenure, left.epoch(), writer, Command.Effects.merge(change));
   }
 
   private Request.Upkeep.Merging step(MergeStep step) {

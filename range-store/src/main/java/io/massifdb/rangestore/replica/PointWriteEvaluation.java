@@ -44,6 +44,7 @@ final class PointWriteEvaluation {
       return turn.conflict(Turn.Conflict.ofWrite(key, intent));
     }
     Version newest = turn.reader.newest(key);
+    turn.writer.foundNewest(key, newest);
     Answer ended =
         intent != null
             ? turn.refuse(Answer.Reason.INVALID, "a write program over an own intent")

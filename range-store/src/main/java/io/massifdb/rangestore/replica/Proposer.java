@@ -81,6 +81,7 @@ final class Proposer {
             writer.touchesIntents(),
             writer.deletesSpans(),
             effects,
+            writer.statistics(),
             writer.batch().encode())
         .encode();
   }

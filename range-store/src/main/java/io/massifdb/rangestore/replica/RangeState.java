@@ -3,6 +3,7 @@ package io.massifdb.rangestore.replica;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.kvapi.seam.EngineReader;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * {@link LocalKeys#rangeState} -> 1 byte format (2), 8 bytes GC threshold, 8 bytes record threshold,
  *   {@link MergeState}, 8 bytes last attempt, 8 bytes absorbed range (0: none), 1 byte kept, descriptor;
  *   format 1 has nothing between thresholds and descriptor
- * {@link LocalKeys#lastCommand} -> 8 bytes term, 8 bytes sequence, 8 bytes closed timestamp
+ * {@link LocalKeys#lastCommand} -> 8 bytes term, 8 bytes sequence, 8 bytes closed timestamp,
+ *   statistics (absent: unknown)
  * </pre>
  *
  * @param gcThreshold nothing may be read, refreshed or written below it (R3)
@@ -43,9 +45,11 @@ record RangeState(
    * @param term term of the last applied command
    * @param sequence its sequence: a command applies once (R8)
    * @param closed no later command writes at or below it
+   * @param statistics what the range holds after it
    */
-  record LastCommand(long term, long sequence, Timestamp closed) {
-    private static final LastCommand NONE = new LastCommand(0, 0, Timestamp.ZERO);
+  record LastCommand(long term, long sequence, Timestamp closed, RangeStatistics statistics) {
+    private static final LastCommand NONE =
+        new LastCommand(0, 0, Timestamp.ZERO, RangeStatistics.ZERO);
   }
 
   /**
@@ -71,6 +75,10 @@ record RangeState(
 
   Timestamp closed() {
     return last.closed;
+  }
+
+  RangeStatistics statistics() {
+    return last.statistics;
   }
 
   MergeState merge() {
@@ -102,22 +110,22 @@ record RangeState(
     return term == last.term && sequence <= last.sequence;
   }
 
-  RangeState after(long term, long sequence, Timestamp closes) {
+  RangeState after(long term, long sequence, Timestamp closes, RangeStatistics statistics) {
     return new RangeState(
         descriptor,
         gcThreshold,
         recordThreshold,
-        new LastCommand(term, sequence, Timestamp.max(last.closed, closes)),
+        new LastCommand(term, sequence, Timestamp.max(last.closed, closes), statistics),
         borders);
   }
 
   /** The first state of the right side of a split: a new group whose terms begin anew (R11). */
-  RangeState ofRightSide(RangeDescriptor right, boolean byHand) {
+  RangeState ofRightSide(RangeDescriptor right, boolean byHand, RangeStatistics statistics) {
     return new RangeState(
         right,
         gcThreshold,
         recordThreshold,
-        new LastCommand(0, 0, last.closed),
+        new LastCommand(0, 0, last.closed, statistics),
         Borders.first(byHand));
   }
 
@@ -177,7 +185,9 @@ record RangeState(
   }
 
   byte[] encodeLastCommand() {
-    return new ByteSink(24).i64(last.term).i64(last.sequence).i64(last.closed.value()).toBytes();
+    ByteSink sink = new ByteSink(64).i64(last.term).i64(last.sequence).i64(last.closed.value());
+    StatisticsCodec.encode(last.statistics, sink);
+    return sink.toBytes();
   }
 
   /** Puts the whole state. */
@@ -218,6 +228,9 @@ record RangeState(
     ByteSource source = new ByteSource(encoded);
     long term = source.i64();
     long sequence = source.i64();
-    return new LastCommand(term, sequence, source.atEnd() ? Timestamp.ZERO : source.timestamp());
+    Timestamp closed = source.atEnd() ? Timestamp.ZERO : source.timestamp();
+    RangeStatistics statistics =
+        source.atEnd() ? RangeStatistics.UNKNOWN : StatisticsCodec.decode(source);
+    return new LastCommand(term, sequence, closed, statistics);
   }
 }

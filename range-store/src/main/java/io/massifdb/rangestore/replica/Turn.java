@@ -28,7 +28,7 @@ final class Turn {
   final Attempt attempt;
   final Tenure tenure;
   final MvccReader reader;
-  final MvccWriter writer = new MvccWriter();
+  final MvccWriter writer;
   final FreshTimestamp fresh;
   final BiPredicate<Key, LockStrength> lockedByOthers;
   final List<LockWish> wishes = new ArrayList<>();
@@ -55,6 +55,7 @@ final class Turn {
     this.attempt = attempt;
     this.tenure = tenure;
     this.reader = reader;
+    this.writer = new MvccWriter(reader);
     this.state = state;
     this.fresh = fresh;
     this.lockedByOthers = lockedByOthers;

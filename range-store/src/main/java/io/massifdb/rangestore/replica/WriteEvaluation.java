@@ -75,8 +75,11 @@ final class WriteEvaluation {
     if (intent != null && intent.isPast(sequence)) {
       placement = new Placement.There(intent.timestamp());
     } else {
-      Version newest =
-          !onlyIfAbsent && isUnwritten(turn, key, readAt) ? null : turn.reader.newest(key);
+      Version newest = null;
+      if (onlyIfAbsent || !isUnwritten(turn, key, readAt)) {
+        newest = turn.reader.newest(key);
+        turn.writer.foundNewest(key, newest);
+      }
       Answer refusal = refusal(turn, key, newest, readAt);
       if (refusal == null && onlyIfAbsent) {
         refusal = failedCondition(turn, key, intent, newest);
@@ -171,6 +174,7 @@ final class WriteEvaluation {
         own != null
             ? own.with(value, at)
             : new Intent(turn.own(), anchor, turn.header().gateway(), at, List.of(value));
+    turn.writer.foundIntent(write.key(), own);
     turn.writer.intent(write.key(), intent);
     return intent.timestamp();
   }

@@ -261,6 +261,7 @@ class LeaseholderRulesTest {
                 decoded.touchesIntents(),
                 decoded.deletesSpans(),
                 decoded.effects(),
+                decoded.statistics(),
                 decoded.writes())
             .encode();
     assertThat(group.applyEntry(1, otherEpoch).accepted()).isFalse();

@@ -9,6 +9,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.WriteBatch;
@@ -198,7 +199,7 @@ class MergeChangeTest {
             state.merging(new MergeState.Aborting(LEFT.id(), FIRST), FIRST),
             state.merging(new MergeState.Frozen(LEFT.id(), FIRST), FIRST),
             state.absorbing(LEFT.id(), SECOND),
-            state.ofRightSide(RIGHT, true))) {
+            state.ofRightSide(RIGHT, true, RangeStatistics.UNKNOWN))) {
       WriteBatch batch = new WriteBatch();
       each.writeTo(batch);
       engine.write(batch);

@@ -1,0 +1,84 @@
+package io.massifdb.rangestore.mvcc;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.RangeStatistics;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sums up what the writes of one command do to their range's statistics. A write replaces the key's
+ * live version or its intent, so the size of those is needed. The evaluator has mostly read them
+ * already and says so; only the others are looked up. Confined to one thread.
+ */
+final class StatisticsDelta {
+  private final @Nullable MvccReader reader;
+
+  /** By key, as the writes so far leave it; 0 when the key has none. */
+  private final Map<Key, Long> liveSizes = new HashMap<>();
+
+  private final Map<Key, Long> intentSizes = new HashMap<>();
+  private RangeStatistics sum = RangeStatistics.ZERO;
+
+  /** Without a reader, a write over something unknown makes the sum an estimate. */
+  StatisticsDelta(@Nullable MvccReader reader) {
+    this.reader = reader;
+  }
+
+  static long bytesOf(Key key, @Nullable Intent intent) {
+    if (intent == null) {
+      return 0;
+    }
+    long bytes = RangeStatistics.bytesOf(key, null);
+    for (Intent.Provisional provisional : intent.values()) {
+      byte[] value = provisional.value();
+      bytes += value == null ? 0 : value.length;
+    }
+    return bytes;
+  }
+
+  private static long liveBytesOf(Key key, @Nullable Version newest) {
+    byte[] value = newest == null ? null : newest.value();
+    return value == null ? 0 : RangeStatistics.bytesOf(key, value);
+  }
+
+  void foundNewest(Key key, @Nullable Version newest) {
+    liveSizes.putIfAbsent(key, liveBytesOf(key, newest));
+  }
+
+  void foundIntent(Key key, @Nullable Intent intent) {
+    intentSizes.putIfAbsent(key, bytesOf(key, intent));
+  }
+
+  /** The key gets a new newest version. */
+  void version(Key key, byte @Nullable [] value) {
+    long bytes = RangeStatistics.bytesOf(key, value);
+    long live = value == null ? 0 : bytes;
+    Long known = liveSizes.put(key, live);
+    long before = known != null ? known : reader == null ? 0 : liveBytesOf(key, reader.newest(key));
+    int keys = Long.signum(live) - Long.signum(before);
+    add(new RangeStatistics(live - before, keys, bytes, 1, 0, 0, estimates(known)));
+  }
+
+  /** The key gets this intent, or loses the one it has. */
+  void intent(Key key, @Nullable Intent intent) {
+    long bytes = bytesOf(key, intent);
+    Long known = intentSizes.put(key, bytes);
+    long before = known != null ? known : reader == null ? 0 : bytesOf(key, reader.intent(key));
+    int intents = Long.signum(bytes) - Long.signum(before);
+    add(new RangeStatistics(0, 0, 0, 0, bytes - before, intents, estimates(known)));
+  }
+
+  private int estimates(@Nullable Long known) {
+    return known == null && reader == null ? 1 : 0;
+  }
+
+  void add(RangeStatistics change) {
+    // Unlike a range's count of estimates, a change to it may be negative.
+    sum = sum.plus(change).withEstimates(sum.estimates() + change.estimates());
+  }
+
+  RangeStatistics sum() {
+    return sum;
+  }
+}
