@@ -6,6 +6,7 @@ import io.massifdb.expression.BatchCodec;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.routing.RequestCost;
@@ -35,6 +36,7 @@ final class Flow {
           if (stopped) {
             throw new SqlException(SqlState.QUERY_CANCELED, "the flow was closed");
           }
+          Work.step();
         }
       };
 

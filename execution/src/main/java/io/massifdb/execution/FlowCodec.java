@@ -8,6 +8,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.admission.Priority;
 import java.time.Duration;
 import java.util.List;
 
@@ -53,7 +54,8 @@ final class FlowCodec {
             .setOperatorBytes(open.operatorBytes())
             .setLimitBytes(open.limitBytes())
             .setMeasured(open.measured())
-            .setLockTimeoutMillis(open.lockTimeout().toMillis());
+            .setLockTimeoutMillis(open.lockTimeout().toMillis())
+            .setPriority(open.priority().encode());
     for (KeySpan span : open.spans().all()) {
       out.addSpans(
           FlowProto.Span.newBuilder()
@@ -78,7 +80,8 @@ final class FlowCodec {
         in.getOperatorBytes(),
         in.getLimitBytes(),
         in.getMeasured(),
-        Duration.ofMillis(in.getLockTimeoutMillis()));
+        Duration.ofMillis(in.getLockTimeoutMillis()),
+        Priority.decode(in.getPriority()));
   }
 
   static FlowRequest decodeRequest(byte[] bytes) {

@@ -1,5 +1,6 @@
 package io.massifdb.execution;
 
+import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +35,9 @@ final class FlowOutbox {
       bytes += batch.length;
       answer(false);
       while (bytes >= creditBytes && !failed) {
-        taken.awaitUninterruptibly();
+        try (var _ = Work.waiting()) {
+          taken.awaitUninterruptibly();
+        }
       }
     } finally {
       lock.unlock();

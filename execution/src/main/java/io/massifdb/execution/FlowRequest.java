@@ -3,6 +3,7 @@ package io.massifdb.execution;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.admission.Priority;
 import java.time.Duration;
 
 /// What a gateway says to a flow.
@@ -25,7 +26,8 @@ record FlowRequest(Id flow, Action action) {
       long operatorBytes,
       long limitBytes,
       boolean measured,
-      Duration lockTimeout)
+      Duration lockTimeout,
+      Priority priority)
       implements Action {}
 
   /// Asks for the [FlowFrame] of this number, from 0 on; taking it gives the credit back.

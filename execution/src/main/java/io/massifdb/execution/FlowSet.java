@@ -3,6 +3,8 @@ package io.massifdb.execution;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Waits;
+import io.massifdb.kvapi.admission.Priority;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.txnlayer.RangePart;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.routing.RequestCost;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -74,7 +77,8 @@ public final class FlowSet implements AutoCloseable {
                 Math.min(memory.operatorBytes(), memory.limitBytes() / window / 4),
                 memory.limitBytes() / window,
                 context.profile() != null,
-                transaction.lockTimeout()));
+                transaction.lockTimeout(),
+                Objects.requireNonNullElse(Work.priority(), Priority.FRESH)));
       }
     }
     frames = 0;

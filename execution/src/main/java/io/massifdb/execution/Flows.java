@@ -4,6 +4,10 @@ import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.admission.Account;
+import io.massifdb.kvapi.admission.Admission;
+import io.massifdb.kvapi.admission.StopSignal;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
@@ -45,6 +49,7 @@ public final class Flows implements AutoCloseable {
   private final Transport transport;
   private final Clock clock;
   private final Scheduler scheduler;
+  private final Admission admission;
   private final TransactionCoordinator transactions;
   private final MemoryPool memory;
   private final SpillSpace spill;
@@ -55,12 +60,14 @@ public final class Flows implements AutoCloseable {
       Transport transport,
       Clock clock,
       Scheduler scheduler,
+      Admission admission,
       TransactionCoordinator transactions,
       MemoryPool memory,
       SpillSpace spill) {
     this.transport = transport;
     this.clock = clock;
     this.scheduler = scheduler;
+    this.admission = admission;
     this.transactions = transactions;
     this.memory = memory;
     this.spill = spill;
@@ -156,7 +163,13 @@ public final class Flows implements AutoCloseable {
                 new TransactionHeader(id.transaction(), null, gateway, task.snapshot())));
     flow.heardNanos = clock.monotonicNanos();
     if (running.size() < RUNNING_MAX && running.putIfAbsent(id, flow) == null) {
-      scheduler.spawn("flow", () -> flow.run(memory, spill, clock));
+      scheduler.spawn(
+          "flow",
+          () -> {
+            try (Work _ = admission.begin(new Account(task.priority()), StopSignal.NEVER)) {
+              flow.run(memory, spill, clock);
+            }
+          });
       clock.schedule(BEAT, () -> beat(id));
     }
   }

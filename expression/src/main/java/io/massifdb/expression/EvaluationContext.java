@@ -1,5 +1,6 @@
 package io.massifdb.expression;
 
+import io.massifdb.kvapi.admission.Work;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -140,7 +141,9 @@ public interface EvaluationContext {
   }
 
   /// Called now and then by long evaluations; throws 57014 when the statement is cancelled.
-  default void checkCancelled() {}
+  default void checkCancelled() {
+    Work.checkpoint();
+  }
 
   private static SqlException gatewayOnly(String what) {
     return new SqlException(

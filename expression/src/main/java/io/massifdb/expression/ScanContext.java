@@ -1,5 +1,6 @@
 package io.massifdb.expression;
 
+import io.massifdb.kvapi.admission.Work;
 import java.util.concurrent.CancellationException;
 
 /// What a program sees beside the data: no session, and as its cancellation the interrupt of the
@@ -13,5 +14,6 @@ enum ScanContext implements EvaluationContext {
     if (Thread.currentThread().isInterrupted()) {
       throw new CancellationException();
     }
+    Work.checkpoint();
   }
 }

@@ -5,7 +5,7 @@ package io.massifdb.expression;
 final class SearchedText implements CharSequence {
   private static final int LOOKS_BETWEEN_CHECKS = 1 << 16;
 
-  /// Some seconds. A range on another node does not hear of a cancellation.
+  /// Some seconds: a search that takes longer is unlikely to end.
   private static final long LOOKS_MAX = 1L << 30;
 
   private final String text;

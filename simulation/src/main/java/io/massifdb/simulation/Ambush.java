@@ -3,8 +3,8 @@ package io.massifdb.simulation;
 import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
-import io.massifdb.kvapi.codec.BatchCodec;
 import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.server.rangecall.CallCodec;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ final class Ambush {
   }
 
   private static boolean isStagedCommit(byte[] payload) {
-    for (Request request : BatchCodec.decodeRequest(payload).requests()) {
+    for (Request request : CallCodec.batch(payload).requests()) {
       if (request instanceof Request.EndTransaction end && end.form() instanceof CommitForm.Stage) {
         return true;
       }

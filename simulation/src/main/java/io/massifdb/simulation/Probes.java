@@ -5,9 +5,9 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.MergeStep;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
-import io.massifdb.kvapi.codec.BatchCodec;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.rangestore.ReplicaStatus;
+import io.massifdb.server.rangecall.CallCodec;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -38,7 +38,7 @@ final class Probes {
   /** A message arrived. */
   void received(Channel channel, byte[] payload) {
     if (channel == Channel.KV) {
-      BatchCodec.decodeRequest(payload).requests().forEach(this::received);
+      CallCodec.batch(payload).requests().forEach(this::received);
     } else if (channel == Channel.SNAPSHOT) {
       count(Probe.SNAPSHOT, 1);
     } else if (channel == Channel.WAITS) {

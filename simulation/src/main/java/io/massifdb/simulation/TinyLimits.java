@@ -1,5 +1,6 @@
 package io.massifdb.simulation;
 
+import io.massifdb.kvapi.admission.AdmissionSettings;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.loop.LeaseSettings;
@@ -31,7 +32,8 @@ final class TinyLimits {
 
   static NodeSettings draw(SeededRandom random, Focus focus) {
     Set<TinyLimit> wanted = focus.limits();
-    NodeSettings settings = NodeSettings.DEFAULT;
+    NodeSettings settings =
+        NodeSettings.DEFAULT.withAdmission(admission(random.split("admission")));
     if (random.chance(0.7) || wanted.contains(TinyLimit.RECORD_TIMEOUT)) {
       settings = settings.withRecordTimeout(Duration.ofMillis(300L + random.nextInt(1_700)));
     }
@@ -74,6 +76,19 @@ final class TinyLimits {
     return random.chance(0.3) || wanted.contains(TinyLimit.CATALOG_LEASE)
         ? settings.withCatalogLease(Duration.ofMillis(1_000L + random.nextInt(2_500)))
         : settings;
+  }
+
+  /**
+   * Never taken from the machine, whose processors must not change a run. In some runs each step of
+   * an operator takes time, so that statements give way, queue and are refused.
+   */
+  private static AdmissionSettings admission(SeededRandom random) {
+    if (!random.chance(0.4)) {
+      return AdmissionSettings.forProcessors(2);
+    }
+    Duration step = Duration.ofNanos(50_000L << random.nextInt(4));
+    return new AdmissionSettings(
+        1 + random.nextInt(2), step.multipliedBy(1 + random.nextInt(3)), random.nextInt(4), step);
   }
 
   private static TransactionLimits transactions(SeededRandom random, TransactionLimits limits) {

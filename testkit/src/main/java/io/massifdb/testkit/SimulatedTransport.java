@@ -64,6 +64,12 @@ public final class SimulatedTransport implements Transport {
             () ->
                 answer.completeExceptionally(
                     new TransportException("no answer from " + to + " in time", true)));
+    var _ =
+        answer.whenComplete((_, _) -> {
+          if (answer.isCancelled()) {
+            call.timer.cancel();
+          }
+        });
     network.carry(
         self,
         to,

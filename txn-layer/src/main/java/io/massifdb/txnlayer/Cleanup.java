@@ -7,6 +7,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.routing.RangeSender;
@@ -151,12 +152,12 @@ final class Cleanup {
     running.incrementAndGet();
     scheduler.spawn(
         "cleanup",
-        () -> {
+        Work.inherit(() -> {
           try {
             task.run();
           } finally {
             running.decrementAndGet();
           }
-        });
+        }));
   }
 }

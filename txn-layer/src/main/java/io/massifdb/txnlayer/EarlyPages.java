@@ -5,6 +5,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.routing.SendOutcome;
 import java.util.ArrayDeque;
@@ -64,7 +65,7 @@ final class EarlyPages {
     }
     pages.removeFirst();
     Answer answer;
-    try {
+    try (var _ = Work.waiting()) {
       answer = first.answer().join();
     } catch (CompletionException e) {
       return null; // whoever reads it in turn meets the same, and tells
@@ -89,13 +90,13 @@ final class EarlyPages {
     CompletableFuture<@Nullable Answer> answer = new CompletableFuture<>();
     scheduler.spawn(
         "page ahead",
-        () -> {
+        Work.inherit(() -> {
           try {
             answer.complete(plain(request.get()));
           } catch (RuntimeException | Error e) {
             answer.completeExceptionally(e);
           }
-        });
+        }));
     return answer;
   }
 

@@ -19,7 +19,7 @@ final class Refusals {
       case DESCRIPTOR_EXPIRED ->
           new TransactionAbortedException("a schema lease of the transaction ran out");
       case TOO_OLD -> new SnapshotTooOldException("snapshot too old");
-      case DEADLINE -> new TransactionUnavailableException("data is unavailable: " + message);
+      case DEADLINE -> new TransactionUnavailableException(message);
       case CANCELLED ->
           new TransactionCancelledException("canceling statement due to user request");
       case INVALID -> throw new AssertionError("a range found a request invalid: " + message);

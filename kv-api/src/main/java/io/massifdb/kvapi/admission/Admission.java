@@ -4,7 +4,6 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Shares one node's processors among statements, requests and background jobs. Virtual threads are
@@ -14,19 +13,19 @@ import java.util.concurrent.atomic.AtomicLong;
  *   <li>Work starts at once on the calling thread, with one time slice of credit. A short statement
  *       ends within it and never takes a lock here.
  *   <li>Work that has used its credit is long. At its next {@link Work#checkpoint} it queues for a
- *       slot, computes for one more slice, and queues again. {@link Priority} orders the queue.
+ *       slot, computes for one more slice, and queues again. {@link Level} orders the queue.
  *   <li>Each slot comes with a carrier thread of its own ({@link Scheduler#addCarriers}). So what
  *       is never admitted (Raft, leases, the oracle, heartbeats, cancel requests, health checks)
  *       finds a carrier however much long work there is.
- *   <li>A statement that turns long while the queue is full is refused. One that has had a slot is
- *       never refused.
+ *   <li>A statement that leaves the level of short ones while the queue is full is refused. One
+ *       that has passed that point is never refused.
  * </ul>
  *
  * Thread-safe.
  */
 public final class Admission implements AutoCloseable {
   /** A part of long work starts with this fraction of a slice: enough for a lookup by key. */
-  private static final int LONG_WORK_CREDIT_DIVISOR = 10;
+  private static final int LONG_WORK_CREDIT_DIVISOR = 4;
 
   private final Clock clock;
   private final Scheduler scheduler;
@@ -48,14 +47,9 @@ public final class Admission implements AutoCloseable {
     this.probeStartNanos = clock.monotonicNanos();
   }
 
-  /** The calling thread runs a client's statement until it closes the result. */
-  public Work beginStatement(StopSignal stop) {
-    return new Work(this, false, new AtomicLong(), stop, true);
-  }
-
-  /** The calling thread runs a background job, or a part of a statement that began elsewhere. */
-  public Work begin(Priority priority, StopSignal stop) {
-    return new Work(this, priority.background(), new AtomicLong(priority.usedNanos()), stop, false);
+  /** The calling thread works for the account until it closes the result. Never blocks. */
+  public Work begin(Account account, StopSignal stop) {
+    return new Work(this, account, stop);
   }
 
   /**
@@ -83,9 +77,8 @@ public final class Admission implements AutoCloseable {
     queue.close();
   }
 
-  long firstCreditNanos(Priority priority) {
-    boolean isLong = priority.background() || priority.usedNanos() >= sliceNanos;
-    return isLong ? sliceNanos / LONG_WORK_CREDIT_DIVISOR : sliceNanos;
+  long firstCreditNanos(Account account) {
+    return account.isLong(sliceNanos) ? sliceNanos / LONG_WORK_CREDIT_DIVISOR : sliceNanos;
   }
 
   SlotQueue queue() {

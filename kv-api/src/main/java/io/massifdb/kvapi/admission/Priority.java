@@ -11,19 +11,6 @@ public record Priority(boolean background, long usedNanos) {
 
   public static final Priority BACKGROUND = new Priority(true, 0);
 
-  private static final long USED_PER_DELAY = 4;
-  private static final long STATEMENT_DELAY_MAX_NANOS = 100_000_000;
-  private static final long BACKGROUND_DELAY_NANOS = 150_000_000;
-
-  /**
-   * The task queues as if it had arrived this much later. The delay is bounded, so nothing starves.
-   */
-  long delayNanos() {
-    return background
-        ? BACKGROUND_DELAY_NANOS
-        : Math.min(usedNanos / USED_PER_DELAY, STATEMENT_DELAY_MAX_NANOS);
-  }
-
   /** As one number, for messages. */
   public long encode() {
     return background ? -1 : usedNanos;

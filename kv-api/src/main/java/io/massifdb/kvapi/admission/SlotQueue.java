@@ -4,10 +4,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
-import java.util.PriorityQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -31,16 +28,12 @@ final class SlotQueue {
   private final Scheduler scheduler;
   private final ReentrantLock lock = new ReentrantLock();
   private final List<Ticket> running = new ArrayList<>();
-  private final PriorityQueue<Ticket> waiting =
-      new PriorityQueue<>(
-          Comparator.<Ticket>comparingLong(ticket -> ticket.dueNanos)
-              .thenComparingLong(ticket -> ticket.arrival));
+  private final LevelQueue<Ticket> waiting = new LevelQueue<>();
   private volatile boolean shortWorkSeen;
   private long reservedUntilNanos;
   private boolean ticking;
   private int idleTicks;
   private boolean closed;
-  private long arrivals;
   private long waits;
   private long refusals;
 
@@ -50,8 +43,6 @@ final class SlotQueue {
     private volatile boolean holdsSlot;
     private volatile boolean queued;
     private StopSignal stop = StopSignal.NEVER;
-    private long dueNanos;
-    private long arrival;
     private long grantedNanos;
 
     /** Granted a slot, but not yet running again. */
@@ -59,6 +50,14 @@ final class SlotQueue {
 
     /** The thread sleeps, but stands for one that computes. */
     volatile boolean simulatingCost;
+
+    boolean holdsSlot() {
+      return holdsSlot;
+    }
+
+    boolean isQueued() {
+      return queued;
+    }
   }
 
   SlotQueue(AdmissionSettings settings, Clock clock, Scheduler scheduler) {
@@ -69,15 +68,12 @@ final class SlotQueue {
   }
 
   /**
-   * Gives up the ticket's slot, if it has one, and waits for the next. Returns false without a slot
-   * when the thread is interrupted, the signal says stop or the node closes.
-   *
-   * @throws OverloadedException when {@code mayRefuse} is set and the queue is full
+   * Gives up the ticket's slot, if it has one, and waits for the next. Returns without a slot when
+   * the thread is interrupted, the signal says stop or the node closes. Throws the signal's refusal
+   * when {@code mayRefuse} is set and the queue is full.
    */
-  boolean acquire(Ticket ticket, Priority priority, StopSignal stop, boolean mayRefuse) {
-    if (!enqueue(ticket, priority, stop, mayRefuse)) {
-      return false;
-    }
+  void acquire(Ticket ticket, Level level, StopSignal stop, boolean mayRefuse) {
+    enqueue(ticket, level, stop, mayRefuse);
     while (ticket.queued && !Thread.currentThread().isInterrupted()) {
       LockSupport.park(this);
     }
@@ -85,28 +81,26 @@ final class SlotQueue {
       leave(ticket);
     }
     ticket.waking = false;
-    return ticket.holdsSlot;
   }
 
-  private boolean enqueue(Ticket ticket, Priority priority, StopSignal stop, boolean mayRefuse) {
+  private void enqueue(Ticket ticket, Level level, StopSignal stop, boolean mayRefuse) {
     boolean firstLongWork;
     lock.lock();
     try {
       if (closed) {
-        return false;
+        return;
       }
       long now = clock.monotonicNanos();
-      if (mayRefuse && isFull(now)) {
+      RuntimeException refusal = mayRefuse && isFull(now) ? stop.refusal(waiting.size()) : null;
+      if (refusal != null) {
         refusals++;
-        throw new OverloadedException(waiting.size());
+        throw refusal;
       }
       vacate(ticket);
       ticket.stop = stop;
-      ticket.dueNanos = now + priority.delayNanos();
-      ticket.arrival = arrivals++;
       ticket.queued = true;
       ticket.waking = true;
-      waiting.add(ticket);
+      waiting.add(level, ticket);
       grant(now);
       if (ticket.queued) {
         waits++;
@@ -121,13 +115,12 @@ final class SlotQueue {
       scheduler.addCarriers(settings.slots());
       var _ = clock.schedule(settings.slice(), this::tick);
     }
-    return true;
   }
 
   private void leave(Ticket ticket) {
     lock.lock();
     try {
-      waiting.remove(ticket);
+      var _ = waiting.removeAll(ticket::equals);
       ticket.queued = false;
     } finally {
       lock.unlock();
@@ -176,8 +169,8 @@ final class SlotQueue {
 
   private void grant(long now) {
     int slots = usableSlots(now);
-    while (running.size() < slots && !waiting.isEmpty()) {
-      Ticket next = waiting.remove();
+    while (running.size() < slots && waiting.size() > 0) {
+      Ticket next = waiting.next();
       running.add(next);
       next.grantedNanos = now;
       next.holdsSlot = true;
@@ -227,13 +220,7 @@ final class SlotQueue {
   }
 
   private void wakeStopped() {
-    for (Iterator<Ticket> tickets = waiting.iterator(); tickets.hasNext(); ) {
-      Ticket ticket = tickets.next();
-      if (closed || ticket.stop.reason() != null) {
-        tickets.remove();
-        wake(ticket);
-      }
-    }
+    waiting.removeAll(ticket -> closed || ticket.stop.reason() != null).forEach(SlotQueue::wake);
   }
 
   Load load(Duration stall) {

@@ -9,4 +9,9 @@ public interface StopSignal {
 
   /** What the next checkpoint throws; null while the work should go on. */
   @Nullable RuntimeException reason();
+
+  /** What a checkpoint throws when the queue is full; null if the work must not be refused. */
+  default @Nullable RuntimeException refusal(int waiting) {
+    return null;
+  }
 }

@@ -1,6 +1,5 @@
 package io.massifdb.kvapi.admission;
 
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,16 +18,13 @@ public final class Work implements AutoCloseable {
   private static final int SKIPS_MAX = 15;
 
   private final Admission admission;
-  private final boolean background;
-  private final AtomicLong usedNanos;
   private final @Nullable Work outer;
   private final SlotQueue.Ticket ticket = new SlotQueue.Ticket();
   private StopSignal stop;
-  private boolean refusable;
-  private boolean tookSlot;
+  private Account account;
   private int critical;
   private long creditNanos;
-  private boolean timing;
+  private boolean waiting;
   private long readNanos;
   private int skips;
   private int skipsLeft;
@@ -39,22 +35,13 @@ public final class Work implements AutoCloseable {
     void close();
   }
 
-  Work(
-      Admission admission,
-      boolean background,
-      AtomicLong usedNanos,
-      StopSignal stop,
-      boolean refusable) {
+  Work(Admission admission, Account account, StopSignal stop) {
     this.admission = admission;
-    this.background = background;
-    this.usedNanos = usedNanos;
+    this.account = account;
     this.stop = stop;
-    this.refusable = refusable;
-    this.creditNanos = admission.firstCreditNanos(ownPriority());
+    this.creditNanos = admission.firstCreditNanos(account);
+    this.readNanos = admission.nowNanos();
     this.outer = CURRENT.get();
-    if (outer != null) {
-      outer.pause();
-    }
     CURRENT.set(this);
   }
 
@@ -95,6 +82,18 @@ public final class Work implements AutoCloseable {
   }
 
   /**
+   * Waits for a slot now, unless the work has one: it is about to compute for long where it cannot
+   * give way. Never throws.
+   */
+  public static void takeSlot() {
+    Work work = CURRENT.get();
+    if (work != null && work.critical == 0 && !work.ticket.holdsSlot()) {
+      work.charge();
+      work.nextSlice(false);
+    }
+  }
+
+  /**
    * Until the scope is closed, checkpoints do not wait: the thread holds a latch or a lock that
    * more urgent work may need. They still count the time, and still throw.
    */
@@ -107,28 +106,30 @@ public final class Work implements AutoCloseable {
     return () -> work.critical--;
   }
 
-  /** Until the scope is closed, checkpoints throw for this signal alone, and refuse nothing. */
+  /** Until the scope is closed, checkpoints obey this signal instead of the work's own. */
   public static Scope stoppedOnlyBy(StopSignal signal) {
     Work work = CURRENT.get();
     if (work == null) {
       return NOTHING;
     }
     StopSignal before = work.stop;
-    boolean refusableBefore = work.refusable;
     work.stop = signal;
-    work.refusable = false;
-    return () -> {
-      work.stop = before;
-      work.refusable = refusableBefore;
-    };
+    return () -> work.stop = before;
   }
 
-  /** The thread is about to block: others may have its slot, and the wait is not charged to it. */
-  public static void aboutToWait() {
+  /**
+   * Until the scope is closed the thread blocks: others may have its slot, and the time is not
+   * charged. The work keeps the rest of its slice, so that frequent waits cost it no turns.
+   */
+  public static Scope waiting() {
     Work work = CURRENT.get();
-    if (work != null) {
-      work.pause();
+    if (work == null || work.waiting) {
+      return NOTHING;
     }
+    work.charge();
+    work.admission.queue().release(work.ticket);
+    work.waiting = true;
+    return work::resume;
   }
 
   /**
@@ -140,9 +141,9 @@ public final class Work implements AutoCloseable {
     if (work == null) {
       return task;
     }
+    Account account = work.account;
     return () -> {
-      try (Work _ =
-          new Work(work.admission, work.background, work.usedNanos, StopSignal.NEVER, false)) {
+      try (Work _ = new Work(work.admission, account, StopSignal.NEVER)) {
         task.run();
       }
     };
@@ -151,11 +152,25 @@ public final class Work implements AutoCloseable {
   /** Of the current work; null outside of admitted work, which never queues. */
   public static @Nullable Priority priority() {
     Work work = CURRENT.get();
-    return work == null ? null : work.ownPriority();
+    return work == null ? null : work.account.priority();
   }
 
-  private Priority ownPriority() {
-    return new Priority(background, usedNanos.get());
+  /** Adds processor time that another node spent for the current work. */
+  public static void chargeRemote(long nanos) {
+    Work work = CURRENT.get();
+    if (work != null) {
+      work.account.charge(nanos);
+    }
+  }
+
+  /** The thread goes on with another statement, within the same time slice. */
+  public void switchTo(Account next) {
+    account = next;
+  }
+
+  /** From any thread: whether the work is waiting for a slot. */
+  public boolean isQueued() {
+    return ticket.isQueued();
   }
 
   private void throwIfStopped() {
@@ -182,52 +197,48 @@ public final class Work implements AutoCloseable {
    */
   private void charge() {
     long now = admission.nowNanos();
-    long gap = timing ? Math.min(now - readNanos, admission.sliceNanos()) : 0;
-    boolean dense = timing && gap < DENSE_NANOS * (skips + 1) && !admission.simulatesCost();
+    long gap = Math.min(now - readNanos, admission.sliceNanos());
+    boolean dense = gap < DENSE_NANOS * (skips + 1) && !admission.simulatesCost();
     skips = dense ? Math.min(skips * 2 + 1, SKIPS_MAX) : 0;
     skipsLeft = skips;
-    timing = true;
     readNanos = now;
     creditNanos -= gap;
-    usedNanos.addAndGet(gap);
+    account.charge(gap);
   }
 
+  /** A statement can be refused once: when it first queues as one that is no longer short. */
   private void nextSlice(boolean mayThrow) {
-    boolean mayRefuse = mayThrow && refusable && !tookSlot;
-    if (admission
-        .queue()
-        .acquire(ticket, ownPriority(), mayThrow ? stop : StopSignal.NEVER, mayRefuse)) {
-      tookSlot = true;
+    Level level = Level.of(account.priority(), admission.sliceNanos());
+    boolean mayRefuse = mayThrow && level != Level.SHORT && !account.isAccepted();
+    admission.queue().acquire(ticket, level, mayThrow ? stop : StopSignal.NEVER, mayRefuse);
+    if (mayRefuse) {
+      account.accept();
     }
     creditNanos = admission.sliceNanos();
-    readNanos = admission.nowNanos();
+    resume();
     if (mayThrow) {
       throwIfStopped();
     }
   }
 
+  private void resume() {
+    waiting = false;
+    skips = 0;
+    skipsLeft = 0;
+    readNanos = admission.nowNanos();
+  }
+
   private void simulateCost() {
-    charge();
     ticket.simulatingCost = true;
     admission.sleepOneStep();
     ticket.simulatingCost = false;
   }
 
-  /** The rest of the slice stays with the work, so that frequent short waits cost it no turns. */
-  private void pause() {
-    if (timing) {
-      charge();
-      timing = false;
-      skips = 0;
-      skipsLeft = 0;
-    }
-    admission.queue().release(ticket);
-  }
-
   @Override
   public void close() {
+    charge();
     admission.queue().release(ticket);
-    if (!background && usedNanos.get() < admission.sliceNanos()) {
+    if (!account.isLong(admission.sliceNanos())) {
       admission.queue().noteShortWork();
     }
     CURRENT.set(outer);

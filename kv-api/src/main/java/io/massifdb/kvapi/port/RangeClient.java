@@ -4,6 +4,7 @@ import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.NodeId;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Reaches the {@link RangeService} of any node, the own one by a plain call. Implemented in server.
@@ -14,4 +15,20 @@ public interface RangeClient {
    * Unavailable.
    */
   BatchResult send(NodeId node, BatchRequest request, Duration timeout);
+
+  /** Starts the tries of one batch. */
+  default Tries tries() {
+    return this::send;
+  }
+
+  /** Sends one batch again and again; a node never runs two of the tries at once. */
+  interface Tries {
+    /** As {@link RangeClient#send}; may outlast the timeout while the batch makes progress. */
+    BatchResult send(NodeId node, BatchRequest request, Duration timeout);
+
+    /** The nodes that did not answer when they were last tried, as far as the client knows. */
+    default List<NodeId> silentNodes() {
+      return List.of();
+    }
+  }
 }

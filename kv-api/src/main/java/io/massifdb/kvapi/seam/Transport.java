@@ -17,7 +17,7 @@ public interface Transport extends AutoCloseable {
 
   /**
    * Completes exceptionally with {@link TransportException} on loss, refusal or after {@code
-   * timeout}.
+   * timeout}. A caller that no longer waits cancels the future.
    */
   CompletableFuture<byte[]> call(NodeId to, Channel channel, byte[] payload, Duration timeout);
 
@@ -44,7 +44,9 @@ public interface Transport extends AutoCloseable {
     PROTECTED_SNAPSHOTS(Lane.KV),
     NOTIFICATIONS(Lane.KV),
     BACKENDS(Lane.KV),
-    WALL_CLOCK(Lane.RAFT);
+    WALL_CLOCK(Lane.RAFT),
+    /** Polls and cancels calls of KV; on their lane, so that it never overtakes them. */
+    KV_CONTROL(Lane.KV);
 
     private final Lane lane;
 

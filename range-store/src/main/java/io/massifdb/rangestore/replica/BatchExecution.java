@@ -12,6 +12,7 @@ import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.Waits;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
@@ -165,9 +166,13 @@ final class BatchExecution {
     }
   }
 
-  /** Latches that may outlive the request, when its command is still on the way. */
+  /**
+   * Latches that may outlive the request, when its command is still on the way. Their holder does
+   * not give way, or more urgent requests would wait for its turn.
+   */
   private static final class LatchHold {
     private final Guard guard;
+    private final Work.Scope critical = Work.critical();
     private boolean gone;
 
     LatchHold(Guard guard) {
@@ -176,12 +181,14 @@ final class BatchExecution {
 
     void passTo(CompletableFuture<?> proposal) {
       gone = true;
+      critical.close();
       var _ = proposal.whenComplete((_, _) -> guard.release());
     }
 
     void release() {
       if (!gone) {
         gone = true;
+        critical.close();
         guard.release();
       }
     }
@@ -236,9 +243,9 @@ final class BatchExecution {
         return new Round.Again(false);
       }
       CompletableFuture<Boolean> leads = replica.group().confirmLeadership(tenure.term());
-      return awaitQuorum(leads, deadline.remaining()) && leads.join()
-          ? finished(answers)
-          : new Round.Again(true);
+      // A read that computed past its deadline is not thrown away for lack of one round trip.
+      Duration limit = deadline.isPast() ? replica.settings().proposalWait() : deadline.remaining();
+      return awaitQuorum(leads, limit) && leads.join() ? finished(answers) : new Round.Again(true);
     }
     return propose(tenure, turn, answers, hold, closing);
   }

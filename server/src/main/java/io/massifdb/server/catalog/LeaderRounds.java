@@ -31,7 +31,7 @@ public final class LeaderRounds implements AutoCloseable {
   }
 
   public void start(Scheduler scheduler) {
-    scheduler.spawn(name, this::run);
+    scheduler.spawnBackground(name, this::run);
   }
 
   /** A round under way should end soon. */

@@ -2,6 +2,7 @@ package io.massifdb.server.console;
 
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
@@ -75,6 +76,16 @@ public final class Metrics {
   public void gauge(String name, String help, DoubleSupplier value) {
     var _ =
         GaugeWithCallback.builder()
+            .name(name)
+            .help(help)
+            .callback(callback -> callback.call(value.getAsDouble()))
+            .register(registry);
+  }
+
+  /** A count that something else keeps; it is read when the metrics are asked for. */
+  public void counter(String name, String help, DoubleSupplier value) {
+    var _ =
+        CounterWithCallback.builder()
             .name(name)
             .help(help)
             .callback(callback -> callback.call(value.getAsDouble()))

@@ -8,7 +8,7 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
-import io.massifdb.kvapi.codec.BatchCodec;
+import io.massifdb.kvapi.admission.Admission;
 import io.massifdb.kvapi.port.RangeClient;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
@@ -35,6 +35,8 @@ import io.massifdb.server.cluster.NodeAddresses;
 import io.massifdb.server.cluster.NodeStanding;
 import io.massifdb.server.console.Metrics;
 import io.massifdb.server.notification.NotificationHub;
+import io.massifdb.server.rangecall.RangeCallServer;
+import io.massifdb.server.rangecall.TransportRangeClient;
 import io.massifdb.server.session.IndexJobs;
 import io.massifdb.server.session.PlanCache;
 import io.massifdb.server.session.SqlServices;
@@ -85,6 +87,7 @@ public final class Node implements ClusterService, AutoCloseable {
   private static final Duration READY_PAUSE = Duration.ofMillis(50);
 
   private final NodeSeams seams;
+  private final Admission admission;
   private final Identity identity;
   private final RangeCache ranges;
   private final LocalRanges localRanges;
@@ -113,7 +116,7 @@ public final class Node implements ClusterService, AutoCloseable {
    * @param failure the store cannot go on: the process should end
    */
   public Node(
-      NodeSeams seams,
+      NodeSeams given,
       Identity identity,
       NodeDescriptor self,
       NodeAddresses addresses,
@@ -121,13 +124,16 @@ public final class Node implements ClusterService, AutoCloseable {
       Metrics metrics,
       StoreFailure failure)
       throws IOException {
-    this.seams = seams;
+    this.admission = new Admission(settings.admission(), given.clock(), given.scheduler());
+    this.seams = given.under(admission);
     this.identity = identity;
     List<RangeDescriptor> first = InitialRanges.of(identity.founders());
     this.ranges = new RangeCache(first.getFirst());
     this.localRanges = new LocalRanges(ranges);
     Transport transport = seams.transport();
-    RangeClient nodes = new TransportRangeClient(transport, localRanges, seams.clock());
+    RangeClient nodes =
+        new TransportRangeClient(
+            transport, localRanges, seams.clock(), seams.random().split("calls"));
     this.sender =
         new RangeSender(
             self.id(),
@@ -239,7 +245,9 @@ public final class Node implements ClusterService, AutoCloseable {
     this.indexJobs = new IndexJobs(services, localRanges);
     Supplier<@Nullable NodeId> systemLeader =
         () -> store.leaderOf(RangeId.SYSTEM).orElseGet(this::systemLeaderElsewhere);
-    transport.register(Channel.KV, this::serveBatch);
+    AdmissionMetrics.register(metrics, admission);
+    new RangeCallServer(localRanges, admission, seams.clock(), seams.scheduler())
+        .register(transport);
     transport.register(Channel.ORACLE, oracleServer.handler(systemLeader));
     transport.register(Channel.WALL_CLOCK, clocks.handler());
     transport.register(Channel.WAITS, deadlockServer.handler(systemLeader));
@@ -304,7 +312,15 @@ public final class Node implements ClusterService, AutoCloseable {
         metrics,
         memory,
         spill,
-        new Flows(seams.transport(), seams.clock(), seams.scheduler(), transactions, memory, spill),
+        new Flows(
+            seams.transport(),
+            seams.clock(),
+            seams.scheduler(),
+            admission,
+            transactions,
+            memory,
+            spill),
+        admission,
         seams.clock(),
         seams.random().split("sql"));
   }
@@ -352,6 +368,7 @@ public final class Node implements ClusterService, AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    admission.close();
     registry.close();
     version.close();
     snapshots.close();
@@ -387,6 +404,10 @@ public final class Node implements ClusterService, AutoCloseable {
   @Override
   public ClusterReply.Versions versions() {
     return new ClusterReply.Versions(version.active(), version.published());
+  }
+
+  public Admission admission() {
+    return admission;
   }
 
   public Store store() {
@@ -451,21 +472,6 @@ public final class Node implements ClusterService, AutoCloseable {
   }
 
   // ---- served channels
-
-  private void serveBatch(NodeId from, byte[] payload, Transport.Reply reply) {
-    seams
-        .scheduler()
-        .spawn(
-            "batch",
-            () -> {
-              try {
-                reply.ok(BatchCodec.encode(localRanges.execute(BatchCodec.decodeRequest(payload))));
-              } catch (RuntimeException e) {
-                LOG.warn("batch from {} failed", from, e);
-                reply.error(String.valueOf(e.getMessage()));
-              }
-            });
-  }
 
   private CompletableFuture<byte[]> askCatalog(NodeId node, byte[] message, Duration timeout) {
     return seams.transport().call(node, Channel.CATALOG, message, timeout);

@@ -1,5 +1,8 @@
 package io.massifdb.server.node;
 
+import io.massifdb.kvapi.admission.Admission;
+import io.massifdb.kvapi.admission.AdmittingClock;
+import io.massifdb.kvapi.admission.AdmittingScheduler;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.kvapi.seam.Engine;
@@ -14,4 +17,15 @@ public record NodeSeams(
     Scheduler scheduler,
     Transport transport,
     Disk disk,
-    Engine engine) {}
+    Engine engine) {
+  /** The same seams, with waits and background jobs known to the admission control. */
+  NodeSeams under(Admission admission) {
+    return new NodeSeams(
+        new AdmittingClock(clock),
+        random,
+        new AdmittingScheduler(scheduler, admission),
+        transport,
+        disk,
+        engine);
+  }
+}

@@ -1,5 +1,6 @@
 package io.massifdb.server.node;
 
+import io.massifdb.kvapi.admission.AdmissionSettings;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.loop.LoopSettings;
@@ -27,6 +28,7 @@ import java.util.function.Consumer;
  * @param catalogLease how long a dead node holds a schema change up, at most; the same on all nodes
  * @param snapshotLease how long the snapshots of a gateway that is silent are protected from the
  *     garbage collection; the same on all nodes
+ * @param admission how long statements share the processors
  */
 public record NodeSettings(
     long rangeSplitBytes,
@@ -43,7 +45,8 @@ public record NodeSettings(
     RowCacheSettings rows,
     AllocatorSettings allocator,
     Duration catalogLease,
-    Duration snapshotLease) {
+    Duration snapshotLease,
+    AdmissionSettings admission) {
   private static final int MERGED_PART_OF_OWN = 4;
 
   public static final NodeSettings DEFAULT =
@@ -62,7 +65,8 @@ public record NodeSettings(
           RowCacheSettings.DEFAULT,
           AllocatorSettings.DEFAULT,
           Duration.ofSeconds(10),
-          Duration.ofSeconds(10));
+          Duration.ofSeconds(10),
+          AdmissionSettings.forProcessors(Runtime.getRuntime().availableProcessors()));
 
   /** Also merges only what is far from being split again. */
   public NodeSettings withRangeSplitBytes(long bytes) {
@@ -130,6 +134,10 @@ public record NodeSettings(
     return with(it -> it.snapshotLease = lease);
   }
 
+  public NodeSettings withAdmission(AdmissionSettings settings) {
+    return with(it -> it.admission = settings);
+  }
+
   private NodeSettings with(Consumer<Draft> change) {
     Draft draft = new Draft(this);
     change.accept(draft);
@@ -153,6 +161,7 @@ public record NodeSettings(
     AllocatorSettings allocator;
     Duration catalogLease;
     Duration snapshotLease;
+    AdmissionSettings admission;
 
     Draft(NodeSettings from) {
       rangeSplitBytes = from.rangeSplitBytes;
@@ -170,6 +179,7 @@ public record NodeSettings(
       allocator = from.allocator;
       catalogLease = from.catalogLease;
       snapshotLease = from.snapshotLease;
+      admission = from.admission;
     }
 
     NodeSettings settings() {
@@ -188,7 +198,8 @@ public record NodeSettings(
           rows,
           allocator,
           catalogLease,
-          snapshotLease);
+          snapshotLease,
+          admission);
     }
   }
 }

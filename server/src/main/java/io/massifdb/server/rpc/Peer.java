@@ -247,12 +247,12 @@ final class Peer {
     }
   }
 
-  /** Ends the calls whose time is over. */
+  /** Ends the calls whose time is over, and forgets those that the caller has cancelled. */
   private void sweep() {
     sweeping.set(false);
     long now = transport.clock().monotonicNanos();
     pending.forEach((id, call) -> {
-      if (call.deadlineNanos - now <= 0) {
+      if (call.deadlineNanos - now <= 0 || call.answer.isCancelled()) {
         fail(id, "no answer from " + address + " in time", true);
       }
     });

@@ -21,6 +21,11 @@ public final class VirtualThreadScheduler implements Scheduler {
     return started(Thread.ofPlatform().daemon().name(name).unstarted(guarded(name, body)));
   }
 
+  @Override
+  public void addCarriers(int count) {
+    Carriers.add(count);
+  }
+
   private static Runnable guarded(String name, Runnable body) {
     return () -> {
       try {

@@ -6,6 +6,7 @@ import io.massifdb.expression.SequenceAccess;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.TextStyle;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.sqlfrontend.catalog.CatalogNames;
@@ -198,5 +199,6 @@ final class SessionEvaluation implements EvaluationContext {
   @Override
   public void checkCancelled() {
     session.checkCancelled();
+    Work.step();
   }
 }

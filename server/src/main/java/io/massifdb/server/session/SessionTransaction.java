@@ -3,6 +3,8 @@ package io.massifdb.server.session;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.StopSignal;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.server.catalog.CatalogLease;
 import io.massifdb.server.catalog.CatalogStore;
 import io.massifdb.server.catalog.TableFence;
@@ -423,7 +425,7 @@ final class SessionTransaction {
   /** Commits; afterwards IDLE in any case. Returns what remains to be done for definitions. */
   Committed commit() {
     Transaction open = transaction;
-    try {
+    try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
       if (open != null) {
         open.commit();
       }

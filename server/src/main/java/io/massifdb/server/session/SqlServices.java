@@ -4,6 +4,7 @@ import io.massifdb.execution.Flows;
 import io.massifdb.execution.MemoryPool;
 import io.massifdb.execution.RowIdSource;
 import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.kvapi.admission.Admission;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.server.backend.ClusterBackends;
@@ -34,5 +35,6 @@ public record SqlServices(
     MemoryPool memory,
     SpillSpace spill,
     Flows flows,
+    Admission admission,
     Clock clock,
     RandomSource random) {}

@@ -89,11 +89,7 @@ final class StatementErrors {
       case TransactionCancelledException _ ->
           new SqlException(SqlState.QUERY_CANCELED, "canceling statement due to user request");
       case TransactionUnavailableException _ ->
-          new SqlException(
-              SqlState.CANNOT_CONNECT_NOW,
-              "a part of the data cannot be reached",
-              answer.text(),
-              null);
+          new SqlException(SqlState.CANNOT_CONNECT_NOW, answer.text());
       case SnapshotTooOldException _ ->
           new SqlException(new SqlState("72000"), "snapshot too old", answer.text(), null);
       case WriteBufferFullException _ ->

@@ -30,7 +30,7 @@ public final class StatisticsCollection {
   }
 
   public void start(Scheduler scheduler) {
-    scheduler.spawn("statistics", this::run);
+    scheduler.spawnBackground("statistics", this::run);
   }
 
   public void close() {

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Actor {
   /** Answers to a commit, or to a statement of its own, after which nothing of it can be there. */
-  private static final Set<String> REFUSED = Set.of("40001", "40P01", "55P03", "23505", "P0001");
+  private static final Set<String> REFUSED =
+      Set.of("40001", "40P01", "55P03", "23505", "P0001", "53000");
 
   private static final Duration RECONNECT = Duration.ofMillis(30);
 

@@ -95,7 +95,7 @@ final class AcrossRanges {
     List<Supplier<SendOutcome>> tasks = new ArrayList<>();
     for (List<Piece> batch : batches) {
       List<Request> requests = batch.stream().map(Piece::request).toList();
-      tasks.add(() -> sender.sendToOneRange(transaction, requests, deadline, cancellation));
+      tasks.add(() -> sendOne(requests));
     }
     List<SendOutcome> outcomes =
         tasks.size() == 1 ? List.of(tasks.getFirst().get()) : sender.fanout().run("send", tasks);
@@ -118,6 +118,16 @@ final class AcrossRanges {
         Comparator.comparingInt(Piece::index)
             .thenComparing(piece -> piece.request().span().start()));
     return again;
+  }
+
+  /** The budget bounds the time without progress, not the size of the call. */
+  private SendOutcome sendOne(List<Request> requests) {
+    SendOutcome outcome = sender.sendToOneRange(transaction, requests, deadline, cancellation);
+    if (outcome instanceof SendOutcome.Answered answered
+        && !(answered.answers().getFirst() instanceof Answer.Refused)) {
+      deadline.renew();
+    }
+    return outcome;
   }
 
   private List<List<Piece>> batches(List<Piece> pieces) {

@@ -3,19 +3,26 @@ package io.massifdb.txnlayer.routing;
 import io.massifdb.kvapi.seam.Clock;
 import java.time.Duration;
 
-/** The end of a budget on this node's monotonic clock. Immutable. */
+/** The end of a budget on this node's monotonic clock. Thread-safe. */
 public final class Deadline {
   private final Clock clock;
-  private final long endNanos;
+  private final long budgetNanos;
+  private volatile long endNanos;
 
-  private Deadline(Clock clock, long endNanos) {
+  private Deadline(Clock clock, long budgetNanos) {
     this.clock = clock;
-    this.endNanos = endNanos;
+    this.budgetNanos = budgetNanos;
+    this.endNanos = clock.monotonicNanos() + budgetNanos;
   }
 
   public static Deadline in(Clock clock, Duration budget) {
     long nanos = budget.compareTo(Duration.ofDays(1_000)) > 0 ? 1L << 60 : budget.toNanos();
-    return new Deadline(clock, clock.monotonicNanos() + nanos);
+    return new Deadline(clock, nanos);
+  }
+
+  /** A part of the call has succeeded, so the rest gets the whole budget again. */
+  void renew() {
+    endNanos = clock.monotonicNanos() + budgetNanos;
   }
 
   /** Zero when it has passed. */

@@ -1,5 +1,6 @@
 package io.massifdb.txnlayer.routing;
 
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,12 +36,12 @@ public final class Fanout {
           }
         };
     for (int i = 1; i < Math.min(tasks.size(), THREADS_MAX); i++) {
-      scheduler.spawn(name, worker);
+      scheduler.spawn(name, Work.inherit(worker));
     }
     worker.run();
     List<T> values = new ArrayList<>(tasks.size());
     for (CompletableFuture<T> result : results) {
-      try {
+      try (var _ = Work.waiting()) {
         values.add(result.join());
       } catch (CompletionException e) {
         results.forEach(Fanout::awaitEnd);

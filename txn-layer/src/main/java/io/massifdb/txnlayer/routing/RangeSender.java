@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -245,7 +246,9 @@ public final class RangeSender implements KvSender {
     private final Deadline deadline;
     private final @Nullable Cancellation cancellation;
     private final Backoff backoff = backoffs.start();
+    private final RangeClient.Tries tries = client.tries();
     private final boolean idempotent;
+    private @Nullable RangeDescriptor lastRange;
     private boolean maybeDone;
     private boolean waitedInRange;
     private String trouble = "no reply";
@@ -316,16 +319,31 @@ public final class RangeSender implements KvSender {
 
     private SendOutcome ended(Answer.Reason reason) {
       if (maybeDone) {
-        return new SendOutcome.Lost(trouble);
+        return new SendOutcome.Lost(unavailable());
       }
       return waitedInRange && reason == Answer.Reason.DEADLINE
           ? new SendOutcome.NotDone(Answer.Reason.LOCK_TIMEOUT, trouble)
-          : new SendOutcome.NotDone(reason, "no definite answer in time: " + trouble);
+          : new SendOutcome.NotDone(reason, unavailable());
+    }
+
+    private String unavailable() {
+      if (lastRange == null) {
+        return "the range of a key cannot be looked up: " + trouble;
+      }
+      List<NodeId> silent = tries.silentNodes();
+      String cause =
+          silent.isEmpty()
+              ? trouble
+              : silent.stream()
+                  .map(NodeId::toString)
+                  .collect(Collectors.joining(", ", "no answer from ", ""));
+      return "range " + lastRange.id() + " is unavailable: " + cause;
     }
 
     /** Null: try again. */
     private @Nullable SendOutcome oneTry(RangeLocation location) {
       RangeDescriptor range = location.descriptor();
+      lastRange = range;
       NodeId node = target(location);
       if (node == null) {
         trouble = "range " + range.id() + " lists no replica";
@@ -337,7 +355,7 @@ public final class RangeSender implements KvSender {
       BatchRequest batch =
           new BatchRequest(
               range.id(), range.epoch(), transaction, requests, Math.max(1, wait.toMillis()));
-      BatchResult result = client.send(node, batch, wait.plus(REPLY_MARGIN));
+      BatchResult result = tries.send(node, batch, wait.plus(REPLY_MARGIN));
       List<Consumer<RequestCost>> watching =
           transaction == null ? null : observers.get(transaction.id());
       if (watching != null) {
