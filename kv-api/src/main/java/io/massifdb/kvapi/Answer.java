@@ -69,6 +69,12 @@ public sealed interface Answer {
   /** Refresh, ResolveIntent, RemoveRecord, HeartbeatTransaction, ReleaseLocks, Split ...: done. */
   record Done() implements Answer {}
 
+  /**
+   * Of Refresh, ResolveIntent and TrimIntents: done for the keys before {@code resume}. The batch
+   * has used up its page of work; the rest of the span must be sent again.
+   */
+  record Partial(Key resume) implements Answer {}
+
   /** Of MetaPut: refused, this is the present value. */
   record MetaConflict(byte @Nullable [] present) implements Answer {}
 

@@ -41,6 +41,29 @@ public record KeySpan(Key start, Key end) {
     return from.compareTo(to) < 0 ? new KeySpan(from, to) : null;
   }
 
+  /** The smallest span that holds both. */
+  public KeySpan hull(KeySpan other) {
+    return new KeySpan(
+        start.compareTo(other.start) <= 0 ? start : other.start,
+        end.compareTo(other.end) >= 0 ? end : other.end);
+  }
+
+  /** The part at or after the key, or null when there is none. */
+  public @Nullable KeySpan from(Key key) {
+    if (key.compareTo(start) <= 0) {
+      return this;
+    }
+    return key.compareTo(end) < 0 ? new KeySpan(key, end) : null;
+  }
+
+  /** The part before the key, or null when there is none. */
+  public @Nullable KeySpan before(Key key) {
+    if (key.compareTo(end) >= 0) {
+      return this;
+    }
+    return start.compareTo(key) < 0 ? new KeySpan(start, key) : null;
+  }
+
   /** True when the span holds one key only. */
   public boolean isPoint() {
     return end.length() == start.length() + 1 && end.startsWith(start) && end.equals(start.next());

@@ -1,5 +1,6 @@
 package io.massifdb.rangestore;
 
+import io.massifdb.rangestore.mvcc.IntentLimits;
 import java.time.Duration;
 
 /**
@@ -12,6 +13,7 @@ import java.time.Duration;
  *     whether its coordinator is gone
  * @param closedLag closed timestamps stay so far behind the oracle
  * @param closingInterval how often the closed timestamps of active ranges move
+ * @param intents bounds on what large transactions cost the store
  */
 public record MvccSettings(
     Duration gcTtl,
@@ -19,7 +21,8 @@ public record MvccSettings(
     Duration gcInterval,
     Duration abandonedAge,
     Duration closedLag,
-    Duration closingInterval) {
+    Duration closingInterval,
+    IntentLimits intents) {
   public static final MvccSettings DEFAULT =
       new MvccSettings(
           Duration.ofHours(4),
@@ -27,13 +30,14 @@ public record MvccSettings(
           Duration.ofMinutes(1),
           Duration.ofMinutes(1),
           Duration.ofSeconds(3),
-          Duration.ofSeconds(1));
+          Duration.ofSeconds(1),
+          IntentLimits.DEFAULT);
 
   /** Also looks often enough, and keeps records no longer. */
   public MvccSettings withGcTtl(Duration ttl) {
     Duration round = smaller(gcInterval, ttl.dividedBy(4));
     return new MvccSettings(
-        ttl, smaller(recordTtl, ttl), round, abandonedAge, closedLag, closingInterval);
+        ttl, smaller(recordTtl, ttl), round, abandonedAge, closedLag, closingInterval, intents);
   }
 
   private static Duration smaller(Duration left, Duration right) {
@@ -41,6 +45,12 @@ public record MvccSettings(
   }
 
   public MvccSettings withGcInterval(Duration interval) {
-    return new MvccSettings(gcTtl, recordTtl, interval, abandonedAge, closedLag, closingInterval);
+    return new MvccSettings(
+        gcTtl, recordTtl, interval, abandonedAge, closedLag, closingInterval, intents);
+  }
+
+  public MvccSettings withIntents(IntentLimits limits) {
+    return new MvccSettings(
+        gcTtl, recordTtl, gcInterval, abandonedAge, closedLag, closingInterval, limits);
   }
 }

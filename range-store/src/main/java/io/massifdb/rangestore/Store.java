@@ -26,6 +26,7 @@ import io.massifdb.rangestore.replica.DirectoryPublisher;
 import io.massifdb.rangestore.replica.FirstState;
 import io.massifdb.rangestore.replica.Replica;
 import io.massifdb.rangestore.replica.ReplicaHost;
+import io.massifdb.rangestore.replica.StoreIntents;
 import io.massifdb.rangestore.replica.StoreServices;
 import java.io.IOException;
 import java.time.Duration;
@@ -85,7 +86,8 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
             ports.waits(),
             ports.statuses(),
             ports.programs(),
-            new ClosingTarget(ports.timestamps(), configuration.mvcc().closedLag()));
+            new ClosingTarget(ports.timestamps(), configuration.mvcc().closedLag()),
+            new StoreIntents(configuration.mvcc().intents()));
     splits =
         new SplitDecider(seams.engine(), configuration.splitBytes(), configuration.ownRangeBytes());
     directory = new DirectoryPublisher(ports.sender(), seams.clock());

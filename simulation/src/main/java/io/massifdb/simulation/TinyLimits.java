@@ -5,6 +5,7 @@ import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.rangestore.loop.LoopSettings;
+import io.massifdb.rangestore.mvcc.IntentLimits;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.server.allocator.AllocatorSettings;
 import io.massifdb.server.node.NodeSettings;
@@ -52,6 +53,10 @@ final class TinyLimits {
                   settings
                       .transactions()
                       .withBudgets(settings.transactions().requestBudget(), FATE_SOUGHT));
+    }
+    SeededRandom intents = random.split("intents");
+    if (intents.chance(0.5) || wanted.contains(TinyLimit.TRANSACTIONS)) {
+      settings = settings.withMvcc(settings.mvcc().withIntents(intents(intents)));
     }
     if (random.chance(0.7)) {
       settings = settings.withRows(rows(random));
@@ -105,6 +110,18 @@ final class TinyLimits {
     return random.chance(0.5) ? tiny.withReadSpans(1 + random.nextInt(4)) : tiny;
   }
 
+  /**
+   * A transaction of a few rows is treated as large: coarse indexes, pages, workers, lost locks.
+   */
+  private static IntentLimits intents(SeededRandom random) {
+    return new IntentLimits(
+        1 + random.nextInt(8),
+        2 + random.nextInt(10),
+        random.nextInt(3),
+        1 << random.nextInt(8),
+        8 << random.nextInt(6));
+  }
+
   private static MvccSettings mvcc(SeededRandom random) {
     Duration ttl = Duration.ofMillis(500L + random.nextInt(3_000));
     return new MvccSettings(
@@ -113,7 +130,8 @@ final class TinyLimits {
         Duration.ofMillis(200L + random.nextInt(800)),
         Duration.ofMillis(300L + random.nextInt(2_000)),
         Duration.ofMillis(random.nextInt(3_000)),
-        Duration.ofMillis(100L + random.nextInt(900)));
+        Duration.ofMillis(100L + random.nextInt(900)),
+        IntentLimits.DEFAULT);
   }
 
   /** Blocks of one row to a few, so that tiny tables have many, and sometimes no room for them. */

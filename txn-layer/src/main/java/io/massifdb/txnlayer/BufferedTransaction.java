@@ -258,7 +258,7 @@ final class BufferedTransaction implements Transaction {
   /** A full buffer goes to the ranges. */
   private void limitBuffer() {
     if (state.buffer.bytes() > state.gateway.limits().bufferBytesMax()) {
-      state.writeThrough.flush();
+      state.writeThrough.startFlush();
     }
   }
 

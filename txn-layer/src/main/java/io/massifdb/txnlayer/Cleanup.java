@@ -11,7 +11,6 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.routing.RangeSender;
-import io.massifdb.txnlayer.routing.RoutedAnswer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,9 +69,7 @@ final class Cleanup {
           return;
         }
       }
-      if (resolve(header, at, written)) {
-        sender.send(null, List.of(new Request.RemoveRecord(anchor, header.id())), BUDGET);
-      }
+      resolve(header, at, written);
     });
   }
 
@@ -84,12 +81,16 @@ final class Cleanup {
   /**
    * After a rollback of what wrote ahead of its commit: ABORTED first, then the intents. A record
    * that does not answer is silent from now on and will be aborted by whoever meets an intent.
+   *
+   * @param flushed done when no more intents are on their way
    */
-  void abandoned(TransactionHeader header, Key anchor, List<KeySpan> written) {
+  void abandoned(
+      TransactionHeader header, Key anchor, List<KeySpan> written, CompletableFuture<?> flushed) {
     spawn(() -> {
       Request abort = new Request.EndTransaction(anchor, new CommitForm.Abort(written));
       Answer answer = sender.send(header, List.of(abort), BUDGET).getFirst();
       if (answer instanceof Answer.Aborted) {
+        await(flushed, BUDGET);
         resolve(header, null, written);
       }
     });
@@ -114,8 +115,12 @@ final class Cleanup {
         released.complete(null);
       }
     });
+    await(released, RELEASE_WAIT);
+  }
+
+  private void await(CompletableFuture<?> future, Duration limit) {
     try {
-      clock.await(released, RELEASE_WAIT);
+      clock.await(future, limit);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -129,15 +134,26 @@ final class Cleanup {
     }
   }
 
-  /** True when every intent is resolved. */
-  private boolean resolve(
+  /** A large transaction is resolved as background work: readers pass its intents meanwhile. */
+  private void resolve(
+      TransactionHeader header, @Nullable Timestamp committedAt, List<KeySpan> written) {
+    if (written.stream().allMatch(KeySpan::isPoint)) {
+      sweep(header, committedAt, written);
+    } else {
+      scheduler.spawnBackground("resolve", counted(() -> sweep(header, committedAt, written)));
+    }
+  }
+
+  private void sweep(
       TransactionHeader header, @Nullable Timestamp committedAt, List<KeySpan> written) {
     List<Request> requests = new ArrayList<>();
     for (KeySpan span : written) {
       requests.add(new Request.ResolveIntent(span, header.id(), committedAt));
     }
-    List<RoutedAnswer> answers = sender.sendAcross(null, requests, BUDGET, null);
-    return answers.stream().allMatch(answer -> answer.answer() instanceof Answer.Done);
+    Answer answer = new SpanSweep(sender, null, BUDGET, null).run(requests);
+    if (committedAt != null && answer instanceof Answer.Done) {
+      sender.send(null, List.of(new Request.RemoveRecord(anchor(header), header.id())), BUDGET);
+    }
   }
 
   private static Key anchor(TransactionHeader header) {
@@ -149,15 +165,17 @@ final class Cleanup {
   }
 
   private void spawn(Runnable task) {
+    scheduler.spawn("cleanup", Work.inherit(counted(task)));
+  }
+
+  private Runnable counted(Runnable task) {
     running.incrementAndGet();
-    scheduler.spawn(
-        "cleanup",
-        Work.inherit(() -> {
-          try {
-            task.run();
-          } finally {
-            running.decrementAndGet();
-          }
-        }));
+    return () -> {
+      try {
+        task.run();
+      } finally {
+        running.decrementAndGet();
+      }
+    };
   }
 }

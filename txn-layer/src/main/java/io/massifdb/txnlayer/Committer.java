@@ -340,7 +340,11 @@ final class Committer {
               Answer.ConditionFailed _,
               Answer.Staged _ ->
               throw new AssertionError("a commit was answered " + answer);
-          case Answer.State _, Answer.InPlace _, Answer.Done _, Answer.MetaConflict _ ->
+          case Answer.State _,
+              Answer.InPlace _,
+              Answer.Done _,
+              Answer.Partial _,
+              Answer.MetaConflict _ ->
               throw new AssertionError("a commit was answered " + answer);
         }
       }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * heartbeat that was acknowledged (F28). Thread-safe; guarded by {@code lock}.
  */
 final class Heartbeat implements AutoCloseable {
-  private static final Duration BUDGET = Duration.ofSeconds(2);
+  private static final Duration BUDGET = Duration.ofSeconds(5);
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   private final Gateway gateway;
@@ -30,16 +30,12 @@ final class Heartbeat implements AutoCloseable {
   private boolean aborted;
   private long aliveSinceNanos;
 
+  /** To be created before the request that creates the record is sent. */
   Heartbeat(Gateway gateway, Key anchor, TransactionId id) {
-    this(gateway, anchor, id, gateway.clock().monotonicNanos());
-  }
-
-  /** {@code sentNanos}: when the request was sent that created the record. */
-  Heartbeat(Gateway gateway, Key anchor, TransactionId id, long sentNanos) {
     this.gateway = gateway;
     this.anchor = anchor;
     this.id = id;
-    this.aliveSinceNanos = sentNanos;
+    this.aliveSinceNanos = gateway.clock().monotonicNanos();
     schedule();
   }
 
@@ -61,12 +57,13 @@ final class Heartbeat implements AutoCloseable {
 
   private void scheduledBeat() {
     schedule();
-    beat();
+    var _ = beat(BUDGET);
   }
 
-  private void beat() {
+  /** True if the record was alive at some moment during the call. */
+  private boolean beat(Duration budget) {
     long sent = gateway.clock().monotonicNanos();
-    Answer answer = gateway.sender().send(new Request.HeartbeatTransaction(anchor, id), BUDGET);
+    Answer answer = gateway.sender().send(new Request.HeartbeatTransaction(anchor, id), budget);
     lock.lock();
     try {
       if (answer instanceof Answer.Done) {
@@ -74,6 +71,7 @@ final class Heartbeat implements AutoCloseable {
       } else if (answer instanceof Answer.Aborted) {
         aborted = true;
       }
+      return answer instanceof Answer.Done;
     } finally {
       lock.unlock();
     }
@@ -95,10 +93,22 @@ final class Heartbeat implements AutoCloseable {
       if (deadline.hasPassed()) {
         throw new TransactionUnavailableException("the transaction's record does not answer");
       }
-      beat();
+      // However late its answer comes, this heartbeat was sent after the caller's read.
+      if (beatCancellably(deadline, cancellation)) {
+        return;
+      }
       if (!isTrusted() && !isAborted()) {
         pause();
       }
+    }
+  }
+
+  private boolean beatCancellably(Deadline deadline, Cancellation cancellation) {
+    Cancellation.enter(cancellation);
+    try {
+      return !cancellation.isCancelled() && beat(deadline.remaining());
+    } finally {
+      Cancellation.exit(cancellation);
     }
   }
 

@@ -95,12 +95,13 @@ final class ReadSpans {
    */
   private void coarsen() {
     List<ReadSpan> all = List.copyOf(byStart.values());
+    int[] shared = new int[all.size() - 1];
+    Arrays.setAll(shared, gap -> common(all.get(gap), all.get(gap + 1)));
     BitSet closed = new BitSet();
     IntStream.range(0, all.size() - 1)
         .boxed()
         .sorted(
-            Comparator.comparingInt((Integer gap) -> -common(all.get(gap), all.get(gap + 1)))
-                .thenComparingInt(gap -> gap % 2))
+            Comparator.comparingInt((Integer gap) -> -shared[gap]).thenComparingInt(gap -> gap % 2))
         .limit(all.size() / 2)
         .forEach(closed::set);
     byStart.clear();

@@ -46,7 +46,7 @@ final class Refresher {
         requests.add(new Request.Refresh(read.span(), read.validAt(), to));
       }
     }
-    if (!(requests.isEmpty() || areValid(state.header(), requests, cancellation))
+    if (!(requests.isEmpty() || areUnchanged(requests, cancellation))
         || !areStillPresent(to, cancellation)) {
       return false;
     }
@@ -54,6 +54,14 @@ final class Refresher {
       state.reads.allValidAt(to);
     }
     return true;
+  }
+
+  private boolean areUnchanged(List<Request> refreshes, @Nullable Cancellation cancellation) {
+    Gateway gateway = state.gateway;
+    return isValid(
+        new SpanSweep(
+                gateway.sender(), state.header(), gateway.limits().requestBudget(), cancellation)
+            .run(refreshes));
   }
 
   /**

@@ -61,7 +61,8 @@ final class TransactionState {
   /** Nothing is read or committed at or above it. */
   Supplier<Timestamp> limit = () -> Timestamp.MAX;
 
-  Duration lockTimeout = Duration.ZERO;
+  /** Also read by a flush in the background. */
+  volatile Duration lockTimeout = Duration.ZERO;
 
   /** Sequences above it are the running statement's own. */
   int statementStart;
@@ -195,8 +196,9 @@ final class TransactionState {
     return header(statementStart);
   }
 
-  /** {@code position}: own writes up to it are seen. */
+  /** {@code position}: own writes up to it are seen, so a flush under way is waited for. */
   TransactionHeader header(int position) {
+    writeThrough.awaitFlush();
     return new TransactionHeader(id(), anchor(), home, snapshot(), position);
   }
 

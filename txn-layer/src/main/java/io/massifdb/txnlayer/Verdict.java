@@ -69,6 +69,7 @@ sealed interface Verdict {
             Answer.ProgramFailed _,
             Answer.State _,
             Answer.InPlace _,
+            Answer.Partial _,
             Answer.MetaConflict _ ->
             throw new AssertionError("a write was answered " + answer);
       }

@@ -62,6 +62,11 @@ final class WriteBuffer {
     return log.isEmpty() ? null : log.getFirst().key();
   }
 
+  /** The lowest sequence in the buffer, which must not be empty. */
+  int firstSequence() {
+    return log.getFirst().sequence();
+  }
+
   void put(Key key, byte @Nullable [] value, @Nullable Timestamp readAt) {
     Write previous = newest.get(key);
     boolean onlyIfAbsent = previous != null && previous.onlyIfAbsent();
@@ -130,6 +135,10 @@ final class WriteBuffer {
   List<List<Write>> layers(NavigableSet<Integer> positions) {
     List<List<Write>> layers = new ArrayList<>();
     for (Write top : newest.values()) {
+      if (top.previous() == null && !layers.isEmpty()) {
+        layers.getFirst().add(top);
+        continue;
+      }
       List<Write> kept = new ArrayList<>();
       kept.add(top);
       for (Write newer = top; newer.previous() != null; newer = newer.previous()) {

@@ -1,16 +1,19 @@
 package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Answer;
-import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.txnlayer.ReadSpans.ReadSpan;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.txnlayer.WriteBuffer.Write;
-import io.massifdb.txnlayer.routing.RoutedAnswer;
+import io.massifdb.txnlayer.routing.Cancellation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,27 +22,26 @@ import org.jspecify.annotations.Nullable;
  * on the anchor is fixed, the commit takes two rounds, a result is good only while the record is
  * known to be alive (F28), and a rollback to a savepoint trims the intents (F30).
  *
+ * <p>One flush at a time runs in the background while the statement fills the next buffer. Every
+ * other request of the transaction waits for it first, and throws its error.
+ *
  * <p>A flush that fails in any way dooms the transaction: some of its writes are perhaps on their
  * way, at keys where nothing could stop them later. Only {@code rollback} is left then. Confined to
  * the transaction's thread.
  */
 final class WriteThrough {
-  /**
-   * Written spans in the record; beyond it neighbours melt, which only resolution looks through.
-   */
-  private static final int SPANS_MAX = 1_000;
-
-  private static final int KEYS_PER_SPAN = 100;
+  private static final Duration WAIT_ROUND = Duration.ofSeconds(10);
 
   private final TransactionState state;
-  private final ReadSpans written = new ReadSpans(SPANS_MAX);
+  private final WrittenSpans written = new WrittenSpans();
   private @Nullable Key anchor;
   private @Nullable Heartbeat heartbeat;
-  private @Nullable TransactionException doom;
+  private @Nullable Running running;
+  private @Nullable String doom;
   private Timestamp highest = Timestamp.ZERO;
 
-  /** Sequences above it were never sent, or were taken back. */
-  private int sentTo;
+  /** A flush in the background. */
+  private record Running(CompletableFuture<Timestamp> done, Cancellation cancellation) {}
 
   WriteThrough(TransactionState state) {
     this.state = state;
@@ -60,124 +62,122 @@ final class WriteThrough {
   }
 
   List<KeySpan> written() {
-    return written.all().stream().map(ReadSpan::span).toList();
+    return written.all();
   }
 
   void failIfDoomed() {
-    TransactionException before = doom;
-    if (before != null) {
-      throw new TransactionAbortedException(
-          "writing ahead of the commit failed before: " + before.text());
+    if (doom != null) {
+      throw new TransactionAbortedException("writing ahead of the commit failed before: " + doom);
     }
   }
 
-  /** Lays all that is buffered. */
+  /** Lays all that is buffered and waits for it. */
   void flush() {
+    startFlush();
+    awaitFlush();
+  }
+
+  /** Waits for the flush before, then empties the buffer into a new one. */
+  void startFlush() {
     failIfDoomed();
+    awaitFlush();
     if (state.buffer.isEmpty()) {
       return;
     }
-    var _ = state.id(); // without a begin there is nothing to abandon
-    Key first = anchor == null ? state.buffer.firstKey() : null;
-    if (first != null) {
-      anchor = first;
-    }
-    List<List<Write>> layers = state.buffer.layers(state.positions());
-    noteWritten(layers.getFirst());
-    sentTo = state.buffer.position();
-    long sentNanos = state.gateway.clock().monotonicNanos();
-    for (int i = 0; i < layers.size(); i++) {
-      boolean conditional = i == 0;
-      send(requests(layers.get(i), conditional, conditional ? first : null));
-      if (conditional && first != null) {
-        heartbeat = new Heartbeat(state.gateway, first, state.id(), sentNanos);
-      }
-    }
-    state.buffer.forgetSent();
+    Flush flush = takeBuffer();
+    Running started = new Running(new CompletableFuture<>(), new Cancellation());
+    running = started;
+    state
+        .gateway
+        .scheduler()
+        .spawn(
+            "flush",
+            Work.inherit(() -> {
+              try {
+                started.done.complete(flush.run(state, started.cancellation));
+              } catch (RuntimeException | Error e) {
+                started.done.completeExceptionally(e);
+              }
+            }));
   }
 
-  private void noteWritten(List<Write> writes) {
-    for (int from = 0; from < writes.size(); from += KEYS_PER_SPAN) {
-      int to = Math.min(from + KEYS_PER_SPAN, writes.size()) - 1;
-      KeySpan span = new KeySpan(writes.get(from).key(), writes.get(to).key().next());
-      written.add(span, Timestamp.ZERO);
-    }
-  }
-
-  /** The anchor's write comes last, before the record that is created with it. */
-  private static List<Request> requests(
-      List<Write> writes, boolean conditional, @Nullable Key creates) {
-    List<Request> requests = new ArrayList<>(writes.size() + 1);
-    Request last = null;
-    for (Write write : writes) {
-      Request request = request(write, conditional);
-      if (write.key().equals(creates)) {
-        last = request;
-      } else {
-        requests.add(request);
-      }
-    }
+  private Flush takeBuffer() {
+    TransactionHeader header = state.header(); // first: without a begin nothing can be abandoned
+    Key creates = anchor == null ? header.anchor() : null;
     if (creates != null) {
-      if (last == null) {
-        throw new AssertionError("the anchor is not written");
+      anchor = creates;
+      // Others meet the first intents long before the flush ends.
+      heartbeat = new Heartbeat(state.gateway, creates, header.id());
+    }
+    NavigableSet<Integer> positions = state.positions();
+    List<List<Write>> layers = state.buffer.layers(positions);
+    written.add(
+        layers.getFirst(), state.buffer.firstSequence() - 1, state.buffer.position(), positions);
+    state.buffer.forgetSent();
+    return new Flush(header, layers, creates);
+  }
+
+  /** Returns when all writes that left the buffer are in place. */
+  void awaitFlush() {
+    Running flush = running;
+    if (flush == null) {
+      return;
+    }
+    failIfDoomed();
+    doom = "it was cancelled"; // unless the wait ends well
+    if (!await(flush.done)) {
+      flush.cancellation.cancel();
+      throw new TransactionCancelledException("canceling statement due to user request");
+    }
+    if (!flush.done.isCompletedExceptionally()) {
+      highest = Timestamp.max(highest, flush.done.resultNow());
+      running = null;
+      doom = null;
+      return;
+    }
+    Throwable failure = flush.done.exceptionNow();
+    doom = failure instanceof TransactionException known ? known.text() : failure.toString();
+    if (failure instanceof Error error) {
+      throw error;
+    }
+    throw (RuntimeException) failure;
+  }
+
+  /** False if the statement was cancelled first. */
+  private boolean await(CompletableFuture<?> done) {
+    Cancellation.enter(state.cancellation);
+    try {
+      while (!done.isDone() && !state.cancellation.isCancelled()) {
+        var _ = state.gateway.clock().await(done, WAIT_ROUND);
       }
-      requests.add(last);
-      requests.add(new Request.EndTransaction(creates, new CommitForm.Prepare()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      Cancellation.exit(state.cancellation);
     }
-    return requests;
-  }
-
-  /** Above the oldest value of a key lies the transaction's own intent: no condition there. */
-  private static Request request(Write write, boolean conditional) {
-    byte[] value = write.value();
-    if (conditional || value == null) {
-      return CommitPlan.request(write);
-    }
-    return new Request.Put(write.key(), value, write.sequence(), write.readAt());
-  }
-
-  private void send(List<Request> requests) {
-    List<RoutedAnswer> answers = state.sendPatiently(state.header(), requests, state.cancellation);
-    switch (Verdict.of(answers)) {
-      case Verdict.InPlace(Timestamp at, boolean _) -> highest = Timestamp.max(highest, at);
-      case Verdict.Refused(TransactionException why) -> throw doomed(why);
-      case Verdict.Aborted() ->
-          throw doomed(new TransactionAbortedException("the transaction was aborted by another"));
-      case Verdict.Unknown(String message) -> {
-        state.failIfCancelled();
-        throw doomed(new TransactionUnavailableException(message));
-      }
-      case Verdict.Committed(Timestamp at) ->
-          throw new AssertionError("committed at " + at + " without a commit");
-    }
-  }
-
-  private TransactionException doomed(TransactionException why) {
-    doom = why;
-    return why;
+    return done.isDone();
   }
 
   /** Takes back the writes after a position from what was laid. */
   void trim(int above) {
     failIfDoomed();
-    if (sentTo <= above) {
-      return;
-    }
     List<Request> requests = new ArrayList<>();
-    for (KeySpan span : written()) {
+    for (KeySpan span : written.takeAfter(above)) {
       requests.add(new Request.TrimIntents(span, above, state.buffer.position()));
     }
-    List<RoutedAnswer> answers =
-        state
-            .gateway
-            .sender()
-            .sendAcross(state.header(), requests, state.gateway.limits().requestBudget(), null);
-    for (RoutedAnswer answer : answers) {
-      if (!(answer.answer() instanceof Answer.Done)) {
-        throw doomed(new TransactionUnavailableException(String.valueOf(answer.answer())));
-      }
+    if (requests.isEmpty()) {
+      return;
     }
-    sentTo = above;
+    awaitFlush();
+    doom = "a rollback to a savepoint did not finish"; // unless it does
+    Gateway gateway = state.gateway;
+    Answer answer =
+        new SpanSweep(gateway.sender(), state.lastHeader(), gateway.limits().requestBudget(), null)
+            .run(requests);
+    if (!(answer instanceof Answer.Done)) {
+      throw new TransactionUnavailableException(String.valueOf(answer));
+    }
+    doom = null;
   }
 
   /**
@@ -205,8 +205,15 @@ final class WriteThrough {
   void abandon() {
     Key at = anchor;
     stopHeartbeat();
-    if (at != null) {
-      state.gateway.cleanup().abandoned(state.lastHeader(), at, written());
+    if (at == null) {
+      return;
     }
+    Running flush = running;
+    if (flush != null) {
+      flush.cancellation.cancel();
+    }
+    CompletableFuture<?> quiet =
+        flush == null ? CompletableFuture.completedFuture(null) : flush.done;
+    state.gateway.cleanup().abandoned(state.lastHeader(), at, written(), quiet);
   }
 }

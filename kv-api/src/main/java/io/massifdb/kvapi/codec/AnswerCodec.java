@@ -1,6 +1,7 @@
 package io.massifdb.kvapi.codec;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.proto.KvProto;
@@ -60,6 +61,7 @@ final class AnswerCodec {
       case Answer.Aborted() -> builder.setAborted(EMPTY);
       case Answer.State state -> builder.setState(state(state.state()));
       case Answer.InPlace inPlace -> builder.setInPlace(inPlace.inPlace());
+      case Answer.Partial(Key resume) -> builder.setPartial(PartsCodec.bytes(resume.bytes()));
       case Answer.Done() -> builder.setDone(EMPTY);
       case Answer.MetaConflict conflict -> {
         KvProto.MetaConflict.Builder present = KvProto.MetaConflict.newBuilder();
@@ -115,6 +117,7 @@ final class AnswerCodec {
       case ABORTED -> new Answer.Aborted();
       case STATE -> new Answer.State(state(answer.getState()));
       case IN_PLACE -> new Answer.InPlace(answer.getInPlace());
+      case PARTIAL -> new Answer.Partial(new Key(answer.getPartial().toByteArray()));
       case DONE -> new Answer.Done();
       case META_CONFLICT ->
           new Answer.MetaConflict(

@@ -210,7 +210,7 @@ final class Samples {
       case 12 -> new Answer.Aborted();
       case 13 -> new Answer.State(state());
       case 14 -> new Answer.InPlace(random.nextBoolean());
-      case 15 -> new Answer.Done();
+      case 15 -> random.nextBoolean() ? new Answer.Done() : new Answer.Partial(key());
       case 16 -> new Answer.MetaConflict(maybeBytes());
       default -> throw new AssertionError(which);
     };

@@ -30,13 +30,14 @@ import org.jspecify.annotations.Nullable;
 public final class ConcurrencyControl {
   private final ReentrantLock mutex = new ReentrantLock();
   private final LatchTable latches = new LatchTable();
-  private final LockTable locks = new LockTable();
+  private final LockTable locks;
   private final Map<LatchTable.Latches, CompletableFuture<Void>> latchWaits = new HashMap<>();
   private final Map<LockTable.Waiter, CompletableFuture<Void>> lockWaits = new HashMap<>();
   private final Clock clock;
 
-  public ConcurrencyControl(Clock clock) {
+  public ConcurrencyControl(Clock clock, LockBudget budget) {
     this.clock = clock;
+    locks = new LockTable(budget);
   }
 
   /** Latches that are held; give them back once. */
@@ -193,11 +194,16 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** Intents were met in a request's way; called while their keys are latched. */
-  public void intentsFound(Map<Key, Intent> intents) {
+  /** A request is about to wait for an intent; called while its key is latched. */
+  public void intentFound(Key key, Intent intent) {
+    complete(() -> wakeWaiters(locks.intentFound(key, intent)));
+  }
+
+  /** The transaction has intents at these keys now, which make its locks there needless. */
+  public void intentsLaid(TransactionId transaction, List<Key> keys) {
     mutex.lock();
     try {
-      intents.forEach(locks::intentFound);
+      locks.intentsLaid(transaction, keys);
     } finally {
       mutex.unlock();
     }

@@ -39,6 +39,12 @@ final class LockTable {
   /** Whose locks were dropped: a request of theirs that is still on its way takes none any more. */
   private final LinkedHashSet<TransactionId> ended = new LinkedHashSet<>();
 
+  private final LockBudget budget;
+
+  LockTable(LockBudget budget) {
+    this.budget = budget;
+  }
+
   /** Who wants a lock. */
   record Claim(TransactionId transaction, Key key, LockStrength strength, Holding holding) {}
 
@@ -133,9 +139,27 @@ final class LockTable {
   }
 
   /** An intent was met: it stands before the key like a lock until {@link #intentGone}. */
-  void intentFound(Key key, Intent intent) {
+  List<Waiter> intentFound(Key key, Intent intent) {
     Queue queue = queues.computeIfAbsent(key, _ -> new Queue());
     queue.intent = new Holder(intent.transaction(), LockStrength.EXCLUSIVE, null, intent);
+    return grant(queue, key); // its own transaction may be waiting
+  }
+
+  /** A transaction with many locks drops those that its intents replace and nobody waits for. */
+  void intentsLaid(TransactionId transaction, List<Key> keys) {
+    TreeSet<Key> held = keysOf.get(transaction);
+    if (held == null || !budget.areMany(held.size())) {
+      return;
+    }
+    for (Key key : keys) {
+      Queue queue = queues.get(key);
+      if (queue != null && queue.waiters.isEmpty() && queue.locks.remove(transaction) != null) {
+        forget(transaction, key);
+        if (queue.isEmpty()) {
+          queues.remove(key);
+        }
+      }
+    }
   }
 
   List<Waiter> intentGone(Key key) {
@@ -180,6 +204,7 @@ final class LockTable {
   /** Forgets everything; all waiters go and try again. */
   List<Waiter> clear() {
     List<Waiter> woken = wake(queues);
+    budget.add(-count());
     keysOf.clear();
     return woken;
   }
@@ -188,9 +213,15 @@ final class LockTable {
   List<Waiter> retain(KeySpan span) {
     List<Waiter> woken = wake(queues.headMap(span.start(), false));
     woken.addAll(wake(queues.tailMap(span.end(), true)));
+    int before = count();
     keysOf.values().forEach(keys -> keys.removeIf(key -> !span.contains(key)));
     keysOf.values().removeIf(TreeSet::isEmpty);
+    budget.add(count() - before);
     return woken;
+  }
+
+  private int count() {
+    return keysOf.values().stream().mapToInt(TreeSet::size).sum();
   }
 
   private static List<Waiter> wake(Map<Key, Queue> queues) {
@@ -247,7 +278,10 @@ final class LockTable {
 
   private List<Holder> blockers(Queue queue, Claim claim, int position) {
     List<Holder> blockers = new ArrayList<>();
-    if (queue.intent != null && !queue.intent.transaction().equals(claim.transaction())) {
+    if (queue.intent != null) {
+      if (queue.intent.transaction().equals(claim.transaction())) {
+        return blockers; // everybody else here waits for this transaction
+      }
       blockers.add(queue.intent);
     }
     if (claim.strength() == LockStrength.NONE) {
@@ -318,6 +352,13 @@ final class LockTable {
       return;
     }
     Holder own = queue.locks.get(claim.transaction());
+    TreeSet<Key> held = keysOf.get(claim.transaction());
+    if (own == null
+        && held != null
+        && !claim.holding().scoped()
+        && !budget.allowsMore(held.size())) {
+      return;
+    }
     LockStrength strength = claim.strength();
     Holding holding = claim.holding();
     if (own != null && own.holding() != null) {
@@ -325,13 +366,18 @@ final class LockTable {
       holding = new Holding(holding.gateway(), holding.scoped() && own.holding().scoped());
     }
     queue.locks.put(claim.transaction(), new Holder(claim.transaction(), strength, holding, null));
-    keysOf.computeIfAbsent(claim.transaction(), _ -> new TreeSet<>()).add(claim.key());
+    if (keysOf.computeIfAbsent(claim.transaction(), _ -> new TreeSet<>()).add(claim.key())) {
+      budget.add(1);
+    }
   }
 
   private void forget(TransactionId transaction, Key key) {
     TreeSet<Key> keys = keysOf.get(transaction);
-    if (keys != null && keys.remove(key) && keys.isEmpty()) {
-      keysOf.remove(transaction);
+    if (keys != null && keys.remove(key)) {
+      budget.add(-1);
+      if (keys.isEmpty()) {
+        keysOf.remove(transaction);
+      }
     }
   }
 

@@ -6,100 +6,201 @@ import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The ordered keys of a replica's intents, in memory, so that a scan without intents never touches
- * their family. Written by the applier; a reader that holds a latch sees it in step with the engine
- * for the latched keys, since intents change only under write latches.
+ * Where a replica has intents, in bounded memory. A read elsewhere never touches the family INTENT,
+ * which is full of the tombstones of resolved intents.
+ *
+ * <p>A few intents are listed key by key. Many are listed as runs, and the engine says which keys
+ * of a run have one. A run starts at a live intent and shrinks as its intents go, so resolving in
+ * key order steps over each tombstone once.
+ *
+ * <p>Only the applier writes. A reader that holds a latch sees the index in step with the engine
+ * for the latched keys, since intents change only under write latches. Guarded by {@code lock}.
  */
 public final class IntentIndex {
-  private final ConcurrentSkipListSet<Key> keys = new ConcurrentSkipListSet<>();
+  private final ReentrantLock lock = new ReentrantLock();
+  private final IntentLimits limits;
+  private IntentRuns runs;
+  private volatile boolean empty = true;
+
+  public IntentIndex() {
+    this(IntentLimits.DEFAULT);
+  }
+
+  public IntentIndex(IntentLimits limits) {
+    this.limits = limits;
+    runs = new IntentRuns(limits.indexEntries());
+  }
+
+  public IntentLimits limits() {
+    return limits;
+  }
 
   /** Reads the index of a replica from the engine: at start and after a snapshot. */
-  public void rebuild(EngineReader reader, KeySpan span) {
-    Set<Key> present = new TreeSet<>();
-    try (EngineIterator iterator =
-        reader.iterator(Family.INTENT, span.start().bytes(), span.end().bytes())) {
-      for (iterator.seekToFirst(); iterator.isValid(); iterator.next()) {
-        present.add(new Key(iterator.key()));
-      }
-    }
-    // Never a moment without a key that was and is there: followers read at any time.
-    keys.addAll(present);
-    keys.retainAll(present);
+  public void rebuild(EngineReader engine, KeySpan span) {
+    IntentRuns found = read(engine, span);
+    change(() -> runs = found);
   }
 
   /** Adds the intents of a span that becomes part of the range. */
-  public void absorb(EngineReader reader, KeySpan span) {
-    try (EngineIterator iterator =
-        reader.iterator(Family.INTENT, span.start().bytes(), span.end().bytes())) {
-      for (iterator.seekToFirst(); iterator.isValid(); iterator.next()) {
-        keys.add(new Key(iterator.key()));
-      }
-    }
+  public void absorb(EngineReader engine, KeySpan span) {
+    IntentRuns found = read(engine, span);
+    change(() -> runs.addAll(found, span));
   }
 
-  /** A copy of the keys in the spans, as they are now. */
+  private IntentRuns read(EngineReader engine, KeySpan span) {
+    IntentRuns found = new IntentRuns(limits.indexEntries());
+    try (EngineIterator iterator = iterator(engine, span)) {
+      for (iterator.seekToFirst(); iterator.isValid(); iterator.next()) {
+        found.add(new Key(iterator.key()), false);
+      }
+    }
+    return found;
+  }
+
+  /** A copy of the index as it is now, good for the hull of the spans. */
   public IntentIndex copyOf(List<KeySpan> spans) {
-    IntentIndex copy = new IntentIndex();
-    for (KeySpan span : spans) {
-      copy.keys.addAll(in(span));
+    IntentIndex copy = new IntentIndex(limits);
+    if (!empty) {
+      KeySpan hull = spans.stream().reduce(KeySpan::hull).orElseThrow();
+      copy.change(() -> change(() -> copy.runs.addAll(runs, hull)));
     }
     return copy;
   }
 
-  /** Follows a batch that was written to the engine; {@code gone} hears of each removed key. */
-  public void follow(WriteBatch batch, Consumer<Key> gone) {
-    batch.forEach(
-        new WriteBatch.Visitor() {
-          @Override
-          public void put(Family family, byte[] key, byte[] value) {
-            if (family == Family.INTENT) {
-              keys.add(new Key(key));
-            }
-          }
-
-          @Override
-          public void delete(Family family, byte[] key) {
-            if (family == Family.INTENT) {
-              Key removed = new Key(key);
-              keys.remove(removed);
-              gone.accept(removed);
-            }
-          }
-
-          @Override
-          public void deleteRange(Family family, byte[] from, byte[] to) {
-            if (family == Family.INTENT) {
-              keys.subSet(new Key(from), new Key(to)).clear();
-            }
-          }
-        });
+  /** Follows a batch that the engine holds; {@code gone} hears of each removed key. */
+  public void follow(EngineReader engine, WriteBatch batch, Consumer<Key> gone) {
+    Changes changes = new Changes();
+    change(() -> batch.forEach(changes));
+    for (KeySpan thinned : changes.thinned) {
+      shrink(engine, thinned);
+    }
+    changes.removed.forEach(gone);
   }
 
-  /** Forgets the keys outside of the span: the rest went to the right side of a split. */
+  /** Moves the start of each run in the span up to its first live intent. */
+  private void shrink(EngineReader engine, KeySpan span) {
+    for (KeySpan run : locked(() -> runs.overlapping(span))) {
+      try (EngineIterator iterator = iterator(engine, run)) {
+        iterator.seekToFirst();
+        Key first = iterator.isValid() ? new Key(iterator.key()) : null;
+        change(() -> runs.moveStart(run.start(), first));
+      }
+    }
+  }
+
+  /** Applies a batch's operations to the runs. Runs under the lock. */
+  private final class Changes implements WriteBatch.Visitor {
+    final List<Key> removed = new ArrayList<>();
+    final Set<KeySpan> thinned = new LinkedHashSet<>();
+    private @Nullable KeySpan lastThinned;
+    private int added;
+
+    @Override
+    public void put(Family family, byte[] key, byte[] value) {
+      if (family == Family.INTENT) {
+        runs.add(new Key(key), ++added > limits.many());
+      }
+    }
+
+    @Override
+    public void delete(Family family, byte[] bytes) {
+      if (family != Family.INTENT) {
+        return;
+      }
+      Key key = new Key(bytes);
+      removed.add(key);
+      KeySpan run = runs.remove(key);
+      if (run != null && !run.equals(lastThinned)) {
+        lastThinned = run;
+        thinned.add(run);
+      }
+    }
+
+    @Override
+    public void deleteRange(Family family, byte[] from, byte[] to) {
+      if (family == Family.INTENT) {
+        thinned.add(new KeySpan(new Key(from), new Key(to)));
+      }
+    }
+  }
+
+  /** Forgets what lies outside the span: the rest went to the right side of a split. */
   public void retain(KeySpan span) {
-    keys.headSet(span.start()).clear();
-    keys.tailSet(span.end()).clear();
+    IntentRuns kept = new IntentRuns(limits.indexEntries());
+    change(() -> {
+      kept.addAll(runs, span);
+      runs = kept;
+    });
   }
 
-  public boolean contains(Key key) {
-    return !keys.isEmpty() && keys.contains(key);
+  /** False if the key has no intent. True if it may have one. */
+  public boolean mayContain(Key key) {
+    return !empty && locked(() -> runs.covers(key));
   }
 
-  /** A live view in key order. */
-  public NavigableSet<Key> in(KeySpan span) {
-    return keys.subSet(span.start(), span.end());
-  }
-
+  /** True if the span has no intent. False if it may have one. */
   public boolean isEmptyIn(KeySpan span) {
-    Key first = keys.ceiling(span.start());
-    return first == null || first.compareTo(span.end()) >= 0;
+    return nextRun(span, false) == null;
+  }
+
+  /** The first (in reverse, the last) part of the span that may have intents. */
+  @Nullable KeySpan nextRun(KeySpan span, boolean reverse) {
+    if (empty) {
+      return null;
+    }
+    lock.lock();
+    try {
+      return reverse ? runs.last(span) : runs.first(span);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** The leading part of the span with about one page of intents; null if the span has none. */
+  public @Nullable KeySpan firstPage(KeySpan span) {
+    lock.lock();
+    try {
+      return runs.leading(span, limits.pageIntents());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** How many entries the index holds in memory. */
+  public int entries() {
+    return locked(() -> runs.size());
+  }
+
+  static EngineIterator iterator(EngineReader engine, KeySpan span) {
+    return engine.iterator(Family.INTENT, span.start().bytes(), span.end().bytes());
+  }
+
+  private void change(Runnable change) {
+    lock.lock();
+    try {
+      change.run();
+      empty = runs.size() == 0;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private <T> T locked(Supplier<T> read) {
+    lock.lock();
+    try {
+      return read.get();
+    } finally {
+      lock.unlock();
+    }
   }
 }

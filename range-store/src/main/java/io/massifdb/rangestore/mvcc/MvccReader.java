@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class MvccReader {
   private final EngineReader engine;
   private final IntentIndex intents;
+  private @Nullable VersionProbe probe;
 
   public MvccReader(EngineReader engine, IntentIndex intents) {
     this.engine = engine;
@@ -42,6 +43,9 @@ public final class MvccReader {
 
   /** The newest version of all. */
   public @Nullable Version newest(Key key) {
+    if (probe != null && probe.reaches(key)) {
+      return probe.newest(key);
+    }
     return newestAtOrBelow(key, Timestamp.MAX);
   }
 
@@ -101,13 +105,43 @@ public final class MvccReader {
     return VersionKey.rowAcross(engine, bound) != null;
   }
 
-  /** The intent at a key; without one the engine is not asked. */
+  /** The intent at a key; the engine is asked only where the index expects one. */
   public @Nullable Intent intent(Key key) {
-    if (!intents.contains(key)) {
+    if (!intents.mayContain(key)) {
       return null;
     }
     byte[] encoded = engine.get(Family.INTENT, key.bytes());
     return encoded == null ? null : Intent.decode(encoded);
+  }
+
+  /** The intents of a span in key order. */
+  public IntentCursor intentsIn(KeySpan span) {
+    return intentsIn(span, false);
+  }
+
+  IntentCursor intentsIn(KeySpan span, boolean reverse) {
+    return new IntentCursor(engine, intents, span, reverse);
+  }
+
+  public boolean hasIntentIn(KeySpan span) {
+    try (IntentCursor cursor = intentsIn(span)) {
+      return cursor.advance();
+    }
+  }
+
+  /**
+   * Until the probe is closed, {@link #newest} of ascending keys in the span shares an iterator.
+   */
+  public VersionProbe probe(KeySpan span) {
+    VersionProbe opened = new VersionProbe(engine, span);
+    probe = opened;
+    return opened;
+  }
+
+  /** All versions of the span and perhaps of a neighbour, not yet positioned; close it. */
+  EngineIterator allVersions(KeySpan span) {
+    return AllVersions.open(
+        engine, VersionKey.lowerBound(span.start()), VersionKey.upperBound(engine, span.end()));
   }
 
   public IntentIndex intents() {
@@ -149,11 +183,12 @@ public final class MvccReader {
   }
 
   public MvccScan.Outcome scan(MvccScan.Spec spec, MvccScan.Rows rows) {
-    return prepare(spec).run(rows);
+    return prepare(spec, false).run(rows);
   }
 
-  public MvccScan prepare(MvccScan.Spec spec) {
-    return new MvccScan(this, spec).prepare();
+  /** {@code wholePage}: read all intents that the scan may need, so it can run on a snapshot. */
+  public MvccScan prepare(MvccScan.Spec spec, boolean wholePage) {
+    return new MvccScan(this, spec).prepare(wholePage);
   }
 
   /** The same intents over another view of the engine. */

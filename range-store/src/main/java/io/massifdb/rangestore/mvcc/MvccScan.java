@@ -7,39 +7,49 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One scan at one timestamp. Three layers are merged, the upper hiding the lower: the caller's
- * overlay of buffered writes, the transaction's own intents, the committed versions. A foreign
+ * overlay of buffered writes, the intents that count as values, the committed versions. A foreign
  * intent that may matter ends the scan as a conflict when it is reached, so that a scan which stops
  * at its limit before it does not wait for it.
+ *
+ * <p>Intents are read in windows of growing size, so a scan looks at few more than it passes. After
+ * a page of intents it stops and says where to resume.
  */
 public final class MvccScan {
-  /** Intents reported at once: enough to resolve a large transaction in few turns. */
+  /** Conflicting intents reported at once. */
   private static final int CONFLICTS_MAX = 256;
-
-  /** Intents that one page looks at. The page ends before the next one. */
-  private static final int INTENTS_MAX = 4_096;
 
   private final MvccReader reader;
   private final Spec spec;
+  private final IntentLimits limits;
   private final NavigableMap<Key, KeyValue> layer;
   private final NavigableMap<Key, Intent> conflicts;
-  private @Nullable Key cut;
+
+  /** The part of the spans whose intents are known, and the part after it. */
+  private KeySpans window;
+
+  private @Nullable KeySpans rest;
+  private int intentsSeen;
+  private long bytesSeen;
 
   MvccScan(MvccReader reader, Spec spec) {
     this.reader = reader;
     this.spec = spec;
+    limits = reader.intents().limits();
     Comparator<Key> order = spec.reverse() ? Comparator.reverseOrder() : Comparator.naturalOrder();
     layer = new TreeMap<>(order);
     conflicts = new TreeMap<>(order);
+    window = spec.spans();
   }
 
   /**
@@ -48,6 +58,8 @@ public final class MvccScan {
    * @param own whose intents are looked into instead of at
    * @param readSequence of them, the newest value at or below it counts
    * @param conflicting which foreign intents matter
+   * @param committed the value that a foreign intent which does not matter stands for; null if the
+   *     scan reads beneath it
    * @param skipped keys to leave out (SKIP LOCKED)
    */
   public record Spec(
@@ -58,7 +70,20 @@ public final class MvccScan {
       int readSequence,
       List<KeyValue> overlay,
       Predicate<Intent> conflicting,
+      Function<Intent, Intent.@Nullable Provisional> committed,
       Predicate<Key> skipped) {
+    public Spec(
+        KeySpans spans,
+        boolean reverse,
+        Timestamp at,
+        @Nullable TransactionId own,
+        int readSequence,
+        List<KeyValue> overlay,
+        Predicate<Intent> conflicting,
+        Predicate<Key> skipped) {
+      this(spans, reverse, at, own, readSequence, overlay, conflicting, _ -> null, skipped);
+    }
+
     public Spec(
         KeySpan span,
         boolean reverse,
@@ -86,110 +111,150 @@ public final class MvccScan {
    */
   public record Outcome(@Nullable Key resume, Map<Key, Intent> conflicts) {}
 
-  /**
-   * Looks at the intents of the spans. From now on the scan needs nothing but versions: whoever
-   * then scans a snapshot may give the latches back first.
-   */
-  MvccScan prepare() {
-    collectIntents();
+  /** Reads the first window of intents: a whole page if the scan is to run on a snapshot. */
+  MvccScan prepare(boolean wholePage) {
     for (KeyValue own : spec.overlay()) {
       if (spec.spans().contains(own.key())) {
         layer.put(own.key(), own);
       }
     }
+    collectIntents(wholePage ? limits.pageIntents() : limits.many() + 1);
     return this;
   }
 
-  /** Foreign intents that matter, wherever in the spans; for a scan without a limit. */
+  /** Foreign intents of the first window that matter. */
   public Map<Key, Intent> conflicts() {
     return conflicts;
   }
 
   /** Nothing but versions is to be read, from the start of the spans on. */
   public boolean isPlain() {
-    return layer.isEmpty() && conflicts.isEmpty() && cut == null && !spec.reverse();
+    return layer.isEmpty() && conflicts.isEmpty() && rest == null && !spec.reverse();
   }
 
+  /** Scans while the caller holds the latches. */
   public Outcome run(Rows rows) {
-    return run(reader, rows);
-  }
-
-  /** Scans the versions of {@code versions}: the reader itself, or a snapshot taken since. */
-  public Outcome run(MvccReader versions, Rows rows) {
-    try (VersionCursor cursor = versions.cursor(spec.spans(), spec.at(), spec.reverse())) {
-      return merge(cursor, rows);
+    while (true) {
+      Outcome ended = scanWindow(reader, rows);
+      if (ended != null) {
+        return ended;
+      }
+      if (rest == null || isPageFull()) {
+        return endOfWindow();
+      }
+      window = rest;
+      rest = null;
+      collectIntents(2 * intentsSeen);
     }
   }
 
-  private void collectIntents() {
-    KeySpan hull = spec.spans().hull();
-    if (reader.intents().isEmptyIn(hull)) {
+  /** Scans the first window in a snapshot taken since it was read. Needs no latches. */
+  public Outcome run(MvccReader snapshot, Rows rows) {
+    Outcome ended = scanWindow(snapshot, rows);
+    return ended != null ? ended : endOfWindow();
+  }
+
+  private boolean isPageFull() {
+    return intentsSeen >= limits.pageIntents() || bytesSeen >= IntentLimits.PAGE_BYTES;
+  }
+
+  private Outcome endOfWindow() {
+    if (rest == null) {
+      return new Outcome(null, Map.of());
+    }
+    return new Outcome(spec.reverse() ? rest.hull().end() : rest.hull().start(), Map.of());
+  }
+
+  /** Reads the window's intents, and ends the window early when the scan has seen enough. */
+  private void collectIntents(int seenMax) {
+    if (reader.intents().isEmptyIn(window.hull())) {
       return;
     }
-    int seen = 0;
-    for (KeySpan span : spec.spans().all()) {
-      var keys = reader.intents().in(span);
-      for (Key key : spec.reverse() ? keys.descendingSet() : keys) {
-        if (seen++ == INTENTS_MAX || conflicts.size() == CONFLICTS_MAX) {
-          cut = key;
-          return;
-        }
-        Intent intent = reader.intent(key);
-        if (intent == null) {
-          continue;
-        }
-        if (intent.isOf(spec.own())) {
-          Intent.Provisional own = intent.visible(spec.readSequence());
-          if (own != null) {
-            layer.put(key, new KeyValue(key, own.value()));
+    for (KeySpan span : window.all()) {
+      try (IntentCursor cursor = reader.intentsIn(span, spec.reverse())) {
+        while (cursor.advance()) {
+          if (intentsSeen >= seenMax || isPageFull() || conflicts.size() == CONFLICTS_MAX) {
+            endWindowBefore(cursor.key());
+            return;
           }
-        } else if (!spec.skipped().test(key) && spec.conflicting().test(intent)) {
-          conflicts.put(key, intent);
+          intentsSeen++;
+          bytesSeen += cursor.bytes();
+          collect(cursor.key(), cursor.intent());
         }
       }
     }
   }
 
-  private Outcome merge(VersionCursor cursor, Rows rows) {
-    Iterator<Map.Entry<Key, KeyValue>> upper = layer.entrySet().iterator();
-    KeyValue own = next(upper);
+  private void collect(Key key, Intent intent) {
+    Intent.Provisional value;
+    if (intent.isOf(spec.own())) {
+      value = intent.visible(spec.readSequence());
+    } else if (spec.skipped().test(key)) {
+      return;
+    } else if (spec.conflicting().test(intent)) {
+      conflicts.put(key, intent);
+      return;
+    } else {
+      value = spec.committed().apply(intent);
+    }
+    if (value != null) {
+      layer.putIfAbsent(key, new KeyValue(key, value.value()));
+    }
+  }
+
+  /** Neither part is empty: the window holds an intent before the key, the rest holds the key. */
+  private void endWindowBefore(Key key) {
+    KeySpan hull = window.hull();
+    Key border = spec.reverse() ? key.next() : key;
+    KeySpans low = Objects.requireNonNull(window.within(new KeySpan(hull.start(), border)));
+    KeySpans high = Objects.requireNonNull(window.within(new KeySpan(border, hull.end())));
+    window = spec.reverse() ? high : low;
+    rest = spec.reverse() ? low : high;
+  }
+
+  /** Null when the whole window was scanned. */
+  private @Nullable Outcome scanWindow(MvccReader versions, Rows rows) {
+    try (VersionCursor cursor = versions.cursor(window, spec.at(), spec.reverse())) {
+      Outcome stopped = merge(cursor, rows);
+      return stopped != null || conflicts.isEmpty() ? stopped : new Outcome(null, conflicts);
+    }
+  }
+
+  /** Null when it reached the first conflict or the end of the window. */
+  private @Nullable Outcome merge(VersionCursor cursor, Rows rows) {
+    KeyValue upper = nextOfLayer();
     boolean hasVersion = cursor.advance();
     Key conflict = conflicts.isEmpty() ? null : conflicts.firstKey();
-    Key end = cut;
-    while (hasVersion || own != null) {
-      int order = !hasVersion ? -1 : own == null ? 1 : compare(own.key(), cursor.key());
+    while (hasVersion || upper != null) {
+      int order = !hasVersion ? -1 : upper == null ? 1 : compare(upper.key(), cursor.key());
       Key key;
       byte[] value;
-      if (order <= 0 && own != null) {
-        key = own.key();
-        value = own.value();
-        own = next(upper);
-        if (order == 0) {
-          hasVersion = cursor.advance();
-        }
+      if (order <= 0 && upper != null) {
+        key = upper.key();
+        value = upper.value();
+        upper = nextOfLayer();
       } else {
         key = cursor.key();
         value = cursor.value();
-        hasVersion = cursor.advance();
       }
       if (conflict != null && compare(conflict, key) <= 0) {
-        break;
-      }
-      if (end != null && compare(end, key) <= 0) {
         break;
       }
       if (value != null && !spec.skipped().test(key) && rows.accept(key, value)) {
         return new Outcome(resumeAfter(key), Map.of());
       }
+      if (order >= 0) {
+        hasVersion = cursor.advance();
+      }
     }
-    if (end == null || (conflict != null && compare(conflict, end) <= 0)) {
-      return new Outcome(null, conflicts);
-    }
-    return new Outcome(spec.reverse() ? end.next() : end, Map.of());
+    return null;
   }
 
-  private static @Nullable KeyValue next(Iterator<Map.Entry<Key, KeyValue>> upper) {
-    return upper.hasNext() ? upper.next().getValue() : null;
+  /** The overlay may reach beyond the window. */
+  private @Nullable KeyValue nextOfLayer() {
+    return layer.isEmpty() || (rest != null && !window.contains(layer.firstKey()))
+        ? null
+        : layer.pollFirstEntry().getValue();
   }
 
   private int compare(Key left, Key right) {

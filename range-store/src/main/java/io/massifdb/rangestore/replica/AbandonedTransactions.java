@@ -5,16 +5,19 @@ import io.massifdb.kvapi.CoordinatorStanding;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
 import io.massifdb.rangestore.concurrency.HeldLock;
 import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.mvcc.IntentCursor;
 import io.massifdb.rangestore.mvcc.MvccReader.FoundRecord;
 import io.massifdb.rangestore.mvcc.TransactionRecord;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +29,7 @@ import java.util.Map;
  * gateway does not know their holder: the answer that granted them may have been lost.
  */
 final class AbandonedTransactions {
-  private static final int INTENTS_MAX = 2_000;
+  private static final int TRANSACTIONS_MAX = 2_000;
   private static final int RECORDS_MAX = 1_000;
   private static final int RESOLVED_AT_ONCE = 100;
   private static final int HOLDERS_MAX = 100;
@@ -67,32 +70,34 @@ final class AbandonedTransactions {
   }
 
   private void intents(Timestamp begun) {
-    Map<TransactionId, Intent> first = new LinkedHashMap<>();
+    int many = replica.services().intents().limits().many();
+    Map<TransactionId, Key> anchors = new LinkedHashMap<>();
     Map<TransactionId, List<Key>> keys = new LinkedHashMap<>();
-    int count = 0;
-    for (Key key : replica.intentKeys()) {
-      Intent intent = replica.reader().intent(key);
-      if (intent == null || intent.transaction().begin().isAfter(begun)) {
-        continue;
-      }
-      first.putIfAbsent(intent.transaction(), intent);
-      keys.computeIfAbsent(intent.transaction(), _ -> new ArrayList<>()).add(key);
-      if (++count == INTENTS_MAX) {
-        break;
+    try (IntentCursor cursor = replica.reader().intentsIn(replica.state().span())) {
+      while (anchors.size() < TRANSACTIONS_MAX && cursor.advance()) {
+        Work.giveWay();
+        Intent intent = cursor.intent();
+        if (!intent.transaction().begin().isAfter(begun)) {
+          anchors.putIfAbsent(intent.transaction(), intent.anchor());
+          List<Key> own = keys.computeIfAbsent(intent.transaction(), _ -> new ArrayList<>());
+          if (own.size() <= many) {
+            own.add(cursor.key());
+          }
+        }
       }
     }
-    first.forEach((transaction, intent) -> {
+    anchors.forEach((transaction, anchor) -> {
+      Fate fate =
+          TransactionPusher.fateOf(pusher.push(anchor, transaction, Timestamp.ZERO, BUDGET));
+      if (fate == null) {
+        return;
+      }
       List<Key> own = keys.getOrDefault(transaction, List.of());
-      switch (pusher.push(intent.anchor(), transaction, Timestamp.ZERO, BUDGET)) {
-        case RecordState.Committed committed ->
-            replica.resolveLocally(transaction, own, committed.at());
-        case RecordState.Aborted _ -> replica.resolveLocally(transaction, own, null);
-        // No record and none possible any more: it can never be committed.
-        case RecordState.Unknown _ -> replica.resolveLocally(transaction, own, null);
-        case RecordState.Pending _ -> {}
-        case RecordState.Staging _ -> {}
-        case RecordState.Absent _ -> {}
-        case null -> {}
+      if (own.size() > many) {
+        replica.services().intents().finished().add(transaction, fate);
+        replica.settler().start(transaction, fate.committedAt());
+      } else {
+        replica.settler().resolveKeys(transaction, own, fate.committedAt());
       }
     });
   }
@@ -127,11 +132,13 @@ final class AbandonedTransactions {
 
   /** True when every intent of the transaction is resolved, wherever it lies. */
   private boolean resolve(TransactionId transaction, TransactionRecord.Committed committed) {
-    List<List<Request>> batches = new ArrayList<>();
-    List<Request> here = new ArrayList<>();
+    List<List<Request.ResolveIntent>> batches = new ArrayList<>();
+    List<Request.ResolveIntent> here = new ArrayList<>();
     KeySpan range = replica.state().span();
-    for (KeySpan span : committed.writes()) {
-      Request resolve = new Request.ResolveIntent(span, transaction, committed.at());
+    List<KeySpan> spans = new ArrayList<>(committed.writes());
+    spans.sort(Comparator.comparing(KeySpan::start));
+    for (KeySpan span : spans) {
+      Request.ResolveIntent resolve = new Request.ResolveIntent(span, transaction, committed.at());
       if (!range.contains(span)) {
         batches.add(List.of(resolve));
         continue;
@@ -145,13 +152,30 @@ final class AbandonedTransactions {
     if (!here.isEmpty()) {
       batches.add(here);
     }
-    for (List<Request> batch : batches) {
-      for (Answer answer : replica.services().sender().send(null, batch, BUDGET)) {
-        if (!(answer instanceof Answer.Done)) {
-          return false;
+    return batches.stream().allMatch(this::resolveToTheEnd);
+  }
+
+  /** The requests are in key order; so are the answers, also of a request that spans ranges. */
+  private boolean resolveToTheEnd(List<Request.ResolveIntent> batch) {
+    List<Request.ResolveIntent> open = batch;
+    while (true) {
+      Work.giveWay();
+      Answer unfinished =
+          replica.services().sender().send(null, List.copyOf(open), BUDGET).stream()
+              .filter(answer -> !(answer instanceof Answer.Done))
+              .findFirst()
+              .orElse(null);
+      if (!(unfinished instanceof Answer.Partial(Key resume))) {
+        return unfinished == null;
+      }
+      List<Request.ResolveIntent> rest = new ArrayList<>();
+      for (Request.ResolveIntent resolve : open) {
+        KeySpan span = resolve.span().from(resume);
+        if (span != null) {
+          rest.add(new Request.ResolveIntent(span, resolve.transaction(), resolve.committedAt()));
         }
       }
+      open = rest;
     }
-    return true;
   }
 }

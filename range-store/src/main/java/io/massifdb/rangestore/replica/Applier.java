@@ -12,6 +12,7 @@ import io.massifdb.rangestore.loop.Application;
 import io.massifdb.rangestore.loop.EngineSpan;
 import io.massifdb.rangestore.loop.RangeStateMachine;
 import io.massifdb.rangestore.mvcc.IntentIndex;
+import io.massifdb.rangestore.mvcc.IntentLimits;
 import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.RowCache;
 import java.util.List;
@@ -31,7 +32,7 @@ final class Applier implements RangeStateMachine {
   private final Engine engine;
   private final RowCache rows;
   private final Listener listener;
-  private final IntentIndex intents = new IntentIndex();
+  private final IntentIndex intents;
   private volatile @Nullable RangeState state;
   private volatile Timestamp newestApplied = Timestamp.ZERO;
   private volatile Timestamp closed = Timestamp.ZERO;
@@ -69,7 +70,8 @@ final class Applier implements RangeStateMachine {
     void destroyed();
   }
 
-  Applier(RangeId range, Engine engine, RowCache rows, Listener listener) {
+  Applier(RangeId range, Engine engine, RowCache rows, IntentLimits limits, Listener listener) {
+    intents = new IntentIndex(limits);
     this.range = range;
     this.engine = engine;
     this.rows = rows;
@@ -226,7 +228,7 @@ final class Applier implements RangeStateMachine {
   private void applied(Command command, WriteBatch writes) {
     rows.applied(writes);
     if (command.touchesIntents()) {
-      intents.follow(writes, listener::intentGone);
+      intents.follow(engine, writes, listener::intentGone);
     }
     if (command.closed().isAfter(closed)) {
       closed = command.closed();

@@ -3,9 +3,11 @@ package io.massifdb.rangestore.replica;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
 import io.massifdb.rangestore.mvcc.Intent;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -15,12 +17,33 @@ import org.jspecify.annotations.Nullable;
  * batch's thread.
  */
 final class Attempt {
+  private final StoreIntents store;
   private final Map<TransactionId, Timestamp> floors = new HashMap<>();
   private final Set<Key> skipped = new HashSet<>();
+
+  /** Kept here too, since the store may forget a fate between two looks at one intent. */
+  private final Map<TransactionId, Fate> fates = new HashMap<>();
+
+  private final Map<TransactionId, Integer> passed = new LinkedHashMap<>();
+
+  Attempt(StoreIntents store) {
+    this.store = store;
+  }
 
   /** The transaction will commit above {@code floor}: reads at or below it look beneath. */
   void pushed(TransactionId transaction, Timestamp floor) {
     floors.merge(transaction, floor, Timestamp::max);
+  }
+
+  /** The transaction has ended. The whole store learns it. */
+  void finished(TransactionId transaction, Fate fate) {
+    fates.putIfAbsent(transaction, fate);
+    store.finished().add(transaction, fate);
+  }
+
+  /** Null while the transaction is not known to have ended. */
+  @Nullable Fate fate(TransactionId transaction) {
+    return fates.computeIfAbsent(transaction, store.finished()::find);
   }
 
   /** Leave this row out (SKIP LOCKED met a live intent). */
@@ -32,12 +55,50 @@ final class Attempt {
     return skipped.contains(key);
   }
 
-  /** Does the intent matter to a read of another transaction at {@code at}? */
+  /** Is it the intent of another transaction that has not ended, as far as the store knows? */
+  boolean isLive(Intent intent, @Nullable TransactionId reader) {
+    if (intent.isOf(reader)) {
+      return false;
+    }
+    if (fate(intent.transaction()) == null) {
+      return true;
+    }
+    passed.merge(intent.transaction(), 1, Integer::sum);
+    return false;
+  }
+
+  /** Must a read of another transaction at {@code at} wait for the intent, or push it? */
   boolean hides(Intent intent, Timestamp at, @Nullable TransactionId reader) {
-    if (intent.isOf(reader) || intent.timestamp().isAfter(at)) {
+    if (intent.timestamp().isAfter(at) || !isLive(intent, reader)) {
       return false;
     }
     Timestamp floor = floors.get(intent.transaction());
     return floor == null || floor.isBefore(at);
+  }
+
+  /**
+   * The timestamp of the version that resolving the intent will lay. Null if it will lay none, or
+   * if {@link #isLive} has not found its transaction finished.
+   */
+  @Nullable Timestamp committedAt(Intent intent) {
+    Fate fate = fates.get(intent.transaction());
+    Timestamp at = fate == null ? null : fate.committedAt();
+    return at == null || intent.timestamp().isAfter(at) ? null : at;
+  }
+
+  /** What a read at {@code at} sees of a foreign intent; null if it reads the version beneath. */
+  Intent.@Nullable Provisional committedValue(Intent intent, Timestamp at) {
+    Timestamp committed = committedAt(intent);
+    return committed == null || committed.isAfter(at) ? null : intent.newest();
+  }
+
+  /** Has the range resolve the finished transactions of which the batch passed many intents. */
+  void settlePassed(IntentSettler settler) {
+    passed.forEach((transaction, intents) -> {
+      Fate fate = fates.get(transaction);
+      if (fate != null && intents > store.limits().many()) {
+        settler.start(transaction, fate.committedAt());
+      }
+    });
   }
 }

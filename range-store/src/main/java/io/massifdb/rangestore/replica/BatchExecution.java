@@ -17,10 +17,12 @@ import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.loop.ProposalOutcome;
+import io.massifdb.rangestore.mvcc.Intent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,7 @@ final class BatchExecution {
   private final Replica replica;
   private final BatchRequest batch;
   private final Deadline deadline;
-  private final Attempt attempt = new Attempt();
+  private final Attempt attempt;
   private final List<Key> scopedLocks = new ArrayList<>();
   private final List<Key> writtenKeys;
   private final boolean begins;
@@ -59,6 +61,7 @@ final class BatchExecution {
 
   private BatchExecution(Replica replica, BatchRequest batch, Deadline deadline, boolean begins) {
     this.begins = begins;
+    this.attempt = new Attempt(replica.services().intents());
     this.replica = replica;
     this.batch = batch;
     this.deadline = deadline;
@@ -120,6 +123,7 @@ final class BatchExecution {
           : all(new Answer.Refused(Answer.Reason.CANCELLED, "cancelled while waiting"));
     } finally {
       releaseScopedLocks();
+      attempt.settlePassed(replica.settler());
     }
   }
 
@@ -140,7 +144,7 @@ final class BatchExecution {
             replica.services(),
             replica.settings(),
             replica.concurrency(),
-            replica::resolveLocally,
+            replica.settler(),
             obstacle,
             header(),
             attempt,
@@ -321,7 +325,8 @@ final class BatchExecution {
     if (conflict == null) {
       throw new AssertionError("evaluation without answers and without a conflict");
     }
-    replica.concurrency().intentsFound(conflict.intents());
+    Map.Entry<Key, Intent> first = conflict.intents().entrySet().iterator().next();
+    replica.concurrency().intentFound(first.getKey(), first.getValue());
     return new Round.Met(Obstacle.intents(conflict));
   }
 
@@ -378,8 +383,12 @@ final class BatchExecution {
     inDoubt = false;
     return switch (proposal.join()) {
       case ProposalOutcome.Applied applied when applied.result() != null -> new Round.Again(true);
-      case ProposalOutcome.Applied _ ->
-          turn.isUnfinished() ? new Round.Again(false) : finished(answers);
+      case ProposalOutcome.Applied _ -> {
+        if (!writtenKeys.isEmpty() && turn.writer.touchesIntents()) {
+          replica.concurrency().intentsLaid(header().id(), writtenKeys);
+        }
+        yield finished(answers);
+      }
       case ProposalOutcome.Dropped _ -> new Round.Again(true);
       case ProposalOutcome.Superseded _ -> new Round.Again(true);
       case ProposalOutcome.Ambiguous ambiguous ->

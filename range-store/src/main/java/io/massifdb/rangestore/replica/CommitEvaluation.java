@@ -7,12 +7,10 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
-import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.TransactionRecord;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,30 +116,13 @@ final class CommitEvaluation {
       return push(fresh);
     }
     for (KeySpan span : form.reads()) {
-      Answer refused = refresh(span, fresh);
+      Answer refused = ReadEvaluation.validate(turn, span, at, fresh);
       if (refused != null || turn.conflict() != null) {
         return refused;
       }
     }
     form.reads().forEach(span -> turn.tenure.cache().add(span, fresh, turn.own()));
     return commitInPlace(fresh);
-  }
-
-  /** Null when the span is valid at {@code to} too, or a conflict was noted. */
-  private @Nullable Answer refresh(KeySpan span, Timestamp to) {
-    Map<Key, Intent> live = ReadEvaluation.foreignIntents(turn, span, to);
-    if (!live.isEmpty()) {
-      return turn.conflict(Turn.Conflict.ofRefresh(live, to));
-    }
-    Timestamp from = turn.readTimestamp();
-    boolean changed = turn.reader.hasForeignVersion(span, from, to, turn.own());
-    if (turn.isBelowGcThreshold(from)) {
-      return turn.refuse(
-          Answer.Reason.TOO_OLD, "timestamp is below the garbage collection threshold");
-    }
-    return changed
-        ? turn.refuse(Answer.Reason.CONFLICT, "a row that was read has changed since")
-        : null;
   }
 
   private Answer commitInPlace(Timestamp at) {

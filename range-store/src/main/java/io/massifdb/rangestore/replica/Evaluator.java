@@ -2,11 +2,11 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.mvcc.RowCache;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * batch is written.
  */
 final class Evaluator {
-  /** A resolution of more than this becomes several commands. */
-  private static final int RESOLVED_BYTES_MAX = 1 << 20;
+  /** From this many requests on, a batch looks its versions up with one iterator. */
+  private static final int PROBED_MIN = 8;
 
   private final ReadEvaluation reads;
   private final WriteEvaluation writes = new WriteEvaluation();
@@ -36,6 +36,19 @@ final class Evaluator {
   /** The answers, or null when {@link Turn#conflict} is in the way. */
   @Nullable List<Answer> evaluate(Turn turn) {
     List<Request> requests = turn.batch.requests();
+    KeySpan hull = requests.getFirst().span();
+    if (requests.size() < PROBED_MIN && hull.isPoint()) {
+      return evaluate(turn, requests);
+    }
+    for (Request request : requests) {
+      hull = hull.hull(request.span());
+    }
+    try (var _ = turn.reader.probe(hull)) {
+      return evaluate(turn, requests);
+    }
+  }
+
+  private @Nullable List<Answer> evaluate(Turn turn, List<Request> requests) {
     Answer[] answers = new Answer[requests.size()];
     List<PlannedWrite> planned = new ArrayList<>();
     Request.EndTransaction end = null;
@@ -149,8 +162,8 @@ final class Evaluator {
       case Request.RecoverTransaction recover -> records.recover(turn, recover);
       case Request.HeartbeatTransaction heartbeat -> records.heartbeat(turn, heartbeat);
       case Request.RemoveRecord remove -> records.remove(turn, remove);
-      case Request.ResolveIntent resolve -> resolve(turn, resolve);
-      case Request.TrimIntents trim -> trim(turn, trim);
+      case Request.ResolveIntent resolve -> IntentEvaluation.resolve(turn, resolve);
+      case Request.TrimIntents trim -> IntentEvaluation.trim(turn, trim);
       // The locks are dropped by the replica when the batch is done.
       case Request.ReleaseLocks _ -> new Answer.Done();
       case Request.Put _,
@@ -172,38 +185,6 @@ final class Evaluator {
       return turn.discard(new Answer.MetaConflict(present));
     }
     turn.writer.meta(put.key(), put.value());
-    return new Answer.Done();
-  }
-
-  private static Answer resolve(Turn turn, Request.ResolveIntent resolve) {
-    for (Key key : turn.reader.intents().in(resolve.span())) {
-      if (turn.writer.batch().sizeBytes() > RESOLVED_BYTES_MAX) {
-        turn.leaveRestForLater();
-        break;
-      }
-      Intent intent = turn.reader.intent(key);
-      if (intent != null && intent.isOf(resolve.transaction())) {
-        turn.writer.resolve(
-            key,
-            intent,
-            resolve.committedAt(),
-            () -> turn.reader.newestAtOrBelow(key, intent.timestamp()));
-      }
-    }
-    return new Answer.Done();
-  }
-
-  private static Answer trim(Turn turn, Request.TrimIntents trim) {
-    for (Key key : turn.reader.intents().in(trim.span())) {
-      if (turn.writer.batch().sizeBytes() > RESOLVED_BYTES_MAX) {
-        turn.leaveRestForLater();
-        break;
-      }
-      Intent intent = turn.reader.intent(key);
-      if (intent != null && intent.isOf(turn.own()) && intent.floor() < trim.upTo()) {
-        turn.writer.intent(key, intent.trimmed(trim.above(), trim.upTo()));
-      }
-    }
     return new Answer.Done();
   }
 }

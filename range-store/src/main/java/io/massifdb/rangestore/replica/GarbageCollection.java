@@ -1,14 +1,14 @@
 package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
-import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.loop.ProposalOutcome;
 import io.massifdb.rangestore.mvcc.GarbageScan;
-import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.mvcc.IntentCursor;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import java.time.Duration;
 import java.util.List;
@@ -91,10 +91,13 @@ final class GarbageCollection {
       return false;
     }
     Timestamp possible = Timestamp.min(gc, applier.closed());
-    for (Key key : applier.intents().in(replica.state().span())) {
-      Intent intent = replica.reader().intent(key);
-      if (intent != null && !intent.timestamp().isAfter(possible)) {
-        possible = new Timestamp(intent.timestamp().value() - 1);
+    try (IntentCursor intents = replica.reader().intentsIn(replica.state().span())) {
+      while (intents.advance()) {
+        Work.giveWay();
+        Timestamp laid = intents.intent().timestamp();
+        if (!laid.isAfter(possible)) {
+          possible = new Timestamp(laid.value() - 1);
+        }
       }
     }
     if (possible.isAfter(replica.state().gcThreshold())
@@ -160,7 +163,7 @@ final class GarbageCollection {
     if (tenure == null || !raise(droppedAt, Timestamp.ZERO)) {
       return new Answer.Refused(Answer.Reason.DEADLINE, "the range cannot be cleared now");
     }
-    if (replica.state().gcThreshold().isBefore(droppedAt) || !applier.intents().isEmptyIn(span)) {
+    if (replica.state().gcThreshold().isBefore(droppedAt) || replica.reader().hasIntentIn(span)) {
       return new Answer.Refused(Answer.Reason.CONFLICT, "an intent lies in what was dropped");
     }
     Engine engine = replica.services().engine();

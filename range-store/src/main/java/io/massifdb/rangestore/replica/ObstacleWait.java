@@ -15,6 +15,7 @@ import io.massifdb.kvapi.port.WaitsForSink;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Blocker;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.LockWait;
+import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
 import io.massifdb.rangestore.mvcc.Intent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ final class ObstacleWait {
   private final StoreServices services;
   private final ReplicaSettings settings;
   private final ConcurrencyControl concurrency;
-  private final LocalResolution resolution;
+  private final IntentSettler settler;
   private final TransactionPusher pusher;
   private final Obstacle obstacle;
   private final TransactionHeader header;
@@ -56,16 +57,11 @@ final class ObstacleWait {
   private long askedNanos;
   private List<TransactionId> lastBlockers = List.of();
 
-  /** Resolves intents of this range. */
-  interface LocalResolution {
-    void resolve(TransactionId transaction, List<Key> keys, @Nullable Timestamp committedAt);
-  }
-
   ObstacleWait(
       StoreServices services,
       ReplicaSettings settings,
       ConcurrencyControl concurrency,
-      LocalResolution resolution,
+      IntentSettler settler,
       Obstacle obstacle,
       TransactionHeader header,
       Attempt attempt,
@@ -73,7 +69,7 @@ final class ObstacleWait {
     this.services = services;
     this.settings = settings;
     this.concurrency = concurrency;
-    this.resolution = resolution;
+    this.settler = settler;
     this.obstacle = obstacle;
     this.header = header;
     this.attempt = attempt;
@@ -143,7 +139,13 @@ final class ObstacleWait {
       Duration delay =
           obstacle.intents().isEmpty() ? settings.waitRound() : settings.firstPushDelay();
       Map<Key, Intent> toPush = obstacle.intents();
-      lastBlockers = transactions(wait.blockers());
+      List<Blocker> first = wait.blockers();
+      lastBlockers = transactions(first);
+      if (first.stream().anyMatch(this::hasEnded)
+          && mayPush(first)
+          && isOutOfTheWay(toPush, first)) {
+        return null;
+      }
       while (!wait.await(deadline.atMost(delay))) {
         List<Blocker> blockers = wait.blockers();
         if (blockers.isEmpty() || (mayPush(blockers) && isOutOfTheWay(toPush, blockers))) {
@@ -189,29 +191,37 @@ final class ObstacleWait {
   private boolean settle(List<Map.Entry<Key, Intent>> ofOne) {
     Intent intent = ofOne.getFirst().getValue();
     List<Key> keys = ofOne.stream().map(Map.Entry::getKey).toList();
-    Duration budget = deadline.atMost(settings.proposalWait());
-    CoordinatorStanding standing =
-        standings.getOrDefault(intent.transaction(), CoordinatorStanding.ALIVE);
-    RecordState state = pusher.push(intent, obstacle.pushTo(), standing, budget);
-    return switch (state) {
-      case RecordState.Committed committed -> {
-        resolution.resolve(intent.transaction(), keys, committed.at());
-        yield true;
+    Fate fate = attempt.fate(intent.transaction());
+    if (fate == null) {
+      Duration budget = deadline.atMost(settings.proposalWait());
+      CoordinatorStanding standing =
+          standings.getOrDefault(intent.transaction(), CoordinatorStanding.ALIVE);
+      RecordState state = pusher.push(intent, obstacle.pushTo(), standing, budget);
+      fate = TransactionPusher.fateOf(state);
+      if (fate == null) {
+        return state instanceof RecordState.Pending pending && isPushed(intent, pending);
       }
-      // Unknown: no record and none possible any more, so this intent can never be committed.
-      case RecordState.Unknown _ -> {
-        resolution.resolve(intent.transaction(), keys, null);
-        yield true;
-      }
-      case RecordState.Aborted _ -> {
-        resolution.resolve(intent.transaction(), keys, null);
-        yield true;
-      }
-      case RecordState.Pending pending -> isPushed(intent, pending);
-      case RecordState.Absent _ -> false;
-      case RecordState.Staging _ -> false;
-      case null -> false;
+      attempt.finished(intent.transaction(), fate);
+    }
+    if (keys.size() > services.intents().limits().many()) {
+      settler.start(intent.transaction(), fate.committedAt());
+      keys = needed(keys);
+    }
+    settler.resolveKeys(intent.transaction(), keys, fate.committedAt());
+    return true;
+  }
+
+  /** Of many finished intents, those that must go before the request can. It passes the others. */
+  private List<Key> needed(List<Key> keys) {
+    return switch (obstacle.wish()) {
+      case WRITE -> keys;
+      case LOCK -> keys.contains(obstacle.key()) ? List.of(obstacle.key()) : List.of();
+      case READ, REFRESH -> List.of();
     };
+  }
+
+  private boolean hasEnded(Blocker blocker) {
+    return blocker.intent() != null && attempt.fate(blocker.transaction()) != null;
   }
 
   private boolean isPushed(Intent intent, RecordState.Pending pending) {

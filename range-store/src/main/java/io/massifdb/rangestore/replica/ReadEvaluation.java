@@ -14,6 +14,7 @@ import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.rangestore.mvcc.CachedScan;
 import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.mvcc.IntentCursor;
 import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.MvccScan;
 import io.massifdb.rangestore.mvcc.RowCache;
@@ -62,7 +63,7 @@ final class ReadEvaluation {
       return tooOld(turn, at);
     }
     if (locks) {
-      turn.wishes.add(wish(turn, key, newest, get.lock(), get.waitPolicy(), index));
+      turn.wishes.add(wish(turn, key, newest, intent, get.lock(), get.waitPolicy(), index));
     }
     return value;
   }
@@ -75,6 +76,12 @@ final class ReadEvaluation {
         byte[] own = visible.value();
         return new Answer.Value(own, own == null ? Timestamp.ZERO : intent.timestamp());
       }
+    }
+    Intent.Provisional passed =
+        intent == null ? null : turn.attempt.committedValue(intent, turn.readTimestamp());
+    if (intent != null && passed != null) {
+      Timestamp at = passed.value() == null ? null : turn.attempt.committedAt(intent);
+      return new Answer.Value(passed.value(), at == null ? Timestamp.ZERO : at);
     }
     Version version = committed.get();
     byte[] value = version == null ? null : version.value();
@@ -98,9 +105,10 @@ final class ReadEvaluation {
             turn.header().readSequence(),
             scan.overlay(),
             intent -> blocks(turn, intent, locks),
+            intent -> turn.attempt.committedValue(intent, at),
             skipped);
     ScanOutput output = ScanOutput.of(scan, programs, clock::monotonicNanos);
-    MvccScan prepared = turn.reader.prepare(spec);
+    MvccScan prepared = turn.reader.prepare(spec, isLong(turn, scan));
     MvccScan.Outcome outcome;
     try {
       outcome =
@@ -121,7 +129,9 @@ final class ReadEvaluation {
     if (locks) {
       for (Key key : output.matchedKeys()) {
         Version newest = turn.reader.newest(key);
-        turn.wishes.add(wish(turn, key, newest, scan.lock(), scan.waitPolicy(), index));
+        turn.wishes.add(
+            wish(
+                turn, key, newest, turn.reader.intent(key), scan.lock(), scan.waitPolicy(), index));
       }
     }
     try {
@@ -181,7 +191,7 @@ final class ReadEvaluation {
   /** A locking read wants the newest state: intents above S are in its way too. */
   private static boolean blocks(Turn turn, Intent intent, boolean locks) {
     return locks
-        ? !intent.isOf(turn.own())
+        ? turn.attempt.isLive(intent, turn.own())
         : turn.attempt.hides(intent, turn.readTimestamp(), turn.own());
   }
 
@@ -201,6 +211,7 @@ final class ReadEvaluation {
       Turn turn,
       Key key,
       @Nullable Version newest,
+      @Nullable Intent intent,
       LockStrength strength,
       WaitPolicy waitPolicy,
       int index) {
@@ -208,6 +219,8 @@ final class ReadEvaluation {
         newest != null
             && newest.timestamp().isAfter(turn.readTimestamp())
             && !newest.writer().equals(turn.own());
+    Timestamp committed = intent == null ? null : turn.attempt.committedAt(intent);
+    newer |= committed != null && committed.isAfter(turn.readTimestamp());
     return new Turn.LockWish(key, strength, waitPolicy, index, newer);
   }
 
@@ -216,39 +229,59 @@ final class ReadEvaluation {
         Answer.Reason.TOO_OLD, "timestamp " + at + " is below the garbage collection threshold");
   }
 
+  /** Validates one page of the span. */
   @Nullable Answer refresh(Turn turn, Request.Refresh refresh) {
-    Map<Key, Intent> live = foreignIntents(turn, refresh.span(), refresh.to());
-    if (!live.isEmpty()) {
-      return turn.conflict(Turn.Conflict.ofRefresh(live, refresh.to()));
+    KeySpan span = refresh.span();
+    KeySpan page = turn.page.spendOnRefresh(turn.reader, span);
+    if (page == null) {
+      return new Answer.Partial(span.start());
     }
+    Answer refused = validate(turn, page, refresh.from(), refresh.to());
+    if (refused != null || turn.conflict() != null) {
+      return refused;
+    }
+    turn.tenure.cache().add(page, refresh.to(), turn.own());
+    return page.equals(span) ? new Answer.Done() : new Answer.Partial(page.end());
+  }
+
+  /** Null when a read of the span at {@code from} holds at {@code to}, or a conflict was noted. */
+  static @Nullable Answer validate(Turn turn, KeySpan span, Timestamp from, Timestamp to) {
+    Map<Key, Intent> foreign = foreignIntents(turn, span, from, to);
     boolean changed =
-        turn.reader.hasForeignVersion(refresh.span(), refresh.from(), refresh.to(), turn.own());
-    if (turn.isBelowGcThreshold(refresh.from())) {
-      return tooOld(turn, refresh.from());
+        foreign.size() == 1 && turn.attempt.committedAt(foreign.values().iterator().next()) != null;
+    if (!changed && !foreign.isEmpty()) {
+      return turn.conflict(Turn.Conflict.ofRefresh(foreign, to));
     }
-    if (changed) {
-      return turn.refuse(Answer.Reason.CONFLICT, "a row that was read has changed since");
+    changed = changed || turn.reader.hasForeignVersion(span, from, to, turn.own());
+    if (turn.isBelowGcThreshold(from)) {
+      return tooOld(turn, from);
     }
-    turn.tenure.cache().add(refresh.span(), refresh.to(), turn.own());
-    return new Answer.Done();
+    return changed
+        ? turn.refuse(Answer.Reason.CONFLICT, "a row that was read has changed since")
+        : null;
   }
 
   /**
-   * Intents that may still commit at or below {@code to} (F26): also those laid below {@code S}.
+   * One intent that is committed in {@code (from, to]}, or else the first of those that may still
+   * commit at or below {@code to} (F26), also if they were laid below {@code from}.
    */
-  static Map<Key, Intent> foreignIntents(Turn turn, KeySpan span, Timestamp to) {
-    MvccReader reader = turn.reader;
-    if (reader.intents().isEmptyIn(span)) {
-      return Map.of();
-    }
-    Map<Key, Intent> live = new LinkedHashMap<>();
-    for (Key key : reader.intents().in(span)) {
-      Intent intent = reader.intent(key);
-      if (intent != null && turn.attempt.hides(intent, to, turn.own())) {
-        live.put(key, intent);
+  private static Map<Key, Intent> foreignIntents(
+      Turn turn, KeySpan span, Timestamp from, Timestamp to) {
+    Map<Key, Intent> found = new LinkedHashMap<>();
+    try (IntentCursor cursor = turn.reader.intentsIn(span)) {
+      while (found.size() <= turn.reader.intents().limits().many() && cursor.advance()) {
+        Intent intent = cursor.intent();
+        if (turn.attempt.hides(intent, to, turn.own())) {
+          found.put(cursor.key(), intent);
+          continue;
+        }
+        Timestamp committed = turn.attempt.committedAt(intent);
+        if (committed != null && committed.isAfter(from) && !committed.isAfter(to)) {
+          return Map.of(cursor.key(), intent);
+        }
       }
     }
-    return live;
+    return found;
   }
 
   Answer queryIntent(Turn turn, Request.QueryIntent query) {

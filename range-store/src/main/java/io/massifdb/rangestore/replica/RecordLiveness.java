@@ -54,6 +54,17 @@ final class RecordLiveness {
     }
   }
 
+  /** Has the coordinator been silent for half the timeout, so that it has missed heartbeats? */
+  boolean isOverdue(Key record) {
+    lock.lock();
+    try {
+      Long heard = heardNanos.get(record);
+      return heard != null && clock.monotonicNanos() - heard > timeoutNanos / 2;
+    } finally {
+      lock.unlock();
+    }
+  }
+
   void forget(Key record) {
     lock.lock();
     try {

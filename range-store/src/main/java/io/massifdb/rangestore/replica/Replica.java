@@ -57,7 +57,6 @@ public final class Replica {
   private static final long TIDY_AFTER_NANOS = 5_000_000_000L;
 
   static final Logger LOG = LoggerFactory.getLogger(Replica.class);
-  private static final int RESOLVED_AT_ONCE = 128;
 
   private final StoreServices services;
   private final ReplicaSettings settings;
@@ -70,6 +69,7 @@ public final class Replica {
   private final ConcurrencyControl concurrency;
   private final CloseExecution closing;
   private final GarbageCollection garbage;
+  private final IntentSettler settler = new IntentSettler(this);
   private final LongAdder batches = new LongAdder();
   private final LongAdder followerReads = new LongAdder();
   private final RequestOrigins origins;
@@ -84,8 +84,14 @@ public final class Replica {
     this.settings = settings;
     this.group = group;
     this.host = host;
-    concurrency = new ConcurrencyControl(services.clock());
-    applier = new Applier(group.range(), services.engine(), services.rows(), new Events());
+    concurrency = new ConcurrencyControl(services.clock(), services.intents().locks());
+    applier =
+        new Applier(
+            group.range(),
+            services.engine(),
+            services.rows(),
+            services.intents().limits(),
+            new Events());
     tenures = new TenureKeeper(services, settings, group, applier, concurrency);
     proposer = new Proposer(group, services.closing());
     evaluator = new Evaluator(services.programs(), services.rows(), services.clock());
@@ -129,11 +135,8 @@ public final class Replica {
 
   /** Keys with an unresolved intent. */
   public int intents() {
-    return applier.intents().in(KeySpan.ALL).size();
-  }
-
-  List<Key> intentKeys() {
-    return List.copyOf(applier.intents().in(state().span()));
+    RangeState state = applier.stateOrNull();
+    return state == null ? 0 : Math.clamp(state.statistics().intents(), 0, Integer.MAX_VALUE);
   }
 
   /** A round of garbage collection; returns how many versions went. */
@@ -196,6 +199,8 @@ public final class Replica {
           return served;
         }
       }
+      settler.observe(first);
+      SignsOfLife.note(this, first);
       return new BatchExecution(this, batch, deadline).run();
     } catch (TimestampUnavailableException unavailable) {
       return new BatchResult.Unavailable("no timestamp: " + unavailable.getMessage());
@@ -405,22 +410,8 @@ public final class Replica {
     return new BatchResult.RangeMismatch(known);
   }
 
-  /** Ends intents of this range after the fate of their transaction was learnt. */
-  void resolveLocally(TransactionId transaction, List<Key> keys, @Nullable Timestamp committedAt) {
-    for (int from = 0; from < keys.size(); from += RESOLVED_AT_ONCE) {
-      List<Request> requests = new ArrayList<>();
-      for (Key key : keys.subList(from, Math.min(keys.size(), from + RESOLVED_AT_ONCE))) {
-        requests.add(new Request.ResolveIntent(KeySpan.of(key), transaction, committedAt));
-      }
-      // What was not done now is met again.
-      execute(
-          new BatchRequest(
-              range(),
-              state().descriptor().epoch(),
-              null,
-              requests,
-              settings.proposalWait().toMillis()));
-    }
+  IntentSettler settler() {
+    return settler;
   }
 
   MvccReader reader() {

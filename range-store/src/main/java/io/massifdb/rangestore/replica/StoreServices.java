@@ -25,4 +25,5 @@ public record StoreServices(
     WaitsForSink waits,
     TransactionStatusSource statuses,
     ScanEvaluator programs,
-    ClosingTarget closing) {}
+    ClosingTarget closing,
+    StoreIntents intents) {}

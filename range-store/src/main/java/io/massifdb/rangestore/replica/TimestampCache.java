@@ -57,7 +57,7 @@ final class TimestampCache {
     Mark mark = new Mark(at, owner);
     lock.lock();
     try {
-      if (at.isBefore(lowWater)) {
+      if (!at.isAfter(lowWater)) {
         return;
       }
       if (span.isPoint()) {

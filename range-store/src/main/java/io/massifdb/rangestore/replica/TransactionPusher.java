@@ -9,6 +9,7 @@ import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.KvSender;
+import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
 import io.massifdb.rangestore.mvcc.Intent;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,17 @@ final class TransactionPusher {
 
   TransactionPusher(KvSender sender) {
     this.sender = sender;
+  }
+
+  /** Null while the transaction has not ended, or its state is not known. */
+  static @Nullable Fate fateOf(@Nullable RecordState state) {
+    return switch (state) {
+      case RecordState.Committed committed -> new Fate(committed.at());
+      // Unknown: no record and none possible any more, so its intents can never be committed.
+      case RecordState.Aborted _, RecordState.Unknown _ -> new Fate(null);
+      case RecordState.Pending _, RecordState.Staging _, RecordState.Absent _ -> null;
+      case null -> null;
+    };
   }
 
   /** The state after pushing, recovered if need be; null when it could not be learnt now. */

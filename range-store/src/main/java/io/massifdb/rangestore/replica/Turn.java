@@ -12,6 +12,7 @@ import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.MvccWriter;
+import io.massifdb.rangestore.mvcc.PageBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ final class Turn {
   final Tenure tenure;
   final MvccReader reader;
   final MvccWriter writer;
+  final PageBudget page;
   final FreshTimestamp fresh;
   final BiPredicate<Key, LockStrength> lockedByOthers;
   final List<LockWish> wishes = new ArrayList<>();
@@ -37,7 +39,6 @@ final class Turn {
   private final Timestamp closed;
   private @Nullable Conflict conflict;
   private boolean discarded;
-  private boolean unfinished;
 
   Turn(
       BatchRequest batch,
@@ -56,6 +57,7 @@ final class Turn {
     this.tenure = tenure;
     this.reader = reader;
     this.writer = new MvccWriter(reader);
+    this.page = new PageBudget(reader.intents().limits());
     this.state = state;
     this.fresh = fresh;
     this.lockedByOthers = lockedByOthers;
@@ -97,8 +99,12 @@ final class Turn {
     }
 
     static Conflict ofWrite(Key key, Intent intent) {
+      return ofWrite(Map.of(key, intent));
+    }
+
+    static Conflict ofWrite(Map<Key, Intent> intents) {
       return new Conflict(
-          Map.of(key, intent), Timestamp.ZERO, WaitPolicy.WAIT, LockStrength.EXCLUSIVE, Wish.WRITE);
+          intents, Timestamp.ZERO, WaitPolicy.WAIT, LockStrength.EXCLUSIVE, Wish.WRITE);
     }
 
     static Conflict ofRefresh(Map<Key, Intent> intents, Timestamp to) {
@@ -170,14 +176,5 @@ final class Turn {
 
   boolean isDiscarded() {
     return discarded;
-  }
-
-  /** The command would grow too large: the batch is evaluated again after this part of it. */
-  void leaveRestForLater() {
-    unfinished = true;
-  }
-
-  boolean isUnfinished() {
-    return unfinished;
   }
 }

@@ -8,7 +8,9 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.mvcc.Version;
 import io.massifdb.rangestore.replica.PlannedWrite.Placement;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +70,7 @@ final class WriteEvaluation {
       boolean onlyIfAbsent) {
     Intent intent = turn.reader.intent(key);
     if (intent != null && !intent.isOf(turn.own())) {
-      turn.conflict(Turn.Conflict.ofWrite(key, intent));
+      turn.conflict(Turn.Conflict.ofWrite(inTheWay(turn, index, key, intent)));
       return null;
     }
     Placement placement;
@@ -87,6 +89,27 @@ final class WriteEvaluation {
       placement = refusal != null ? new Placement.Ended(refusal) : place(turn, key, intent, newest);
     }
     return new PlannedWrite(index, key, sequence, value, placement);
+  }
+
+  /**
+   * The intent and, if its transaction has ended, that transaction's intents under the later writes
+   * of the batch. Resolving them together keeps a large batch from starting over for each.
+   */
+  private static Map<Key, Intent> inTheWay(Turn turn, int index, Key key, Intent intent) {
+    Map<Key, Intent> found = new LinkedHashMap<>();
+    found.put(key, intent);
+    if (turn.attempt.fate(intent.transaction()) == null) {
+      return found;
+    }
+    List<Request> requests = turn.batch.requests();
+    for (Request later : requests.subList(index + 1, requests.size())) {
+      Key laterKey = later.span().start();
+      Intent other = isWrite(later) ? turn.reader.intent(laterKey) : null;
+      if (other != null && other.transaction().equals(intent.transaction())) {
+        found.put(laterKey, intent); // only its transaction counts, so its values are not kept
+      }
+    }
+    return found;
   }
 
   /**

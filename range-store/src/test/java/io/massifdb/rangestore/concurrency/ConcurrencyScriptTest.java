@@ -9,6 +9,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.mvcc.IntentLimits;
 import io.massifdb.testkit.script.Directive;
 import io.massifdb.testkit.script.ScriptRunner;
 import java.nio.file.Path;
@@ -30,14 +31,14 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ConcurrencyScriptTest {
   private LatchTable latches = new LatchTable();
-  private LockTable locks = new LockTable();
+  private LockTable locks = new LockTable(new LockBudget(IntentLimits.DEFAULT));
   private final Map<String, LatchTable.Latches> requests = new TreeMap<>();
   private final Map<String, LockTable.Waiter> waiters = new TreeMap<>();
 
   @BeforeEach
   void reset() {
     latches = new LatchTable();
-    locks = new LockTable();
+    locks = new LockTable(new LockBudget(IntentLimits.DEFAULT));
     requests.clear();
     waiters.clear();
   }

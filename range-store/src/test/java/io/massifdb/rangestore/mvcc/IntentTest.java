@@ -111,9 +111,9 @@ class IntentTest {
     lay(B, intent(10, 20, "x"));
     IntentIndex rebuilt = new IntentIndex();
     rebuilt.rebuild(engine, new KeySpan(A, C));
-    assertThat(rebuilt.in(KeySpan.ALL)).containsExactly(B);
+    assertThat(rebuilt.nextRun(KeySpan.ALL, false)).isEqualTo(KeySpan.of(B));
     rebuilt.retain(new KeySpan(A, B));
-    assertThat(rebuilt.contains(B)).isFalse();
+    assertThat(rebuilt.mayContain(B)).isFalse();
   }
 
   private List<String> scan(long at, List<KeyValue> overlay, boolean reverse) {
@@ -143,7 +143,7 @@ class IntentTest {
 
   private void write(MvccWriter writer) {
     engine.write(writer.batch());
-    intents.follow(writer.batch(), _ -> {});
+    intents.follow(engine, writer.batch(), _ -> {});
   }
 
   private static Intent intent(long begin, long at, String value) {

@@ -314,6 +314,7 @@ class LeaseholderRulesTest {
   void r10HeartbeatsKeepARecordAlive() {
     Client client = h.begin();
     client.end(new CommitForm.Prepare(), client.put("a", "1"));
+    h.silent.add(client.id);
     for (int i = 0; i < 3; i++) {
       h.clock.advance(Duration.ofSeconds(4));
       assertThat(h.ask(new Request.HeartbeatTransaction(key("a"), client.id)))

@@ -70,6 +70,7 @@ class ProtocolScenariosTest {
   @Test
   void f3AStagingRecordIsNeverPushedOrAbortedButRecovered() {
     Client client = h.begin();
+    h.silent.add(client.id);
     Request.Put put = client.put("a", "1");
     client.stage(List.of(put), put);
     RecordState state = ((Answer.State) client.push(h.draw())).state();
@@ -86,6 +87,7 @@ class ProtocolScenariosTest {
   @Test
   void recoveryAbortsWhenAStagedWriteIsMissing() {
     Client client = h.begin();
+    h.silent.add(client.id);
     Request.Put here = client.put("a", "1");
     Request.Put lost = client.put("z", "2");
     client.stage(List.of(here, lost), here);
@@ -100,6 +102,7 @@ class ProtocolScenariosTest {
   @Test
   void f4AResendAfterRecoveryIsAnsweredBeneathNewerVersions() {
     Client client = h.begin();
+    h.silent.add(client.id);
     Request.Put here = client.put("a", "1");
     Request.Put there = client.put("z", "2");
     client.stage(List.of(here, there), here);

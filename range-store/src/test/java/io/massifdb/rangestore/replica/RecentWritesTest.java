@@ -61,7 +61,7 @@ class RecentWritesTest {
     Client other = h.begin();
     Request.Put put = other.put("a", "2");
     other.stage(List.of(put), put);
-    h.at(key("a")).resolveLocally(other.id, List.of(key("a")), other.s);
+    h.at(key("a")).settler().resolveKeys(other.id, List.of(key("a")), other.s);
     CommitForm commit = new CommitForm.OnePhase(List.of(), false, ReplicaHarness.NEVER);
     assertThat(late.batch(commit, late.put("a", "3", late.s)).getFirst())
         .isInstanceOfSatisfying(

@@ -26,6 +26,7 @@ import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.ThreadTask;
+import io.massifdb.rangestore.mvcc.IntentLimits;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.RowCache;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
@@ -77,6 +78,10 @@ final class ReplicaHarness implements ReplicaHost {
           Duration.ofSeconds(2));
 
   ReplicaHarness() {
+    this(IntentLimits.DEFAULT);
+  }
+
+  ReplicaHarness(IntentLimits limits) {
     services =
         new StoreServices(
             new NodeId(1),
@@ -101,7 +106,8 @@ final class ReplicaHarness implements ReplicaHost {
                             ? CoordinatorStanding.SILENT
                             : CoordinatorStanding.ALIVE,
             new TextPrograms(),
-            closing);
+            closing,
+            new StoreIntents(limits));
     bootstrap(2, new KeySpan(Key.MIN, key("m")));
     bootstrap(3, new KeySpan(key("m"), Key.MAX));
   }

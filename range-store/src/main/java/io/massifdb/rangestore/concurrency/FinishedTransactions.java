@@ -1,0 +1,46 @@
+package io.massifdb.rangestore.concurrency;
+
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fates of the last transactions that a store learnt of. A fate never changes, so a leaseholder
+ * passes the intents of these transactions without asking for their records.
+ *
+ * <p>Followers must not use it: once all intents of a committed transaction are resolved, its
+ * record goes and it may be noted as aborted, while a follower that lags still has the intents.
+ * Thread-safe.
+ */
+public final class FinishedTransactions {
+  private final Map<TransactionId, Fate> fates = new ConcurrentHashMap<>();
+  private final Queue<TransactionId> oldestFirst = new ConcurrentLinkedQueue<>();
+  private final int entriesMax;
+
+  /** {@code committedAt} is null for an aborted transaction. */
+  public record Fate(@Nullable Timestamp committedAt) {}
+
+  public FinishedTransactions(int entriesMax) {
+    this.entriesMax = entriesMax;
+  }
+
+  public void add(TransactionId transaction, Fate fate) {
+    if (fates.putIfAbsent(transaction, fate) != null) {
+      return;
+    }
+    oldestFirst.add(transaction);
+    TransactionId oldest = fates.size() > entriesMax ? oldestFirst.poll() : null;
+    if (oldest != null) {
+      fates.remove(oldest);
+    }
+  }
+
+  /** Null if the transaction is alive or this store does not know. */
+  public @Nullable Fate find(TransactionId transaction) {
+    return fates.get(transaction);
+  }
+}

@@ -1,0 +1,35 @@
+package io.massifdb.rangestore.concurrency;
+
+import io.massifdb.rangestore.mvcc.IntentLimits;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Counts the row locks of a store. When they reach the limit, a transaction that already holds many
+ * in a range gets no more there. Its reads stay guarded, so a conflict then fails its commit
+ * instead of making the other transaction wait (R12). Thread-safe.
+ */
+public final class LockBudget {
+  private final AtomicInteger held = new AtomicInteger();
+  private final IntentLimits limits;
+
+  public LockBudget(IntentLimits limits) {
+    this.limits = limits;
+  }
+
+  public int held() {
+    return held.get();
+  }
+
+  /** May a transaction that holds this many locks in a range have another one? */
+  boolean allowsMore(int ownLocks) {
+    return ownLocks < limits.pageIntents() || held.get() < limits.storeLocks();
+  }
+
+  boolean areMany(int ownLocks) {
+    return ownLocks > limits.many();
+  }
+
+  void add(int locks) {
+    held.addAndGet(locks);
+  }
+}

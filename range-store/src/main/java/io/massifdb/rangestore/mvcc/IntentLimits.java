@@ -1,0 +1,18 @@
+package io.massifdb.rangestore.mvcc;
+
+/**
+ * Bounds the memory and the work per request that large transactions cost a store.
+ *
+ * @param indexEntries entries of a replica's {@link IntentIndex}
+ * @param pageIntents intents that one request looks at
+ * @param many a transaction with more intents or locks than this in one place is treated as large
+ * @param finishedTransactions how many fates of transactions a store remembers
+ * @param storeLocks row locks of a store beyond which large transactions get no more
+ */
+public record IntentLimits(
+    int indexEntries, int pageIntents, int many, int finishedTransactions, int storeLocks) {
+  public static final IntentLimits DEFAULT = new IntentLimits(1_024, 4_096, 32, 4_096, 200_000);
+
+  /** Bytes of intents that one request looks at. */
+  public static final int PAGE_BYTES = 1 << 20;
+}

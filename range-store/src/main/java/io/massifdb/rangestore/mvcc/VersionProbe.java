@@ -1,0 +1,83 @@
+package io.massifdb.rangestore.mvcc;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.seam.EngineIterator;
+import io.massifdb.kvapi.seam.EngineReader;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the newest versions of ascending keys with one iterator. A key in a gap between rows, as in
+ * a load, costs no call to the engine. The caller holds the latches of the keys from before the
+ * first lookup. Confined to one thread; close it.
+ */
+public final class VersionProbe implements AutoCloseable {
+  /** Entries stepped over before a seek is cheaper. */
+  private static final int STEPS_MAX = 3;
+
+  /** An evaluation may pass over its keys more than once. */
+  private static final int REWINDS_MAX = 2;
+
+  private final EngineReader engine;
+  private final KeySpan span;
+  private @Nullable EngineIterator iterator;
+
+  /** Where the iterator stands; null at its end. */
+  private byte @Nullable [] current;
+
+  private Key last;
+  private int rewinds;
+
+  VersionProbe(EngineReader engine, KeySpan span) {
+    this.engine = engine;
+    this.span = span;
+    last = span.start();
+  }
+
+  /** False for keys outside the span, and for keys out of order after a few of them. */
+  boolean reaches(Key key) {
+    return span.contains(key) && (key.compareTo(last) >= 0 || rewinds < REWINDS_MAX);
+  }
+
+  @Nullable Version newest(Key key) {
+    if (key.compareTo(last) < 0) {
+      rewinds++;
+      closeIterator();
+    }
+    last = key;
+    byte[] target = key.bytes();
+    EngineIterator open = iterator;
+    if (open == null) {
+      open = AllVersions.open(engine, target, VersionKey.upperBound(engine, span.end()));
+      iterator = open;
+      open.seekToFirst();
+      current = open.isValid() ? open.key() : null;
+    }
+    for (int steps = 0; current != null && Arrays.compareUnsigned(current, target) < 0; steps++) {
+      if (steps < STEPS_MAX) {
+        open.next();
+      } else {
+        open.seek(target);
+      }
+      current = open.isValid() ? open.key() : null;
+    }
+    return current != null && VersionKey.isVersionOf(key, current)
+        ? Version.decode(VersionKey.timestampOf(current), open.value())
+        : null;
+  }
+
+  @Override
+  public void close() {
+    closeIterator();
+    last = span.end();
+    rewinds = REWINDS_MAX;
+  }
+
+  private void closeIterator() {
+    if (iterator != null) {
+      iterator.close();
+      iterator = null;
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package io.massifdb.rangestore.replica;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.admission.Work;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves the intents of finished transactions at a range's leaseholder, when their gateway does
+ * not. Each transaction has one worker at a time: readers start none while one runs, and the worker
+ * here stops when the gateway's pages arrive. Thread-safe.
+ */
+final class IntentSettler {
+  private static final int KEYS_PER_BATCH = 1_024;
+
+  /** A sender whose last page is older than this has given up. */
+  private static final long ATTENDED_NANOS = Duration.ofSeconds(2).toNanos();
+
+  private final Replica replica;
+  private final Set<TransactionId> running = ConcurrentHashMap.newKeySet();
+  private final Map<TransactionId, Long> attendedNanos = new ConcurrentHashMap<>();
+
+  IntentSettler(Replica replica) {
+    this.replica = replica;
+  }
+
+  /** Resolves the intents at these keys. What is not done now is met again. */
+  void resolveKeys(TransactionId transaction, List<Key> keys, @Nullable Timestamp committedAt) {
+    int from = 0;
+    while (from < keys.size()) {
+      List<Request> requests = new ArrayList<>();
+      for (Key key : keys.subList(from, Math.min(keys.size(), from + KEYS_PER_BATCH))) {
+        requests.add(new Request.ResolveIntent(KeySpan.of(key), transaction, committedAt));
+      }
+      long done = execute(requests).stream().takeWhile(Answer.Done.class::isInstance).count();
+      if (done == 0) {
+        return;
+      }
+      from += (int) done;
+    }
+  }
+
+  /** Resolves all intents of the transaction in the range, in the background. */
+  void start(TransactionId transaction, @Nullable Timestamp committedAt) {
+    if (isAttended(transaction) || !running.add(transaction)) {
+      return;
+    }
+    replica
+        .services()
+        .scheduler()
+        .spawnBackground(
+            "resolve " + replica.range(),
+            () -> {
+              try {
+                resolvePages(transaction, committedAt);
+              } finally {
+                running.remove(transaction);
+              }
+            });
+  }
+
+  /** Notes a batch from another sender, in case it resolves a transaction by span. */
+  void observe(Request first) {
+    if (first instanceof Request.ResolveIntent resolve && !resolve.span().isPoint()) {
+      long now = nanos();
+      attendedNanos.values().removeIf(then -> now - then > ATTENDED_NANOS);
+      attendedNanos.put(resolve.transaction(), now);
+    }
+  }
+
+  private boolean isAttended(TransactionId transaction) {
+    Long then = attendedNanos.get(transaction);
+    return then != null && nanos() - then <= ATTENDED_NANOS;
+  }
+
+  private void resolvePages(TransactionId transaction, @Nullable Timestamp committedAt) {
+    KeySpan rest = replica.state().span();
+    while (rest != null && !isAttended(transaction)) {
+      Work.giveWay();
+      KeySpan own = rest.intersect(replica.state().span());
+      KeySpan page = own == null ? null : replica.reader().intents().firstPage(own);
+      if (page == null) {
+        return;
+      }
+      List<Answer> answers =
+          execute(List.of(new Request.ResolveIntent(page, transaction, committedAt)));
+      if (answers.contains(new Answer.Done())) {
+        rest = rest.from(page.end());
+      } else if (!answers.isEmpty() && answers.getFirst() instanceof Answer.Partial(Key resume)) {
+        rest = rest.from(resume);
+      } else {
+        return;
+      }
+    }
+  }
+
+  /** No answers if the range did not execute the batch. */
+  private List<Answer> execute(List<Request> requests) {
+    Duration budget = replica.settings().proposalWait();
+    BatchRequest batch =
+        new BatchRequest(
+            replica.range(),
+            replica.state().descriptor().epoch(),
+            null,
+            requests,
+            budget.toMillis());
+    BatchResult result =
+        new BatchExecution(replica, batch, Deadline.after(replica.services().clock(), budget))
+            .run();
+    return result instanceof BatchResult.Answers done ? done.answers() : List.of();
+  }
+
+  private long nanos() {
+    return replica.services().clock().monotonicNanos();
+  }
+}
