@@ -1,5 +1,6 @@
 package io.massifdb.server.backend;
 
+import io.massifdb.sqlfrontend.system.Progress;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -23,6 +24,10 @@ final class BackendCodec {
   private static final int ACTIVITIES = 1;
   private static final int CANCEL = 2;
   private static final int TERMINATE = 3;
+
+  private static final int NO_PROGRESS = 0;
+  private static final int COPY = 1;
+  private static final int INDEX_BUILD = 2;
 
   private BackendCodec() {}
 
@@ -129,10 +134,11 @@ final class BackendCodec {
     out.writeUTF(address == null ? "" : address);
     out.writeInt(session.clientPort());
     out.writeLong(session.startedMicros());
-    writeTime(session.transactionStartedMicros(), out);
-    writeTime(session.queryStartedMicros(), out);
+    writeOptional(session.transactionStartedMicros(), out);
+    writeOptional(session.queryStartedMicros(), out);
     out.writeUTF(session.state());
     out.writeUTF(session.query());
+    write(session.progress(), out);
   }
 
   private static SessionActivity readActivity(DataInputStream in) throws IOException {
@@ -149,18 +155,58 @@ final class BackendCodec {
         address.isEmpty() ? null : address,
         in.readInt(),
         in.readLong(),
-        readTime(in),
-        readTime(in),
+        readOptional(in),
+        readOptional(in),
         in.readUTF(),
-        in.readUTF());
+        in.readUTF(),
+        readProgress(in));
   }
 
-  private static void writeTime(@Nullable Long micros, DataOutputStream out) throws IOException {
-    out.writeLong(micros == null ? Long.MIN_VALUE : micros);
+  private static void write(@Nullable Progress progress, DataOutputStream out) throws IOException {
+    switch (progress) {
+      case null -> out.writeByte(NO_PROGRESS);
+      case Progress.Copy copy -> {
+        out.writeByte(COPY);
+        writeOptional(copy.tableId(), out);
+        out.writeBoolean(copy.from());
+        out.writeLong(copy.bytes());
+        out.writeLong(copy.tuples());
+      }
+      case Progress.IndexBuild build -> {
+        out.writeByte(INDEX_BUILD);
+        out.writeLong(build.tableId());
+        out.writeLong(build.indexOid());
+        out.writeUTF(build.command().name());
+        out.writeUTF(build.phase().name());
+        writeOptional(build.tuplesTotal(), out);
+        out.writeLong(build.tuplesDone());
+      }
+    }
   }
 
-  private static @Nullable Long readTime(DataInputStream in) throws IOException {
-    long micros = in.readLong();
-    return micros == Long.MIN_VALUE ? null : (Long) micros;
+  private static @Nullable Progress readProgress(DataInputStream in) throws IOException {
+    int kind = in.readByte();
+    return switch (kind) {
+      case NO_PROGRESS -> null;
+      case COPY -> new Progress.Copy(readOptional(in), in.readBoolean(), in.readLong(), in.readLong());
+      case INDEX_BUILD ->
+          new Progress.IndexBuild(
+              in.readLong(),
+              in.readLong(),
+              Progress.IndexCommand.valueOf(in.readUTF()),
+              Progress.IndexPhase.valueOf(in.readUTF()),
+              readOptional(in),
+              in.readLong());
+      default -> throw new IOException("no progress of kind " + kind);
+    };
+  }
+
+  private static void writeOptional(@Nullable Long value, DataOutputStream out) throws IOException {
+    out.writeLong(value == null ? Long.MIN_VALUE : value);
+  }
+
+  private static @Nullable Long readOptional(DataInputStream in) throws IOException {
+    long value = in.readLong();
+    return value == Long.MIN_VALUE ? null : (Long) value;
   }
 }

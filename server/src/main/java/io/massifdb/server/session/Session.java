@@ -9,6 +9,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TextFormat;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.server.backend.StatementProgress;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.CatalogTypes;
 import io.massifdb.sqlfrontend.catalog.Rights;
@@ -298,6 +299,11 @@ public final class Session implements SessionPort {
   /** From any thread: what {@code pg_stat_activity} shows. */
   public SystemState.SessionActivity activity(@Nullable String address, int port) {
     return activity.show(processId, databaseId, login, address, port);
+  }
+
+  /** Where the running statement reports how far it has come. */
+  StatementProgress progress() {
+    return activity.progress();
   }
 
   SessionSignals signals() {

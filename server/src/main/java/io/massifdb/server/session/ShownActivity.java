@@ -1,5 +1,6 @@
 package io.massifdb.server.session;
 
+import io.massifdb.server.backend.StatementProgress;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ final class ShownActivity {
 
   private final LongSupplier nowMicros;
   private final long started;
+  private final StatementProgress progress = new StatementProgress();
   private volatile String application;
   private volatile Moment moment = new Moment("", 0, 0, "idle");
 
@@ -31,6 +33,10 @@ final class ShownActivity {
     application = name;
   }
 
+  StatementProgress progress() {
+    return progress;
+  }
+
   void begins(String sql) {
     long now = nowMicros.getAsLong();
     Moment before = moment;
@@ -43,6 +49,7 @@ final class ShownActivity {
    * @param status of the transaction, as the protocol has it
    */
   void rests(char status) {
+    progress.end();
     Moment before = moment;
     String state =
         switch (status) {
@@ -72,7 +79,8 @@ final class ShownActivity {
         now.state,
         now.query.length() > QUERY_CHARACTERS_MAX
             ? now.query.substring(0, QUERY_CHARACTERS_MAX)
-            : now.query);
+            : now.query,
+        progress.current());
   }
 
   private static @Nullable Long since2000(long micros) {

@@ -16,30 +16,13 @@ final class PgStatActivity extends ListedTable {
 
   @Override
   void fill(RowSet rows, DatabaseView database) {
-    Rights rights = database.context().rights();
     for (SessionActivity session : database.state().sessions()) {
-      boolean visible =
-          rights.isUnrestricted()
-              || database
-                  .catalog()
-                  .role(session.user())
-                  .filter(role -> rights.has(role.id()))
-                  .isPresent();
-      RowSet.Row row = rows.add();
-      row.set("datid", session.databaseId())
-          .set(
-              "datname",
-              database
-                  .catalog()
-                  .database(session.databaseId())
-                  .map(DatabaseDescriptor::name)
-                  .orElse(null))
-          .set("pid", session.processId())
-          .set("usesysid", database.roleOid(session.user()))
+      RowSet.Row row = addSession(rows, database, session);
+      row.set("usesysid", database.roleOid(session.user()))
           .set("usename", session.user())
           .set("application_name", session.applicationName())
           .set("backend_type", "client backend");
-      if (!visible) {
+      if (!isVisible(database, session)) {
         row.set("query", "<insufficient privilege>");
         continue;
       }
@@ -54,6 +37,23 @@ final class PgStatActivity extends ListedTable {
           .set("state", session.state())
           .set("query", session.query());
     }
+  }
+
+  /// Starts a row with the columns that every role may see.
+  static RowSet.Row addSession(RowSet rows, DatabaseView database, SessionActivity session) {
+    String name =
+        database.catalog().database(session.databaseId()).map(DatabaseDescriptor::name).orElse(null);
+    return rows.add()
+        .set("pid", session.processId())
+        .set("datid", session.databaseId())
+        .set("datname", name);
+  }
+
+  /// Whether the asking role may see what the session does.
+  static boolean isVisible(DatabaseView database, SessionActivity session) {
+    Rights rights = database.context().rights();
+    return rights.isUnrestricted()
+        || database.catalog().role(session.user()).filter(role -> rights.has(role.id())).isPresent();
   }
 
   private static @Nullable Long sinceUnixEpoch(@Nullable Long microsSince2000) {

@@ -52,6 +52,8 @@ final class StandardTables {
         new PgMatviews(),
         new PgIndexes(),
         new PgStatActivity(),
+        new PgStatProgressCopy(),
+        new PgStatProgressCreateIndex(),
         new PgPreparedStatements(),
         new PgCursors(),
         new PgLargeobjectMetadata(),

@@ -115,6 +115,7 @@ public interface SystemState {
   /// One row of `pg_stat_activity`. Times are microseconds since 2000-01-01 UTC.
   ///
   /// @param state `active`, `idle`, `idle in transaction`, `idle in transaction (aborted)`
+  /// @param progress of the running statement; null if it reports none
   record SessionActivity(
       int processId,
       long databaseId,
@@ -126,7 +127,8 @@ public interface SystemState {
       @Nullable Long transactionStartedMicros,
       @Nullable Long queryStartedMicros,
       String state,
-      String query) {}
+      String query,
+      @Nullable Progress progress) {}
 
   /// A state with nothing in it, for planning alone and for tests.
   static SystemState empty() {

@@ -1,0 +1,17 @@
+package io.massifdb.sqlfrontend.system;
+
+/// `pg_catalog.pg_stat_progress_create_index`. Lockers, blocks and partitions are not counted.
+final class PgStatProgressCreateIndex extends ProgressView<Progress.IndexBuild> {
+  PgStatProgressCreateIndex() {
+    super("pg_stat_progress_create_index", Progress.IndexBuild.class);
+  }
+
+  @Override
+  void fill(RowSet.Row row, Progress.IndexBuild build) {
+    row.set("index_relid", build.indexOid())
+        .set("command", build.command().text())
+        .set("phase", build.phase().text())
+        .set("tuples_total", build.tuplesTotal())
+        .set("tuples_done", build.tuplesDone());
+  }
+}
