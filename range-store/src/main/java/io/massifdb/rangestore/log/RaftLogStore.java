@@ -54,6 +54,7 @@ public final class RaftLogStore implements AutoCloseable {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final WriteQueue queue = new WriteQueue();
+  private final Steps steps = new Steps();
   private final Disk disk;
   private final LogSettings settings;
   private final Failure failure;
@@ -292,6 +293,11 @@ public final class RaftLogStore implements AutoCloseable {
     }
   }
 
+  /** The writer's steps: one for each sync. */
+  public Steps steps() {
+    return steps;
+  }
+
   /** What the files take. */
   public long bytes() {
     return locked(writer::bytes);
@@ -319,7 +325,9 @@ public final class RaftLogStore implements AutoCloseable {
         }
         to++;
       }
+      steps.begin();
       gather(writes.subList(from, to), bytes);
+      steps.end();
       from = to;
     }
   }

@@ -168,7 +168,9 @@ final class Group {
       loop.frames().addRemoval(from, range, message.from());
       return;
     }
-    if (!sleep.admits(message, sign) || isRefusedVote(message)) {
+    if (!sleep.admits(message, sign)
+        || isRefusedVote(message)
+        || isCandidacyWhileStalled(message)) {
       return;
     }
     lease.acknowledge(message, node);
@@ -193,6 +195,13 @@ final class Group {
     }
     return message instanceof Message.PreVoteRequest
         || (message instanceof Message.VoteRequest vote && !vote.transfer());
+  }
+
+  /** A stalled store votes, but it neither asks for votes nor takes over a leadership. */
+  private boolean isCandidacyWhileStalled(Message message) {
+    return loop.isStalled()
+        && (message instanceof Message.TimeoutNow
+            || (message instanceof Message.PreVoteRequest && message.from() == replicaId));
   }
 
   /** A snapshot has arrived completely. */
@@ -262,7 +271,7 @@ final class Group {
 
   void send(Message message) {
     NodeId to = addresses.of(message.to());
-    if (to != null) {
+    if (to != null && !isCandidacyWhileStalled(message)) {
       sleep.sending(message);
       loop.frames().add(to, range, message, sleep.sign(message));
     }
@@ -483,7 +492,8 @@ final class Group {
         peer = voter;
       }
     }
-    handOver.begin(peer, outcome);
+    boolean stalled = peer != RaftNode.NONE && loop.links().to(target).isStalled();
+    handOver.begin(stalled ? RaftNode.NONE : peer, outcome);
     loop.dirty(this);
   }
 

@@ -7,8 +7,11 @@ import java.time.Duration;
  *
  * @param driftPercent by how much the clock of one node may run slower than that of another; a
  *     lease is so much shorter than the voters' promise
+ * @param stallLimit a store that is stuck for this long gives up its leases
  */
-public record LeaseSettings(Mode mode, int driftPercent) {
+public record LeaseSettings(Mode mode, int driftPercent, Duration stallLimit) {
+  private static final Duration STALL_LIMIT = Duration.ofSeconds(5);
+
   public static final LeaseSettings DEFAULT = new LeaseSettings(Mode.CLOCK, 25);
 
   /** With more a lease would end between two heartbeats whenever one is late. */
@@ -29,6 +32,14 @@ public record LeaseSettings(Mode mode, int driftPercent) {
       throw new IllegalArgumentException(
           "the drift of clocks must be 1 to " + DRIFT_PERCENT_MAX + " percent");
     }
+  }
+
+  public LeaseSettings(Mode mode, int driftPercent) {
+    this(mode, driftPercent, STALL_LIMIT);
+  }
+
+  public LeaseSettings withStallLimit(Duration limit) {
+    return new LeaseSettings(mode, driftPercent, limit);
   }
 
   /** From the sending of what a quorum acknowledged. */

@@ -41,6 +41,7 @@ final class NodeLink {
   private long incarnation = UNKNOWN;
   private long heardTick;
   private long beatTick;
+  private boolean stalled;
   private volatile Acknowledged acknowledged = new Acknowledged(UNKNOWN, LeaseTracker.NEVER);
 
   NodeLink(NodeId node, RaftLoop loop) {
@@ -60,6 +61,15 @@ final class NodeLink {
 
   boolean isSilent() {
     return loop.ticks() - heardTick > loop.settings().electionTicks();
+  }
+
+  /** As the other store said in its latest frame. */
+  boolean isStalled() {
+    return stalled;
+  }
+
+  void setStalled(boolean said) {
+    stalled = said;
   }
 
   /** Ticks since the other store last spoke for the leaders of the followers that sleep here. */

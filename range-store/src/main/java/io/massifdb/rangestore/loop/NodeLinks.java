@@ -25,6 +25,7 @@ final class NodeLinks {
   void received(NodeId from, RaftMessageCodec.Frame frame) {
     NodeLink link = to(from);
     link.heard(frame.incarnation());
+    link.setStalled(frame.stalled());
     frame.answer().ifPresent(link::answered);
     frame.beat().ifPresent(link::beaten);
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * The messages of one turn: all that go to one node, of whatever range, travel in one frame. So the
@@ -31,11 +32,13 @@ final class OutgoingFrames {
 
   private final Transport transport;
   private final long incarnation;
+  private final BooleanSupplier stalled;
   private final Map<NodeId, Draft> drafts = new TreeMap<>();
 
-  OutgoingFrames(Transport transport, long incarnation) {
+  OutgoingFrames(Transport transport, long incarnation, BooleanSupplier stalled) {
     this.transport = transport;
     this.incarnation = incarnation;
+    this.stalled = stalled;
   }
 
   /** Of this store. */
@@ -100,6 +103,7 @@ final class OutgoingFrames {
         RaftMessageCodec.encode(
             new RaftMessageCodec.Frame(
                 incarnation,
+                stalled.getAsBoolean(),
                 draft.envelopes,
                 draft.removals,
                 draft.wishes,

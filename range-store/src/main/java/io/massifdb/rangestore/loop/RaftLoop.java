@@ -84,6 +84,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private final OutgoingFrames answers;
   private final Snapshots snapshots;
   private final LogKeeper keeper;
+  private final StallDetector stalls;
   private final GroupOpening opening;
   private final Absorptions absorptions;
   private List<RaftLogStore.Append> appends = new ArrayList<>();
@@ -111,8 +112,9 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     this.replicas = replicas;
     this.failure = failure;
     long incarnation = 1 | seams.random().split("incarnation").nextLong();
-    this.frames = new OutgoingFrames(seams.transport(), incarnation);
-    this.answers = new OutgoingFrames(seams.transport(), incarnation);
+    this.stalls = new StallDetector(settings, seams.scheduler(), log.steps());
+    this.frames = new OutgoingFrames(seams.transport(), incarnation, stalls::isStalled);
+    this.answers = new OutgoingFrames(seams.transport(), incarnation, stalls::isStalled);
     log.afterEachSync(answers::flush);
     this.snapshots =
         new Snapshots(this, seams.transport(), seams.random().split("transfers").nextLong());
@@ -150,6 +152,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     for (int i = 0; i < settings.applyWorkers(); i++) {
       workers.add(new ApplyWorker(this, seams.scheduler(), "raft-apply-" + i));
     }
+    workers.forEach(stalls::watch);
     flusher = new ApplyWorker(this, seams.scheduler(), "raft-flush");
     stager = new ApplyWorker(this, seams.scheduler(), "raft-snapshots");
     receiver = new SnapshotReceiver(this, seams.disk(), stager);
@@ -223,6 +226,11 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
         : group.handle().confirmLeadership(term);
   }
 
+  /** Why this store cannot serve although the loop ticks; empty while it can. Any thread. */
+  public Optional<String> stall() {
+    return Optional.ofNullable(stalls.cause());
+  }
+
   // The loop
 
   private void run() {
@@ -272,6 +280,10 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     List.copyOf(awake.values()).forEach(Group::tick);
     links.tick();
     keeper.tick();
+    stalls.tick(ticks);
+    if (stalls.isStalled() && ticks % settings.electionTicks() == 0) {
+      eachGroup(group -> LeaseShedding.shed(this, group));
+    }
     scheduleTick();
   }
 
@@ -357,6 +369,10 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   long stamp() {
     lastStamp = Math.max(nowNanos(), lastStamp + 1);
     return lastStamp;
+  }
+
+  boolean isStalled() {
+    return stalls.isStalled();
   }
 
   NodeLinks links() {

@@ -39,10 +39,12 @@ final class RaftMessageCodec {
    * What travels together from one store to another.
    *
    * @param incarnation of the sender
+   * @param stalled the sender cannot serve and takes no leases
    * @param wishes of members whose log is there and whose state is not, see {@link LostState}
    */
   record Frame(
       long incarnation,
+      boolean stalled,
       List<Envelope> envelopes,
       List<Notice> removals,
       List<Notice> wishes,
@@ -52,7 +54,8 @@ final class RaftMessageCodec {
   private RaftMessageCodec() {}
 
   static byte[] encode(Frame frame) {
-    RaftFrame.Builder to = RaftFrame.newBuilder().setIncarnation(frame.incarnation);
+    RaftFrame.Builder to =
+        RaftFrame.newBuilder().setIncarnation(frame.incarnation).setStalled(frame.stalled);
     for (Envelope envelope : frame.envelopes) {
       to.addEnvelopes(encode(envelope));
     }
@@ -189,6 +192,7 @@ final class RaftMessageCodec {
             .toList();
     return new Frame(
         frame.getIncarnation(),
+        frame.getStalled(),
         envelopes,
         removals,
         wishes,

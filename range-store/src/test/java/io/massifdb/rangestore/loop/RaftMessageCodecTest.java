@@ -57,6 +57,7 @@ class RaftMessageCodecTest {
     RaftMessageCodec.Frame frame =
         new RaftMessageCodec.Frame(
             -99,
+            true,
             envelopes,
             List.of(new RaftMessageCodec.Notice(RANGE, 4)),
             List.of(new RaftMessageCodec.Notice(new RangeId(79), 5)),

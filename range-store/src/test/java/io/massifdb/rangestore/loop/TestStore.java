@@ -5,6 +5,7 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
+import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.log.RaftLogStore;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** One node of a {@link TestCluster}: what survives a crash, and the present life. */
@@ -34,6 +36,10 @@ final class TestStore implements ReplicaFactory {
   private final TestCluster cluster;
   SimulatedScheduler scheduler;
   VirtualClock clock;
+
+  /** Threads other than the loop's own and its workers wait for this before they run. */
+  CompletableFuture<Void> requestThreads = CompletableFuture.completedFuture(null);
+
   private @Nullable RaftLoop loop;
   private @Nullable ObservedTransport transport;
   private int lives;
@@ -92,13 +98,31 @@ final class TestStore implements ReplicaFactory {
           new ObservedTransport(cluster.network.join(id, scheduler, clock));
       transport = observed;
       LoopSeams seams =
-          new LoopSeams(clock, random.split("life" + lives++), scheduler, observed, disk);
+          new LoopSeams(
+              clock, random.split("life" + lives++), new GatedScheduler(), observed, disk);
       RaftLoop started = new RaftLoop(cluster.settings, seams, engine, log, this, this::failed);
       loop = started;
       first.run();
       started.start();
     } catch (IOException e) {
       throw new AssertionError(e);
+    }
+  }
+
+  private final class GatedScheduler implements Scheduler {
+    @Override
+    public Task spawn(String name, Runnable body) {
+      return scheduler.spawn(
+          name,
+          () -> {
+            requestThreads.join();
+            body.run();
+          });
+    }
+
+    @Override
+    public Task spawnLoop(String name, Runnable body) {
+      return scheduler.spawnLoop(name, body);
     }
   }
 

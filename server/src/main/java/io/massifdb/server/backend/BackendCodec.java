@@ -188,7 +188,8 @@ final class BackendCodec {
     int kind = in.readByte();
     return switch (kind) {
       case NO_PROGRESS -> null;
-      case COPY -> new Progress.Copy(readOptional(in), in.readBoolean(), in.readLong(), in.readLong());
+      case COPY ->
+          new Progress.Copy(readOptional(in), in.readBoolean(), in.readLong(), in.readLong());
       case INDEX_BUILD ->
           new Progress.IndexBuild(
               in.readLong(),

@@ -33,7 +33,18 @@ class ProgressViewsTest {
     @Override
     public SessionActivity activity() {
       return new SessionActivity(
-          processId, databaseId, "loader", "", null, 0, 0, null, null, "active", "", progress.current());
+          processId,
+          databaseId,
+          "loader",
+          "",
+          null,
+          0,
+          0,
+          null,
+          null,
+          "active",
+          "",
+          progress.current());
     }
 
     @Override
@@ -46,12 +57,20 @@ class ProgressViewsTest {
   @Test
   void onlyPrivilegedRolesSeeTheFigures() throws Exception {
     LocalBackends there =
-        Objects.requireNonNull(CLUSTER.running().nodes().get(1).node()).services().backends().local();
+        Objects.requireNonNull(CLUSTER.running().nodes().get(1).node())
+            .services()
+            .backends()
+            .local();
     StatementProgress progress = new StatementProgress();
     int pid = there.newProcessId();
     try (Connection admin = CLUSTER.connect(0)) {
-      run(admin, "CREATE ROLE loader", "CREATE ROLE member LOGIN IN ROLE loader", "CREATE ROLE stranger LOGIN");
-      String database = rows(admin, "SELECT oid FROM pg_database WHERE datname = 'massif'").getFirst();
+      run(
+          admin,
+          "CREATE ROLE loader",
+          "CREATE ROLE member LOGIN IN ROLE loader",
+          "CREATE ROLE stranger LOGIN");
+      String database =
+          rows(admin, "SELECT oid FROM pg_database WHERE datname = 'massif'").getFirst();
       there.add(new Reporter(pid, Long.parseLong(database), progress));
       String session = pid + "|" + database + "|massif";
       try (Connection member = CLUSTER.connect(0, "member", "massif");
@@ -60,7 +79,8 @@ class ProgressViewsTest {
         progress.addBytes(100);
         progress.addTuples(3);
         progress.addTuples(4);
-        assertThat(rows(admin, COPIES)).containsExactly(session + "|77|COPY FROM|PIPE|100|null|7|0");
+        assertThat(rows(admin, COPIES))
+            .containsExactly(session + "|77|COPY FROM|PIPE|100|null|7|0");
         assertThat(rows(member, COPIES)).isEqualTo(rows(admin, COPIES));
         assertThat(rows(stranger, COPIES)).containsExactly(session + "|null".repeat(7));
         assertThat(rows(admin, BUILDS)).isEmpty();

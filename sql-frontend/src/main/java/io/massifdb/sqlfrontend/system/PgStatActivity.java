@@ -42,7 +42,11 @@ final class PgStatActivity extends ListedTable {
   /// Starts a row with the columns that every role may see.
   static RowSet.Row addSession(RowSet rows, DatabaseView database, SessionActivity session) {
     String name =
-        database.catalog().database(session.databaseId()).map(DatabaseDescriptor::name).orElse(null);
+        database
+            .catalog()
+            .database(session.databaseId())
+            .map(DatabaseDescriptor::name)
+            .orElse(null);
     return rows.add()
         .set("pid", session.processId())
         .set("datid", session.databaseId())
@@ -53,7 +57,11 @@ final class PgStatActivity extends ListedTable {
   static boolean isVisible(DatabaseView database, SessionActivity session) {
     Rights rights = database.context().rights();
     return rights.isUnrestricted()
-        || database.catalog().role(session.user()).filter(role -> rights.has(role.id())).isPresent();
+        || database
+            .catalog()
+            .role(session.user())
+            .filter(role -> rights.has(role.id()))
+            .isPresent();
   }
 
   private static @Nullable Long sinceUnixEpoch(@Nullable Long microsSince2000) {
