@@ -107,6 +107,7 @@ final class Installation {
     Optional<RangeId> absorbed = staged.begin().absorbed();
     boolean replaced =
         group.replaceState(() -> {
+          group.machine().installing();
           WriteBatch all = new WriteBatch();
           absorbed.ifPresent(range -> loop.absorptions().replace(range, all));
           staged.install(loop.engine(), presentSpans(), state, all);

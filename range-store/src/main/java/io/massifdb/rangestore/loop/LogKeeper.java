@@ -17,6 +17,12 @@ import java.util.Map;
 final class LogKeeper {
   private static final long MILLI = 1_000_000;
 
+  /**
+   * A log may reach this many times its limit for a snapshot in transit. Cut earlier, the receiver
+   * of a busy range would need the next snapshot as soon as it has this one.
+   */
+  private static final int SNAPSHOT_ALLOWANCE = 16;
+
   private final RaftLoop loop;
   private final Map<Group, Long> durable = new HashMap<>();
   private final Map<Group, Long> durableBefore = new HashMap<>();
@@ -75,6 +81,9 @@ final class LogKeeper {
       until = Math.min(most, group.neededByFollowers());
     } else {
       until = durableBefore.getOrDefault(group, 0L);
+    }
+    if (group.handle().logBytes() / SNAPSHOT_ALLOWANCE <= loop.settings().groupLogBytes()) {
+      until = Math.min(until, loop.snapshots().indexInTransit(group).orElse(until));
     }
     if (until >= group.groupLog().firstIndex()) {
       RangeId range = group.range();

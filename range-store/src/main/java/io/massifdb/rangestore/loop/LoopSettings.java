@@ -22,7 +22,6 @@ import java.time.Duration;
  * @param flushLogBytes this much written to the log since the last flush of the engine causes one
  * @param flushInterval so does this time, if anything was written
  * @param snapshotChunkBytes content of one message of a snapshot
- * @param snapshotBytesMax a snapshot being received may not be larger; it is installed as one batch
  * @param snapshotBytesPerSecond what a store sends of snapshots at most, to all others together
  * @param snapshotTimeout for one call of a transfer
  */
@@ -42,7 +41,6 @@ public record LoopSettings(
     long flushLogBytes,
     Duration flushInterval,
     int snapshotChunkBytes,
-    long snapshotBytesMax,
     long snapshotBytesPerSecond,
     Duration snapshotTimeout) {
   public static final LoopSettings DEFAULT =
@@ -62,7 +60,6 @@ public record LoopSettings(
           32 << 20,
           Duration.ofSeconds(30),
           512 << 10,
-          512L << 20,
           32L << 20,
           Duration.ofSeconds(10));
 
@@ -84,7 +81,6 @@ public record LoopSettings(
         flushLog,
         flushEvery,
         chunk,
-        snapshotBytesMax,
         snapshotBytesPerSecond,
         snapshotTimeout);
   }
@@ -115,13 +111,12 @@ public record LoopSettings(
         flushLogBytes,
         flushInterval,
         snapshotChunkBytes,
-        snapshotBytesMax,
         snapshotBytesPerSecond,
         snapshotTimeout);
   }
 
-  /** For tests: another size and rate of snapshots. */
-  public LoopSettings withSnapshots(long bytesMax, long bytesPerSecond) {
+  /** For tests: another rate of snapshots. */
+  public LoopSettings withSnapshotRate(long bytesPerSecond) {
     return new LoopSettings(
         tick,
         electionTicks,
@@ -138,7 +133,6 @@ public record LoopSettings(
         flushLogBytes,
         flushInterval,
         snapshotChunkBytes,
-        bytesMax,
         bytesPerSecond,
         snapshotTimeout);
   }

@@ -53,6 +53,12 @@ public interface RangeStateMachine {
     return Optional.empty();
   }
 
+  /**
+   * A snapshot is about to replace the engine's content of the spans, in several batches: until
+   * {@link #installed}, nothing read from them may be served.
+   */
+  default void installing() {}
+
   /** The engine's content of the spans was replaced by a snapshot: read the state again. */
   void installed(long index, long term);
 

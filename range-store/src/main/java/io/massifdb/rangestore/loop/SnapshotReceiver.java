@@ -18,6 +18,10 @@ import org.slf4j.LoggerFactory;
  */
 final class SnapshotReceiver {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
+
+  /** Begins the refusal of a snapshot that does not fit the replicas of this store, or not yet. */
+  static final String NOT_ADMITTED = "not admitted";
+
   private static final String DIRECTORY = "snapshots";
 
   /** So many times the patience of a call without one, and the sender is taken for dead. */
@@ -32,18 +36,22 @@ final class SnapshotReceiver {
   private final Map<NodeId, Long> completed = new TreeMap<>();
   private long files;
 
-  /** Deletes what an earlier life left behind: after a crash it is of no use. */
+  /** Completes the installations that a crash interrupted, then deletes all staged files. */
   SnapshotReceiver(RaftLoop loop, Disk disk, ApplyWorker worker) {
     this.loop = loop;
     this.disk = disk;
     this.worker = worker;
     try {
       disk.createDirectories(DIRECTORY);
+      for (InstallMark mark : InstallMark.findAll(loop.engine(), disk)) {
+        LOG.info("completing the installation of a snapshot: range={}", mark.range());
+        mark.complete(loop.engine());
+      }
       for (String name : disk.list(DIRECTORY)) {
         disk.delete(DIRECTORY + "/" + name);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the folder of snapshots cannot be used", e);
+      throw new UncheckedIOException("the folder of snapshots cannot be used: " + e.getMessage(), e);
     }
   }
 
@@ -72,7 +80,7 @@ final class SnapshotReceiver {
         case SnapshotPart.End end -> end(from, call.transfer(), end);
       };
     } catch (IOException e) {
-      LOG.warn("a snapshot of {} cannot be stored: {}", from, e.getMessage());
+      // The sender logs the refusal, once for all its retries.
       giveUp(from);
       return new SnapshotAnswer.Refused("cannot be stored: " + e.getMessage());
     }
@@ -83,7 +91,7 @@ final class SnapshotReceiver {
     if (!loop.call(() -> loop.opening().admits(begin))) {
       giveUp(from);
       return new SnapshotAnswer.Refused(
-          "not admitted: " + begin.range() + " replica " + begin.to());
+          NOT_ADMITTED + ": the peer has an overlapping range, or has removed replica " + begin.to());
     }
     Arriving present = arriving.get(from);
     if (present != null && present.transfer == transfer) {
@@ -130,10 +138,6 @@ final class SnapshotReceiver {
     present.calls.incrementAndGet();
     StagedSnapshot staged = present.staged;
     if (chunk.number() == staged.chunks()) {
-      if (staged.bytes() + chunk.batch().length > loop.settings().snapshotBytesMax()) {
-        giveUp(from);
-        return new SnapshotAnswer.Refused("the snapshot is too large");
-      }
       staged.add(chunk.batch());
     }
     return new SnapshotAnswer.Staged(staged.chunks());
@@ -150,11 +154,11 @@ final class SnapshotReceiver {
       giveUp(from);
       return new SnapshotAnswer.Unknown();
     }
+    staged.close(DIRECTORY);
     arriving.remove(from);
-    staged.close();
     if (!loop.call(() -> loop.opening().receive(from, staged))) {
       delete(staged);
-      return new SnapshotAnswer.Refused("not admitted");
+      return new SnapshotAnswer.Refused(NOT_ADMITTED);
     }
     completed.put(from, transfer);
     return new SnapshotAnswer.Complete();

@@ -9,9 +9,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends the state of ranges to replicas whose log is too far behind.
@@ -26,8 +25,6 @@ import org.slf4j.LoggerFactory;
  * for. All fields belong to the loop's thread; the sending itself runs on a thread of its own.
  */
 final class Snapshots {
-  private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
-
   private record Job(Group group, NodeId node, long peer, long term) {
     @SuppressWarnings("ReferenceEquality") // a group is one object
     boolean isFor(Group other, long member) {
@@ -39,7 +36,9 @@ final class Snapshots {
   private final Transport transport;
   private final SnapshotThrottle throttle;
   private final Deque<Job> waiting = new ArrayDeque<>();
+  private final SnapshotFailures failures = new SnapshotFailures();
   private @Nullable Job current;
+  private long currentIndex;
   private long lastTransfer;
   private volatile Scheduler.@Nullable Task running;
   private volatile boolean closed;
@@ -64,6 +63,15 @@ final class Snapshots {
         || waiting.stream().anyMatch(job -> job.isFor(group, peer));
   }
 
+  /** The receiver of the group's snapshot in transit needs the log after this index. */
+  @SuppressWarnings("ReferenceEquality") // a group is one object
+  OptionalLong indexInTransit(Group group) {
+    Job present = current;
+    return present != null && present.group == group
+        ? OptionalLong.of(currentIndex)
+        : OptionalLong.empty();
+  }
+
   private void next() {
     Job job = waiting.peekFirst();
     if (current != null || job == null) {
@@ -71,6 +79,7 @@ final class Snapshots {
     }
     waiting.removeFirst();
     current = job;
+    currentIndex = job.group.handle().appliedIndex();
     long transfer = ++lastTransfer;
     job.group.onWorker(() -> open(job, transfer));
   }
@@ -118,7 +127,10 @@ final class Snapshots {
       sending.run(snapshot);
       succeeded = true;
     } catch (SnapshotTransfer.GivenUp e) {
-      LOG.info("snapshot of {} to {} came to nothing: {}", begin.range(), job.node, e.getMessage());
+      if (isWanted(job)) {
+        String cause = String.valueOf(e.getMessage());
+        loop.post(() -> failures.failed(begin.range(), job.node, cause, loop.nowNanos()));
+      }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | Error e) {
@@ -131,6 +143,9 @@ final class Snapshots {
 
   private void finished(Job job, boolean succeeded) {
     current = null;
+    if (succeeded) {
+      failures.succeeded(job.group.range(), job.node);
+    }
     job.group.snapshotSent(job.peer, succeeded);
     next();
   }
@@ -139,6 +154,7 @@ final class Snapshots {
   void forget(Group group) {
     List<Job> gone = waiting.stream().filter(job -> job.group == group).toList();
     waiting.removeAll(gone);
+    failures.forget(group.range());
   }
 
   /** After the loop and its workers have ended: nobody reads the engine afterwards. */

@@ -10,31 +10,31 @@ import io.massifdb.raft.Snapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * A snapshot that arrived or is arriving: its chunks one after the other in a file, until they are
- * installed in one batch. The file is never synced: what makes a snapshot durable is the engine's
- * flush, and after a crash before that the file is of no use and the transfer begins again.
+ * A snapshot that arrived or is arriving: its chunks one after the other in a file, of which one at
+ * a time is in memory. A snapshot of one chunk is installed in one engine batch. A larger one takes
+ * a batch for each chunk behind an {@link InstallMark}, and so its file must be durable first.
  */
 final class StagedSnapshot {
   private static final byte[] NO_DATA = {};
 
-  private record Part(long offset, int length, int checksum) {}
+  /** Syncs on the way keep the last one short, for which the sender waits. */
+  private static final long SYNC_BYTES = 16 << 20;
 
-  private final Disk disk;
-  private final String file;
+  private final ChunkFile file;
   private final SnapshotPart.Begin begin;
   private final Disk.AppendFile output;
-  private final List<Part> parts = new ArrayList<>();
   private final CRC32C whole = new CRC32C();
+  private int chunks;
   private long bytes;
+  private long written;
+  private long synced;
 
   StagedSnapshot(Disk disk, String file, SnapshotPart.Begin begin) throws IOException {
-    this.disk = disk;
-    this.file = file;
+    this.file = new ChunkFile(disk, file);
     this.begin = begin;
     this.output = disk.create(file, 0);
   }
@@ -44,52 +44,49 @@ final class StagedSnapshot {
   }
 
   int chunks() {
-    return parts.size();
-  }
-
-  long bytes() {
-    return bytes;
+    return chunks;
   }
 
   void add(byte[] batch) throws IOException {
-    output.write(bytes, ByteBuffer.wrap(batch));
-    parts.add(new Part(bytes, batch.length, SnapshotCodec.checksum(batch)));
+    ByteBuffer record = ChunkFile.record(batch);
+    int length = record.remaining();
+    output.write(written, record);
+    written += length;
+    chunks++;
     bytes += batch.length;
     whole.update(batch);
+    if (written - synced >= SYNC_BYTES) {
+      output.sync();
+      synced = written;
+    }
   }
 
   /** Whether all is there, as the sender says and as the file says when it is read again. */
   boolean isWhole(SnapshotPart.End end) throws IOException {
-    if (end.chunks() != parts.size()
-        || end.bytes() != bytes
-        || end.checksum() != (int) whole.getValue()) {
-      return false;
+    return end.chunks() == chunks
+        && end.bytes() == bytes
+        && end.checksum() == (int) whole.getValue()
+        && file.read(chunks, _ -> {});
+  }
+
+  private boolean needsMark() {
+    return chunks > 1;
+  }
+
+  /** No more chunks. {@code directory} holds the file. */
+  void close(String directory) throws IOException {
+    if (needsMark()) {
+      output.sync();
+      file.disk().syncDirectory(directory);
+      file.disk().syncDirectory(""); // which holds that directory
     }
-    for (Part part : parts) {
-      if (!isSound(part, read(part))) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private byte[] read(Part part) throws IOException {
-    return disk.read(file, part.offset, part.length);
-  }
-
-  private static boolean isSound(Part part, byte[] batch) {
-    return batch.length == part.length && SnapshotCodec.checksum(batch) == part.checksum;
-  }
-
-  /** No more chunks. */
-  void close() throws IOException {
     output.close();
   }
 
   /** The file is not needed any more. */
   void delete() throws IOException {
     output.close();
-    disk.delete(file);
+    file.disk().delete(file.name());
   }
 
   Message message(long replicaId) {
@@ -103,29 +100,32 @@ final class StagedSnapshot {
   }
 
   /**
-   * Replaces the range's state, atomically and durably. The batch is in memory as a whole, since
-   * readers must never see a part of it: that is once the size of the range for each apply worker.
+   * Replaces the range's state durably. After a crash the store has the old state or the new one.
+   * Until this returns the engine may hold a part only: the caller keeps readers away.
    *
    * @param before where the state that is replaced lies
-   * @param all already deletes what else goes
+   * @param first already deletes what else goes
    */
-  void install(Engine engine, List<EngineSpan> before, AppliedState state, WriteBatch all) {
-    delete(before, all);
-    delete(begin.spans(), all);
+  void install(Engine engine, List<EngineSpan> before, AppliedState state, WriteBatch first) {
+    delete(before, first);
+    delete(begin.spans(), first);
+    state.write(begin.range(), first);
     try {
-      for (Part part : parts) {
-        byte[] batch = read(part);
-        if (!isSound(part, batch)) {
-          throw new IOException("damaged at byte " + part.offset);
-        }
-        all.append(WriteBatch.decode(batch));
+      if (needsMark()) {
+        InstallMark mark = new InstallMark(begin.range(), file, chunks);
+        mark.set(first);
+        engine.write(first);
+        mark.complete(engine);
+      } else if (file.read(chunks, chunk -> first.append(WriteBatch.decode(chunk)))) {
+        engine.write(first);
+        engine.flush();
+      } else {
+        throw new IOException("it is damaged");
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the staged snapshot " + file + ": " + e.getMessage(), e);
+      throw new UncheckedIOException(
+          "the staged snapshot " + file.name() + ": " + e.getMessage(), e);
     }
-    state.write(begin.range(), all);
-    engine.write(all);
-    engine.flush();
   }
 
   /** Deletes everything of a range that leaves the store. */

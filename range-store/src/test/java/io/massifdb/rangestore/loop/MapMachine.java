@@ -86,6 +86,11 @@ final class MapMachine implements RangeStateMachine {
   }
 
   @Override
+  public void installing() {
+    events.add("installing");
+  }
+
+  @Override
   public void installed(long index, long term) {
     descriptor = read();
     events.add("installed");

@@ -3,6 +3,7 @@ package io.massifdb.rangestore.loop;
 import static io.massifdb.rangestore.loop.TestCluster.RANGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.testkit.SimulatedDisk;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +21,7 @@ class SnapshotTest {
       LoopSettings.DEFAULT.withLimits(2_000, 1_000, Duration.ofMillis(500), 700);
 
   private final List<Integer> chunks = new ArrayList<>();
+  private int halfInstalled;
 
   /** A cluster whose follower is down and will need a snapshot of more than ten chunks. */
   private static final class Behind {
@@ -156,7 +158,7 @@ class SnapshotTest {
 
   @Test
   void theRateIsKept() {
-    Behind behind = new Behind(67, SHORT_LOG.withSnapshots(1 << 20, 4_000));
+    Behind behind = new Behind(67, SHORT_LOG.withSnapshotRate(4_000));
     behind.follower.start();
     long began = behind.cluster.timeline.nowNanos();
     behind.cluster.agreed(1, 2, 3);
@@ -201,15 +203,33 @@ class SnapshotTest {
   }
 
   @Test
-  void aSnapshotAboveTheLimitIsRefused() {
-    Behind behind = new Behind(69, SHORT_LOG.withSnapshots(3_000, 1 << 20));
-    behind.follower.start();
-    behind.cluster.timeline.runFor(Duration.ofSeconds(10));
-    behind.cluster.check();
-    assertThat(behind.follower.events(RANGE)).doesNotContain("installed");
-    assertThat(behind.follower.disk.list("snapshots")).isEmpty();
-    assertThat(behind.leader.transport().snapshotParts).isNotEmpty();
-    behind.cluster.put(RANGE, "first", "the others go on");
+  void eachChunkIsABatchOfItsOwnAndTheMachineKnowsBeforeTheFirst() {
+    Behind behind = new Behind(69, SHORT_LOG);
+    TestStore follower = behind.follower;
+    follower.start();
+    int[] writes = {0};
+    follower.engine.beforeCall(() -> {
+      List<String> events = follower.events(RANGE);
+      if (events.contains("installing") && !events.contains("installed")) {
+        writes[0]++;
+      }
+    });
+    behind.caughtUp();
+    countChunks(behind.leader);
+    assertThat(writes[0]).isGreaterThan(chunks.size());
+    assertThat(InstallMark.findAll(follower.engine, follower.disk)).isEmpty();
+  }
+
+  @Test
+  void aFailureIsLoggedOnceUntilASnapshotArrives() {
+    SnapshotFailures failures = new SnapshotFailures();
+    NodeId peer = new NodeId(3);
+    long later = Duration.ofSeconds(11).toNanos();
+    assertThat(failures.failed(RANGE, peer, "disk full", 0)).isTrue();
+    assertThat(failures.failed(RANGE, peer, "disk full", later)).isFalse();
+    failures.succeeded(RANGE, peer);
+    assertThat(failures.failed(RANGE, peer, SnapshotReceiver.NOT_ADMITTED, 0)).isFalse();
+    assertThat(failures.failed(RANGE, peer, SnapshotReceiver.NOT_ADMITTED, later)).isTrue();
   }
 
   /** Power goes before each call to disk and engine between the first chunk and the end. */
@@ -221,9 +241,10 @@ class SnapshotTest {
       crashed = crashAt(seed, calls);
     }
     assertThat(calls).isGreaterThan(12);
+    assertThat(halfInstalled).as("crashes that left a part of the snapshot").isPositive();
   }
 
-  private static boolean crashAt(long seed, int call) {
+  private boolean crashAt(long seed, int call) {
     Behind behind =
         new Behind(70 + seed, SHORT_LOG.withLimits(2_000, 1_000, Duration.ofMillis(500), 2_000));
     TestStore victim = behind.follower;
@@ -247,6 +268,7 @@ class SnapshotTest {
     victim.engine.beforeCall(() -> {});
     if (crashed) {
       victim.crash();
+      halfInstalled += InstallMark.findAll(victim.engine, victim.disk).size();
       victim.start();
     }
     behind.caughtUp();
