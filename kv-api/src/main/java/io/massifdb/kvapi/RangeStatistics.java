@@ -59,6 +59,17 @@ public record RangeStatistics(
     return add(other, -1);
   }
 
+  public RangeStatistics half() {
+    return new RangeStatistics(
+        liveBytes / 2,
+        liveKeys / 2,
+        versionBytes / 2,
+        versions / 2,
+        intentBytes / 2,
+        intents / 2,
+        estimates);
+  }
+
   /** The same figures with another count of estimates. */
   public RangeStatistics withEstimates(long count) {
     return new RangeStatistics(

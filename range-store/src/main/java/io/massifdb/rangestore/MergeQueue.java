@@ -3,9 +3,9 @@ package io.massifdb.rangestore;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.RangeDescriptor;
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Clock;
@@ -138,17 +138,16 @@ final class MergeQueue {
   }
 
   private boolean isWanted(Replica left, RangeDescriptor range, Replica right) {
-    RangeDescriptor other = right.descriptor().orElse(null);
-    return other != null
+    return right.descriptor().isPresent()
         && range.span().start().compareTo(Keys.TABLES_START) >= 0
         && left.isLeaseholder()
         && !left.isMerging()
         && !right.isMerging()
         && !right.isKeptApart()
-        && bytes(range.span()) + bytes(other.span()) <= mergeBytes;
+        && isSmall(left.size().statistics().plus(right.size().statistics()));
   }
 
-  private long bytes(KeySpan span) {
-    return services.engine().approximateBytes(span.start().bytes(), span.end().bytes());
+  private boolean isSmall(RangeStatistics together) {
+    return !together.isEstimate() && together.totalBytes() <= mergeBytes;
   }
 }

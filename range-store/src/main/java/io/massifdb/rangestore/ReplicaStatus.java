@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param leader the node that leads, as far as known
  * @param isLeaseholder holds a valid lease now
- * @param bytes about how much its versions take
+ * @param bytes of its versions and intents, uncompressed
  * @param intents keys with an unresolved intent
  * @param batches executed here since the store was opened
  * @param wantedBy the node that nearly all of many requests come from

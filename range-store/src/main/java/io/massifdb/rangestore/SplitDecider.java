@@ -3,114 +3,96 @@ package io.massifdb.rangestore;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Engine;
-import io.massifdb.kvapi.seam.EngineIterator;
-import io.massifdb.kvapi.seam.Family;
+import io.massifdb.kvapi.seam.EngineReader;
+import io.massifdb.rangestore.mvcc.ScanPacer;
+import io.massifdb.rangestore.mvcc.StatisticsScan;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Where a range should be split: at the borders of a table that has outgrown a shared range, or in
- * the middle of a range that has grown too large. Decides by sizes alone; a split key is always the
- * first key of a row or of a table.
+ * the middle of a range that has grown too large. It counts uncompressed bytes, old versions and
+ * intents included, in an engine snapshot. A split key is the first key of a row or of a table.
  */
 final class SplitDecider {
-  private static final int VERSION_SUFFIX_BYTES = 8;
-
   private final Engine engine;
+  private final Clock clock;
   private final long splitBytes;
   private final long ownRangeBytes;
 
-  SplitDecider(Engine engine, long splitBytes, long ownRangeBytes) {
+  SplitDecider(Engine engine, Clock clock, long splitBytes, long ownRangeBytes) {
     this.engine = engine;
+    this.clock = clock;
     this.splitBytes = splitBytes;
     this.ownRangeBytes = ownRangeBytes;
   }
 
-  /** The key to split at, or null. */
-  @Nullable Key splitKey(KeySpan range) {
-    if (range.start().compareTo(Keys.CATALOG_START) < 0) {
+  /** The key to split a range of {@code bytes} at; null when it should not or cannot be split. */
+  @Nullable Key splitKey(KeySpan range, long bytes) throws InterruptedException {
+    boolean isOfTables = range.start().compareTo(Keys.TABLES_START) >= 0;
+    long limit = isOfTables ? Math.min(ownRangeBytes, splitBytes) : splitBytes;
+    if (range.start().compareTo(Keys.CATALOG_START) < 0 || bytes <= limit) {
       return null;
     }
-    long bytes = bytes(range);
-    if (bytes <= Math.min(ownRangeBytes, splitBytes)) {
-      return null;
+    try (Engine.Snapshot snapshot = engine.snapshot()) {
+      Key border = isOfTables ? tableBorder(snapshot, range) : null;
+      return border == null && bytes > splitBytes ? middle(snapshot, range, bytes) : border;
     }
-    Key border = tableBorder(range);
-    if (border != null) {
-      return border;
-    }
-    return bytes > splitBytes ? middle(range, bytes) : null;
   }
 
-  private long bytes(KeySpan span) {
-    return engine.approximateBytes(span.start().bytes(), span.end().bytes());
-  }
-
-  /** A border of the first table in the range that is large and not alone. */
-  private @Nullable Key tableBorder(KeySpan range) {
-    if (range.start().compareTo(Keys.TABLES_START) < 0) {
-      return null;
-    }
-    Key from = range.start();
-    while (from.compareTo(range.end()) < 0) {
-      Key first = firstKey(new KeySpan(from, range.end()));
-      if (first == null) {
-        return null;
-      }
-      KeySpan table = KeySpan.prefix(tablePrefix(first));
-      KeySpan part = table.intersect(range);
-      if (part != null && bytes(part) > ownRangeBytes) {
-        Key border = borderOf(range, table);
-        if (border != null) {
-          return border;
+  /** A border of the first table in the range that is large, unless it is alone there. */
+  private @Nullable Key tableBorder(EngineReader snapshot, KeySpan range)
+      throws InterruptedException {
+    ScanPacer pacer = new ScanPacer(clock);
+    try (StatisticsScan scan = new StatisticsScan(snapshot, range)) {
+      KeySpan table = null;
+      long before = 0;
+      for (Key row = scan.nextRow(); row != null; row = scan.nextRow()) {
+        if (table == null || !table.contains(row)) {
+          table = KeySpan.prefix(tablePrefix(row));
+          before = scan.counted().totalBytes();
+        }
+        pacer.step(scan);
+        if (scan.counted().totalBytes() - before > ownRangeBytes) {
+          return borderOf(snapshot, range, table);
         }
       }
-      from = table.end();
+      return null;
     }
-    return null;
   }
 
   /** Cuts off what lies before the table, then what lies behind it. */
-  private @Nullable Key borderOf(KeySpan range, KeySpan table) {
+  private static @Nullable Key borderOf(EngineReader snapshot, KeySpan range, KeySpan table) {
     if (range.start().compareTo(table.start()) < 0) {
       return table.start();
     }
-    boolean othersBehind =
-        table.end().compareTo(range.end()) < 0
-            && firstKey(new KeySpan(table.end(), range.end())) != null;
-    return othersBehind ? table.end() : null;
+    return StatisticsScan.firstRow(snapshot, table.end(), range.end()) != null ? table.end() : null;
   }
 
-  /** The row at which about half of the bytes are passed. */
-  private @Nullable Key middle(KeySpan range, long bytes) {
-    long passed = 0;
-    try (EngineIterator iterator = iterator(range)) {
-      for (iterator.seekToFirst(); iterator.isValid(); iterator.next()) {
-        byte[] version = iterator.key();
-        if (passed * 2 >= bytes) {
-          Key row = rowOf(version);
-          return row.compareTo(range.start()) > 0 ? row : null;
+  /**
+   * The first row with half of the bytes before it, or else the last row. Both sides get a row, so
+   * a range of one row, however many versions it has, has no middle.
+   */
+  private @Nullable Key middle(EngineReader snapshot, KeySpan range, long bytes)
+      throws InterruptedException {
+    ScanPacer pacer = new ScanPacer(clock);
+    try (StatisticsScan scan = new StatisticsScan(snapshot, range)) {
+      Key previous = null;
+      Key candidate = null;
+      for (Key row = scan.nextRow(); row != null; row = scan.nextRow()) {
+        if (previous != null && !row.equals(previous)) {
+          candidate = row;
+          if (scan.counted().totalBytes() * 2 >= bytes) {
+            break;
+          }
         }
-        passed += version.length + iterator.value().length;
+        previous = row;
+        pacer.step(scan);
       }
+      return candidate;
     }
-    return null;
-  }
-
-  private @Nullable Key firstKey(KeySpan span) {
-    try (EngineIterator iterator = iterator(span)) {
-      iterator.seekToFirst();
-      return iterator.isValid() ? rowOf(iterator.key()) : null;
-    }
-  }
-
-  private EngineIterator iterator(KeySpan span) {
-    return engine.iterator(Family.DATA, span.start().bytes(), span.end().bytes());
-  }
-
-  private static Key rowOf(byte[] version) {
-    return new Key(Arrays.copyOf(version, version.length - VERSION_SUFFIX_BYTES));
   }
 
   /** A table's keys start with its id: one byte below 240, else 240 + n and n + 1 bytes. */

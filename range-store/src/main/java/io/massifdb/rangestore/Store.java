@@ -2,16 +2,14 @@ package io.massifdb.rangestore;
 
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
-import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.ReplicaDescriptor;
-import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.port.RangeService;
-import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.log.RaftLogStore;
 import io.massifdb.rangestore.loop.LoopSeams;
@@ -38,9 +36,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One node's storage: all its replicas over one engine and one Raft loop. Opened over an engine and
@@ -48,22 +43,19 @@ import org.slf4j.LoggerFactory;
  * replicas of a new cluster, every other one comes from splits and snapshots. Safe for all threads.
  */
 public final class Store implements RangeService, LeaseView, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Store.class);
   private static final String LOG_DIRECTORY = "raft";
-  private static final long SPLIT_BUDGET_MILLIS = 10_000;
 
   private final StoreConfiguration configuration;
   private final StoreServices services;
   private final Map<RangeId, Replica> replicas = new ConcurrentSkipListMap<>();
   private final RaftLogStore log;
   private final RaftLoop loop;
-  private final SplitDecider splits;
+  private final SplitQueue splits;
   private final DirectoryPublisher directory;
   private final StoreUpkeep upkeep;
   private final MergeQueue merges;
   private final StrayReplicas strays;
   private volatile boolean closed;
-  private volatile Clock.@Nullable Timer splitTimer;
 
   private Store(
       StoreConfiguration configuration,
@@ -88,8 +80,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
             ports.programs(),
             new ClosingTarget(ports.timestamps(), configuration.mvcc().closedLag()),
             new StoreIntents(configuration.mvcc().intents()));
-    splits =
-        new SplitDecider(seams.engine(), configuration.splitBytes(), configuration.ownRangeBytes());
+    splits = new SplitQueue(services, replicas::values, configuration);
     directory = new DirectoryPublisher(ports.sender(), seams.clock());
     merges =
         new MergeQueue(
@@ -131,7 +122,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
   /** Starts all replicas that the engine knows. */
   public void start() {
     loop.start();
-    scheduleSplitCheck();
+    splits.start();
     upkeep.start();
     merges.start();
     strays.start();
@@ -210,7 +201,6 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
 
   private ReplicaStatus status(Replica replica, RangeDescriptor descriptor) {
     ReplicaGroup group = replica.group();
-    KeySpan span = descriptor.span();
     return new ReplicaStatus(
         descriptor,
         group.replicaId(),
@@ -218,10 +208,19 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
         replica.isLeaseholder(),
         group.term(),
         group.appliedIndex(),
-        services.engine().approximateBytes(span.start().bytes(), span.end().bytes()),
+        bytes(replica.size().statistics(), descriptor.span()),
         replica.intents(),
         replica.batches(),
         replica.wantedBy());
+  }
+
+  /** A range that was never counted holds at least what the engine stores for it. */
+  private long bytes(RangeStatistics statistics, KeySpan span) {
+    long stored =
+        statistics.isEstimate()
+            ? services.engine().approximateBytes(span.start().bytes(), span.end().bytes())
+            : 0;
+    return Math.max(stored, statistics.totalBytes());
   }
 
   /** The descriptors known here, by range; for a gateway on this node as a first hint. */
@@ -255,48 +254,12 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    Clock.Timer timer = splitTimer;
-    if (timer != null) {
-      timer.cancel();
-    }
+    splits.close();
     upkeep.close();
     merges.close();
     strays.close();
     loop.close();
     log.close();
-  }
-
-  private void scheduleSplitCheck() {
-    if (!closed) {
-      splitTimer =
-          services
-              .clock()
-              .schedule(
-                  configuration.splitCheckInterval(),
-                  () -> services.scheduler().spawn("split check", this::checkSplits));
-    }
-  }
-
-  private void checkSplits() {
-    for (Replica replica : replicas.values()) {
-      RangeDescriptor range = replica.descriptor().orElse(null);
-      if (closed || range == null || !replica.isLeaseholder()) {
-        continue;
-      }
-      Key at = splits.splitKey(range.span());
-      if (at != null) {
-        BatchResult result =
-            replica.execute(
-                new BatchRequest(
-                    range.id(),
-                    range.epoch(),
-                    null,
-                    List.of(new Request.Split(at, false)),
-                    SPLIT_BUDGET_MILLIS));
-        LOG.info("split by size: range={} at={} result={}", range.id(), at, result);
-      }
-    }
-    scheduleSplitCheck();
   }
 
   /** Makes replicas for the loop. */
@@ -401,6 +364,16 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     @Override
     public void absorbed(RangeDescriptor right) {
       loop.absorptions().finish(right.id());
+    }
+
+    @Override
+    public void checkSize(Replica replica) {
+      splits.consider(replica);
+    }
+
+    @Override
+    public boolean isOverdueForSplit(Replica replica) {
+      return splits.isOverdue(replica);
     }
 
     @Override

@@ -8,20 +8,32 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.rangestore.mvcc.MvccWriter;
+import io.massifdb.rangestore.mvcc.StatisticsScan;
 import io.massifdb.testkit.MemoryEngine;
+import io.massifdb.testkit.SeededRandom;
+import io.massifdb.testkit.SimulatedScheduler;
+import io.massifdb.testkit.Timeline;
+import io.massifdb.testkit.VirtualClock;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class SplitDeciderTest {
   private static final KeySpan TABLES = new KeySpan(Keys.TABLES_START, Key.MAX);
 
+  private final Timeline timeline = new Timeline(new SeededRandom(1));
   private final MemoryEngine engine = new MemoryEngine();
-  private final SplitDecider decider = new SplitDecider(engine, 50_000, 10_000);
+  private final SplitDecider decider =
+      new SplitDecider(
+          engine,
+          new VirtualClock(timeline, new SimulatedScheduler(timeline, "test")),
+          50_000,
+          10_000);
 
   @Test
   void smallTablesShareARange() {
     fill(100, 3);
     fill(101, 3);
-    assertThat(decider.splitKey(TABLES)).isNull();
+    assertThat(splitKey(TABLES)).isNull();
   }
 
   @Test
@@ -29,31 +41,50 @@ class SplitDeciderTest {
     fill(100, 3);
     fill(101, 20);
     fill(102, 3);
-    assertThat(decider.splitKey(TABLES)).isEqualTo(Key.of(101));
+    assertThat(splitKey(TABLES)).isEqualTo(Key.of(101));
     KeySpan rest = new KeySpan(Key.of(101), Key.MAX);
-    assertThat(decider.splitKey(rest)).isEqualTo(Key.of(102));
-    assertThat(decider.splitKey(new KeySpan(Key.of(101), Key.of(102)))).isNull();
+    assertThat(splitKey(rest)).isEqualTo(Key.of(102));
+    assertThat(splitKey(new KeySpan(Key.of(101), Key.of(102)))).isNull();
   }
 
   @Test
   void idsOfSeveralBytesArePrefixesToo() {
     fill(100, 3);
     writeRows(Key.of(241, 3, 232), 20); // table 1000
-    assertThat(decider.splitKey(TABLES)).isEqualTo(Key.of(241, 3, 232));
+    assertThat(splitKey(TABLES)).isEqualTo(Key.of(241, 3, 232));
   }
 
   @Test
   void aLargeRangeIsSplitInTheMiddleBetweenRows() {
     fill(100, 80);
     KeySpan own = new KeySpan(Key.of(100), Key.of(101));
-    Key middle = decider.splitKey(own);
+    Key middle = splitKey(own);
     assertThat(middle).isBetween(Key.of(100, 1, 30), Key.of(100, 1, 50));
   }
 
   @Test
   void systemAreaAndDirectoryAreNeverSplit() {
     writeRows(Key.of(1), 100);
-    assertThat(decider.splitKey(new KeySpan(Key.MIN, Keys.DIRECTORY_START))).isNull();
+    assertThat(splitKey(new KeySpan(Key.MIN, Keys.DIRECTORY_START))).isNull();
+  }
+
+  @Test
+  void aRangeOfOneRowIsNotSplit() {
+    MvccWriter writer = new MvccWriter();
+    for (long at = 1; at < 9; at++) {
+      Timestamp timestamp = new Timestamp(at);
+      writer.version(Key.of(100, 1, 1), timestamp, new TransactionId(timestamp), new byte[20_000]);
+    }
+    engine.write(writer.batch());
+    assertThat(splitKey(new KeySpan(Key.of(100), Key.of(101)))).isNull();
+  }
+
+  private @Nullable Key splitKey(KeySpan range) {
+    try {
+      return decider.splitKey(range, StatisticsScan.count(engine, range).totalBytes());
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
   }
 
   private void fill(int table, int rows) {

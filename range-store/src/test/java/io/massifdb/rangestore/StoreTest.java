@@ -9,9 +9,11 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.codec.DescriptorCodec;
+import io.massifdb.rangestore.mvcc.StatisticsScan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** Whole stores over the Raft loop, in virtual time. */
@@ -73,6 +75,11 @@ class StoreTest extends StoreWorld {
     timeline.runFor(Duration.ofSeconds(15));
     List<RangeDescriptor> ranges = descriptors();
     assertThat(ranges).hasSizeGreaterThan(4);
+    for (ReplicaStatus status : Objects.requireNonNull(nodes.getFirst().store).replicas()) {
+      long counted =
+          StatisticsScan.count(nodes.getFirst().engine, status.descriptor().span()).totalBytes();
+      assertThat(status.bytes()).isEqualTo(counted).isLessThanOrEqualTo(splitBytes);
+    }
     assertThat(read("k000")).startsWith("xxx");
     assertThat(read("k059")).startsWith("xxx");
     for (RangeDescriptor range : ranges) {

@@ -34,7 +34,8 @@ final class SnapshotFailures {
             && nowNanos - before.sinceNanos < REFUSAL_GRACE_NANOS;
     boolean logs = !before.logged && !mayPass;
     if (logs) {
-      LOG.warn("snapshot failed and will be retried: range={} peer={} cause={}", range, peer, cause);
+      LOG.warn(
+          "snapshot failed and will be retried: range={} peer={} cause={}", range, peer, cause);
     }
     failing.put(target, new Failing(before.sinceNanos, before.logged || logs));
     return logs;

@@ -51,7 +51,8 @@ final class SnapshotReceiver {
         disk.delete(DIRECTORY + "/" + name);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the folder of snapshots cannot be used: " + e.getMessage(), e);
+      throw new UncheckedIOException(
+          "the folder of snapshots cannot be used: " + e.getMessage(), e);
     }
   }
 
@@ -91,7 +92,9 @@ final class SnapshotReceiver {
     if (!loop.call(() -> loop.opening().admits(begin))) {
       giveUp(from);
       return new SnapshotAnswer.Refused(
-          NOT_ADMITTED + ": the peer has an overlapping range, or has removed replica " + begin.to());
+          NOT_ADMITTED
+              + ": the peer has an overlapping range, or has removed replica "
+              + begin.to());
     }
     Arriving present = arriving.get(from);
     if (present != null && present.transfer == transfer) {

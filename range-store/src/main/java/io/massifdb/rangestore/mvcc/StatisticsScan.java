@@ -41,6 +41,16 @@ public final class StatisticsScan implements AutoCloseable {
     }
   }
 
+  /** The first row in [from, to) that has a version or an intent; null when there is none. */
+  public static @Nullable Key firstRow(EngineReader reader, Key from, Key to) {
+    if (from.compareTo(to) >= 0) {
+      return null;
+    }
+    try (StatisticsScan scan = new StatisticsScan(reader, new KeySpan(from, to))) {
+      return scan.nextRow();
+    }
+  }
+
   /** The row of the entry that {@link #step} counts next; null at the end. */
   public @Nullable Key nextRow() {
     Source next = next();

@@ -43,6 +43,9 @@ final class Applier implements RangeStateMachine {
   interface Listener {
     void intentGone(Key key);
 
+    /** The engine holds one more command. */
+    void commandApplied();
+
     /** All versions of [lower, upper) were deleted. */
     void cleared(byte[] lower, byte[] upper);
 
@@ -114,7 +117,7 @@ final class Applier implements RangeStateMachine {
     return mergeInEngine;
   }
 
-  /** Counts how often a snapshot took the place of what was applied; odd while it is read. */
+  /** Counts how often a snapshot took the place of what was applied; odd while one does. */
   int installations() {
     return installations.get();
   }
@@ -251,6 +254,7 @@ final class Applier implements RangeStateMachine {
     } else if (next != null) {
       listener.descriptorChanged(next);
     }
+    listener.commandApplied();
   }
 
   /** Tells which spans of versions a command deleted. */
@@ -288,8 +292,12 @@ final class Applier implements RangeStateMachine {
   }
 
   @Override
-  public void installed(long index, long term) {
+  public void installing() {
     installations.incrementAndGet();
+  }
+
+  @Override
+  public void installed(long index, long term) {
     load();
     rows.replaced(state().span());
     installations.incrementAndGet();

@@ -53,6 +53,7 @@ final class Evaluator {
     List<PlannedWrite> planned = new ArrayList<>();
     Request.EndTransaction end = null;
     int endIndex = -1;
+    AnswerPage page = new AnswerPage();
     for (int i = 0; i < answers.length; i++) {
       Request request = requests.get(i);
       if (request instanceof Request.PointWrite write) {
@@ -72,11 +73,14 @@ final class Evaluator {
       } else if (request instanceof Request.EndTransaction endTransaction) {
         end = endTransaction;
         endIndex = i;
+      } else if (request instanceof Request.Get get && page.isFull() && turn.batch.isReadOnly()) {
+        answers[i] = new Answer.Partial(get.key());
       } else {
         Answer answer = other(turn, request, i);
         if (answer == null) {
           return null;
         }
+        page.add(answer);
         answers[i] = answer;
       }
     }

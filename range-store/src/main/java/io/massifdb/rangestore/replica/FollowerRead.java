@@ -135,14 +135,16 @@ final class FollowerRead {
   /** Null: an intent is in the way. */
   private @Nullable List<Answer> answers(MvccReader reader, Timestamp at) {
     List<Answer> answers = new ArrayList<>();
+    AnswerPage page = new AnswerPage();
     for (Request request : batch.requests()) {
       Answer answer =
           request instanceof Request.Get get
-              ? get(reader, get.key(), at)
+              ? page.isFull() ? new Answer.Partial(get.key()) : get(reader, get.key(), at)
               : scan(reader, (Request.Scan) request, at);
       if (answer == null) {
         return null;
       }
+      page.add(answer);
       answers.add(answer);
     }
     return answers;

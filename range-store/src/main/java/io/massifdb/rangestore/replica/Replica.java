@@ -69,6 +69,7 @@ public final class Replica {
   private final ConcurrencyControl concurrency;
   private final CloseExecution closing;
   private final GarbageCollection garbage;
+  private final RangeSize size;
   private final IntentSettler settler = new IntentSettler(this);
   private final LongAdder batches = new LongAdder();
   private final LongAdder followerReads = new LongAdder();
@@ -98,6 +99,7 @@ public final class Replica {
     closing = new CloseExecution(this, applier);
     changedNanos = services.clock().monotonicNanos() - TIDY_AFTER_NANOS;
     garbage = new GarbageCollection(this, applier);
+    size = new RangeSize(this, applier);
     origins = new RequestOrigins(services.clock().monotonicNanos());
   }
 
@@ -131,6 +133,10 @@ public final class Replica {
   /** The gateway that nearly all of many requests come from, or null. */
   public @Nullable NodeId wantedBy() {
     return origins.most(services.clock().monotonicNanos());
+  }
+
+  public RangeSize size() {
+    return size;
   }
 
   /** Keys with an unresolved intent. */
@@ -201,6 +207,7 @@ public final class Replica {
       }
       settler.observe(first);
       SignsOfLife.note(this, first);
+      size.applyBackpressure(batch, deadline);
       return new BatchExecution(this, batch, deadline).run();
     } catch (TimestampUnavailableException unavailable) {
       return new BatchResult.Unavailable("no timestamp: " + unavailable.getMessage());
@@ -458,6 +465,11 @@ public final class Replica {
   /** What the applier and the group tell; nothing here blocks. */
   private final class Events implements Applier.Listener {
     @Override
+    public void commandApplied() {
+      host.checkSize(Replica.this);
+    }
+
+    @Override
     public void intentGone(Key key) {
       concurrency.intentGone(key);
     }
@@ -542,6 +554,7 @@ public final class Replica {
       LOG.debug("no low-water mark yet: range={}", range());
     }
     applier.descriptor().ifPresent(descriptor -> host.publish(this, List.of(descriptor)));
+    host.checkSize(this);
     try {
       recoverMerge();
     } catch (TimestampUnavailableException _) {

@@ -22,6 +22,14 @@ public interface ReplicaHost {
 
   void destroyed(Replica replica);
 
+  /** The range's statistics have changed, or the replica has got the lease. */
+  default void checkSize(Replica replica) {}
+
+  /** Whether the range is so far above its limit that writers should wait for its split. */
+  default boolean isOverdueForSplit(Replica replica) {
+    return false;
+  }
+
   /** The replica of a range on this store. */
   Optional<Replica> replicaOf(RangeId range);
 

@@ -112,6 +112,8 @@ final class SplitExecution {
             range.nextReplicaId(),
             epoch);
     MvccWriter writer = new MvccWriter();
+    // Each side starts from an estimate and recounts, so nothing is scanned under the latch.
+    writer.addStatistics(replica.state().statistics().half());
     List<HeldLock> locks = replica.concurrency().heldLocks(right.span());
     if (!locks.isEmpty()) {
       new LeftLocks(RaftLoop.FIRST_TERM, locks).writeTo(writer, id);

@@ -233,7 +233,8 @@ public final class RangeSender implements KvSender {
       @Nullable Cancellation cancellation) {
     Cancellation.enter(cancellation);
     try {
-      return new OneBatch(transaction, requests, deadline, cancellation).run();
+      return PointReadPages.fetchAll(
+          requests, page -> new OneBatch(transaction, page, deadline, cancellation).run());
     } finally {
       Cancellation.exit(cancellation);
     }

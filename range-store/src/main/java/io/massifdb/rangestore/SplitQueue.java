@@ -1,0 +1,254 @@
+package io.massifdb.rangestore;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.RangeDescriptor;
+import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.RangeStatistics;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.port.TimestampUnavailableException;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.rangestore.replica.Replica;
+import io.massifdb.rangestore.replica.StoreServices;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Recounts and splits the ranges whose leases this store holds. The command that takes a range over
+ * its limit puts it into the queue; a timer finds the estimates and the failed attempts that no
+ * command brings up. Safe for all threads.
+ */
+final class SplitQueue {
+  private static final Logger LOG = LoggerFactory.getLogger(SplitQueue.class);
+  private static final long BUDGET_MILLIS = 10_000;
+  private static final long RETRY_NANOS = Duration.ofMillis(500).toNanos();
+  private static final int WORKERS_MAX = 2;
+
+  /** Writers are slowed from this many times the limit on. */
+  private static final int BACKPRESSURE_FACTOR = 2;
+
+  /** A range is scanned again when it has changed by this part, so all its scans are linear. */
+  private static final int RESCAN_PART = 8;
+
+  /** The last check of a range. It holds until the range's borders change. */
+  private sealed interface Check {
+    long spanEpoch();
+
+    /** There was nothing to split off at {@code bytes}. */
+    record Passed(long spanEpoch, long bytes) implements Check {}
+
+    record Failed(long spanEpoch, long atNanos) implements Check {}
+  }
+
+  private final StoreServices services;
+  private final Supplier<Collection<Replica>> replicas;
+  private final SplitDecider decider;
+  private final long splitBytes;
+  private final long ownRangeBytes;
+  private final Duration interval;
+  private final Map<RangeId, Check> checks = new ConcurrentHashMap<>();
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Deque<Replica> waiting = new ArrayDeque<>();
+  private final Set<RangeId> waitingOrRunning = new HashSet<>();
+  private int workers;
+  private volatile boolean closed;
+  private volatile Clock.@Nullable Timer timer;
+
+  SplitQueue(
+      StoreServices services,
+      Supplier<Collection<Replica>> replicas,
+      StoreConfiguration configuration) {
+    this.services = services;
+    this.replicas = replicas;
+    splitBytes = configuration.splitBytes();
+    ownRangeBytes = Math.min(configuration.ownRangeBytes(), splitBytes);
+    interval = configuration.splitCheckInterval();
+    decider = new SplitDecider(services.engine(), services.clock(), splitBytes, ownRangeBytes);
+  }
+
+  void start() {
+    if (!closed) {
+      timer = services.clock().schedule(interval, this::sweep);
+    }
+  }
+
+  void close() {
+    closed = true;
+    Clock.Timer present = timer;
+    if (present != null) {
+      present.cancel();
+    }
+  }
+
+  private void sweep() {
+    Set<RangeId> led = new HashSet<>();
+    for (Replica replica : replicas.get()) {
+      if (replica.isLeaseholder()) {
+        led.add(replica.range());
+        if (replica.size().statistics().isEstimate() || isDue(replica)) {
+          add(replica);
+        }
+      }
+    }
+    checks.keySet().retainAll(led);
+    start();
+  }
+
+  /** The replica applied a command or got the lease. Does not block. */
+  void consider(Replica replica) {
+    if (isDue(replica) && replica.isLeaseholder()) {
+      add(replica);
+    }
+  }
+
+  /** Whether a range of tables is far above its limit, and a split can help. */
+  boolean isOverdue(Replica replica) {
+    if (replica.size().statistics().totalBytes() / BACKPRESSURE_FACTOR <= splitBytes) {
+      return false;
+    }
+    RangeDescriptor range = replica.descriptor().orElse(null);
+    return range != null
+        && range.span().start().compareTo(Keys.TABLES_START) >= 0
+        && replica.isLeaseholder()
+        && !(lastCheck(range) instanceof Check.Passed passed && passed.bytes > splitBytes);
+  }
+
+  private @Nullable Check lastCheck(RangeDescriptor range) {
+    Check check = checks.get(range.id());
+    return check != null && check.spanEpoch() == range.epoch().span() ? check : null;
+  }
+
+  private boolean isDue(Replica replica) {
+    RangeStatistics statistics = replica.size().statistics();
+    long bytes = statistics.totalBytes();
+    if (bytes <= ownRangeBytes && !statistics.isEstimate()) {
+      return false;
+    }
+    RangeDescriptor range = replica.descriptor().orElse(null);
+    return range != null
+        && switch (lastCheck(range)) {
+          case null -> true;
+          case Check.Failed failed ->
+              services.clock().monotonicNanos() - failed.atNanos >= RETRY_NANOS;
+          case Check.Passed passed ->
+              (bytes > splitBytes && passed.bytes <= splitBytes)
+                  || (bytes > ownRangeBytes
+                      && Math.abs(bytes - passed.bytes) > passed.bytes / RESCAN_PART);
+        };
+  }
+
+  private void add(Replica replica) {
+    lock.lock();
+    try {
+      if (closed || !waitingOrRunning.add(replica.range())) {
+        return;
+      }
+      if (replica.size().statistics().totalBytes() > splitBytes) {
+        waiting.addFirst(replica);
+      } else {
+        waiting.addLast(replica);
+      }
+      if (workers == WORKERS_MAX) {
+        return;
+      }
+      workers++;
+    } finally {
+      lock.unlock();
+    }
+    services.scheduler().spawn("splits", this::work);
+  }
+
+  private void work() {
+    for (Replica replica = next(); replica != null; replica = next()) {
+      try {
+        check(replica);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        close();
+      } finally {
+        done(replica);
+      }
+      consider(replica); // it may have grown meanwhile, or still be too large after one split
+    }
+  }
+
+  /** Null: the worker ends. */
+  private @Nullable Replica next() {
+    lock.lock();
+    try {
+      Replica next = closed ? null : waiting.pollFirst();
+      if (next == null) {
+        workers--;
+      }
+      return next;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void done(Replica replica) {
+    lock.lock();
+    try {
+      waitingOrRunning.remove(replica.range());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void check(Replica replica) throws InterruptedException {
+    RangeDescriptor range = replica.descriptor().orElse(null);
+    if (range == null) {
+      return;
+    }
+    try {
+      if (recountAndSplit(replica, range)) {
+        return;
+      }
+    } catch (TimestampUnavailableException _) {
+      // The next attempt comes soon.
+    } catch (RuntimeException e) {
+      if (!closed) {
+        LOG.warn("size check failed and will be retried: range={}", range.id(), e);
+      }
+    }
+    checks.put(
+        range.id(), new Check.Failed(range.epoch().span(), services.clock().monotonicNanos()));
+  }
+
+  /** False when it has to be tried again. */
+  private boolean recountAndSplit(Replica replica, RangeDescriptor range)
+      throws InterruptedException {
+    if (!replica.isLeaseholder()
+        || replica.isMerging()
+        || (replica.size().statistics().isEstimate() && !replica.size().recount())) {
+      return false;
+    }
+    long bytes = replica.size().statistics().totalBytes();
+    Key at = decider.splitKey(range.span(), bytes);
+    if (at == null) {
+      checks.put(range.id(), new Check.Passed(range.epoch().span(), bytes));
+      return true;
+    }
+    List<Request> split = List.of(new Request.Split(at, false));
+    BatchResult result =
+        replica.execute(new BatchRequest(range.id(), range.epoch(), null, split, BUDGET_MILLIS));
+    LOG.info("split by size: range={} bytes={} at={} result={}", range.id(), bytes, at, result);
+    return result instanceof BatchResult.Answers answers
+        && answers.answers().getFirst() instanceof Answer.Done;
+  }
+}

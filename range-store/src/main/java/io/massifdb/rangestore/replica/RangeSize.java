@@ -1,0 +1,130 @@
+package io.massifdb.rangestore.replica;
+
+import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.CommitForm;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.RangeStatistics;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.seam.EngineReader;
+import io.massifdb.rangestore.loop.ProposalOutcome;
+import io.massifdb.rangestore.mvcc.MvccWriter;
+import io.massifdb.rangestore.mvcc.ScanPacer;
+import io.massifdb.rangestore.mvcc.StatisticsScan;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The size of a replica's range: its statistics, their repair when they are an estimate, and the
+ * backpressure on writers while the range is far too large. Safe for all threads, but only one at a
+ * time may {@link #recount}.
+ */
+public final class RangeSize {
+  /** A writer waits at most this long for each batch: it is slowed, and never fails for it. */
+  private static final Duration BACKPRESSURE_MAX = Duration.ofSeconds(1);
+
+  private static final Duration POLL = Duration.ofMillis(10);
+
+  private final Replica replica;
+  private final Applier applier;
+  private volatile CompletableFuture<?> correction = CompletableFuture.completedFuture(true);
+
+  RangeSize(Replica replica, Applier applier) {
+    this.replica = replica;
+    this.applier = applier;
+  }
+
+  /** As of the last applied command. */
+  public RangeStatistics statistics() {
+    RangeState state = applier.stateOrNull();
+    return state == null ? RangeStatistics.UNKNOWN : state.statistics();
+  }
+
+  /**
+   * Counts the range in an engine snapshot, without latches, and replicates the difference from the
+   * statistics stored in that snapshot. The difference stays right whatever is written meanwhile; a
+   * split or a merge changes the epoch, and then the command does not apply.
+   *
+   * @return whether the correction was applied
+   */
+  public boolean recount() throws InterruptedException {
+    Duration patience = replica.settings().proposalWait();
+    Tenure tenure = replica.tenures().current(patience);
+    // A correction that is still on its way would be made a second time.
+    if (tenure == null || !correction.isDone()) {
+      return false;
+    }
+    RangeState stored;
+    RangeStatistics counted;
+    try (Engine.Snapshot snapshot = replica.services().engine().snapshot()) {
+      stored = RangeState.read(snapshot, replica.range());
+      if (stored == null) {
+        return false;
+      }
+      counted = count(snapshot, stored.span());
+    }
+    MvccWriter writer = new MvccWriter();
+    writer.addStatistics(
+        counted.minus(stored.statistics()).withEstimates(-stored.statistics().estimates()));
+    CompletableFuture<ProposalOutcome> proposal =
+        replica
+            .proposer()
+            .propose(tenure, stored.descriptor().epoch(), writer, Command.Effects.NONE);
+    correction = proposal;
+    return replica.services().clock().await(proposal, patience)
+        && proposal.join() instanceof ProposalOutcome.Applied applied
+        && applied.result() == null;
+  }
+
+  /** The exact statistics of a part of the range. It is scanned unless it holds all the rows. */
+  RangeStatistics of(KeySpan span) throws InterruptedException {
+    try (Engine.Snapshot snapshot = replica.services().engine().snapshot()) {
+      RangeState stored = RangeState.read(snapshot, replica.range());
+      boolean isAll =
+          stored != null
+              && !stored.statistics().isEstimate()
+              && stored.span().contains(span)
+              && StatisticsScan.firstRow(snapshot, stored.span().start(), span.start()) == null
+              && StatisticsScan.firstRow(snapshot, span.end(), stored.span().end()) == null;
+      return isAll && stored != null ? stored.statistics() : count(snapshot, span);
+    }
+  }
+
+  private RangeStatistics count(EngineReader snapshot, KeySpan span) throws InterruptedException {
+    ScanPacer pacer = new ScanPacer(replica.services().clock());
+    try (StatisticsScan scan = new StatisticsScan(snapshot, span)) {
+      while (scan.nextRow() != null) {
+        pacer.step(scan);
+      }
+      return scan.counted();
+    }
+  }
+
+  /** Delays a batch that writes rows while the range waits for a split. It holds no latch yet. */
+  void applyBackpressure(BatchRequest batch, Deadline deadline) throws InterruptedException {
+    if (!replica.host().isOverdueForSplit(replica) || !mayBeDelayed(batch)) {
+      return;
+    }
+    Clock clock = replica.services().clock();
+    // Half of the budget stays for the write itself.
+    Duration wait = deadline.atMost(BACKPRESSURE_MAX.multipliedBy(2)).dividedBy(2);
+    Deadline until = Deadline.after(clock, wait);
+    while (!until.isPast() && replica.host().isOverdueForSplit(replica)) {
+      clock.sleep(until.atMost(POLL));
+    }
+  }
+
+  /** Others may wait for a transaction that has a record, so its end is never delayed. */
+  private static boolean mayBeDelayed(BatchRequest batch) {
+    boolean writes = false;
+    for (Request request : batch.requests()) {
+      if (request instanceof Request.EndTransaction end
+          && !(end.form() instanceof CommitForm.OnePhase)) {
+        return false;
+      }
+      writes |= WriteEvaluation.isWrite(request);
+    }
+    return writes;
+  }
+}

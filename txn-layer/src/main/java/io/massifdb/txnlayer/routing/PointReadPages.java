@@ -1,0 +1,44 @@
+package io.massifdb.txnlayer.routing;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** Fetches the point reads that a range left out of an answer because it was full. */
+final class PointReadPages {
+  private PointReadPages() {}
+
+  /** {@code send} sends a batch to the range; each answer holds at least one of its rows. */
+  static SendOutcome fetchAll(List<Request> requests, Function<List<Request>, SendOutcome> send) {
+    SendOutcome outcome = send.apply(requests);
+    if (!(outcome instanceof SendOutcome.Answered first)) {
+      return outcome;
+    }
+    List<Answer> answers = first.answers();
+    for (List<Integer> open = leftOut(requests, answers);
+        !open.isEmpty();
+        open = leftOut(requests, answers)) {
+      SendOutcome next = send.apply(open.stream().map(requests::get).toList());
+      if (!(next instanceof SendOutcome.Answered page)) {
+        return next; // the batch only reads, so the caller may send all of it again
+      }
+      answers = new ArrayList<>(answers);
+      for (int i = 0; i < open.size(); i++) {
+        answers.set(open.get(i), page.answers().get(i));
+      }
+    }
+    return new SendOutcome.Answered(answers, first.afterLoss(), first.begin());
+  }
+
+  private static List<Integer> leftOut(List<Request> requests, List<Answer> answers) {
+    List<Integer> open = new ArrayList<>();
+    for (int i = 0; i < answers.size(); i++) {
+      if (answers.get(i) instanceof Answer.Partial && requests.get(i) instanceof Request.Get) {
+        open.add(i);
+      }
+    }
+    return open;
+  }
+}
