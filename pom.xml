@@ -39,6 +39,9 @@
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
     <argLine/>
+    <!-- The build directory of each module; the profile "quick" has its own. -->
+    <massif.target>target</massif.target>
+    <errorprone.options>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:ArrayRecordComponent:OFF -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</errorprone.options>
     <!-- Libraries, in alphabetical order. -->
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
@@ -132,6 +135,7 @@
   </dependencies>
 
   <build>
+    <directory>${project.basedir}/${massif.target}</directory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -191,7 +195,10 @@
             <arg>-Xlint:all,-path,-classfile,-this-escape,-try,-processing,-serial,-requires-automatic,-requires-transitive-automatic</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:ArrayRecordComponent:OFF -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+            <!-- Each javac lives for seconds: the optimising JIT and a concurrent collector never pay off. -->
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Xms512m</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -208,6 +215,20 @@
             <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
           </annotationProcessorPaths>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compilerArgs combine.children="append"><arg>-Xplugin:ErrorProne ${errorprone.options} -Xep:NullAway:ERROR</arg></compilerArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compilerArgs combine.children="append"><arg>-Xplugin:ErrorProne ${errorprone.options} -Xep:NullAway:OFF</arg></compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -260,21 +281,50 @@
       </build>
     </profile>
     <profile>
-      <!-- For the inner loop: no Error Prone, no NullAway, warnings do not fail. Never for a commit. -->
+      <!--
+        For a user's build and the inner loop: no Error Prone, no lint, and javac within Maven when that runs on a JDK 25.
+        It builds in target/quick, so that "mvn verify" never takes unchecked classes for up to date.
+      -->
       <id>quick</id>
+      <properties>
+        <massif.target>target/quick</massif.target>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <fork>false</fork>
               <failOnWarning>false</failOnWarning>
               <showWarnings>false</showWarnings>
-              <compilerArgs combine.self="override"><arg>-Xlint:none</arg></compilerArgs>
+              <annotationProcessorPaths combine.self="override"/>
             </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration><compilerArgs combine.self="override"><arg>-Xlint:none</arg></compilerArgs></configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration><compilerArgs combine.self="override"><arg>-Xlint:none</arg></compilerArgs></configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- For "./massif test": modules that do not have the test's file compile no tests. -->
+      <id>other-module-has-the-test</id>
+      <activation>
+        <property><name>massif.test.file</name></property>
+        <file><missing>${basedir}/${massif.test.file}</missing></file>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
     </profile>
   </profiles>
 </project>

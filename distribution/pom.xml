@@ -7,6 +7,8 @@
   <description>The released class path, the demo, and the tests over processes and over the repository.</description>
   <properties>
     <tidy.fix>false</tidy.fix>
+    <!-- One place for the checked and the quick build. -->
+    <massif.home>${project.basedir}/target/massif</massif.home>
   </properties>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>server</artifactId></dependency>
@@ -42,7 +44,8 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/massif/lib</outputDirectory>
+              <overWriteSnapshots>true</overWriteSnapshots>
+              <outputDirectory>${massif.home}/lib</outputDirectory>
             </configuration>
           </execution>
         </executions>
@@ -57,16 +60,17 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <copy file="${project.build.directory}/${project.build.finalName}.jar" todir="${project.build.directory}/massif/lib"/>
-                <copy file="${project.basedir}/../massif" todir="${project.build.directory}/massif"/>
-                <chmod file="${project.build.directory}/massif/massif" perm="755"/>
+                <copy file="${project.build.directory}/${project.build.finalName}.jar" todir="${massif.home}/lib" overwrite="true"/>
+                <copy file="${project.basedir}/../massif" todir="${massif.home}"/>
+                <chmod file="${massif.home}/massif" perm="755"/>
                 <!-- The start-up cache; MASSIF_NO_CACHE=1 goes without. -->
                 <exec executable="bash" osfamily="unix">
-                  <arg file="${project.build.directory}/massif/massif"/>
+                  <arg file="${massif.home}/massif"/>
                   <arg value="train"/>
+                  <arg value="--short"/>
                 </exec>
                 <!-- Tells the script that nothing needs to be built. -->
-                <touch file="${project.build.directory}/massif/built"/>
+                <touch file="${massif.home}/built"/>
               </target>
             </configuration>
           </execution>

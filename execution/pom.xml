@@ -14,7 +14,16 @@
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>net.hydromatic</groupId><artifactId>sql-logic-test</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <!-- Maven fetches test dependencies even when it skips the tests, and this one has 111 MB. -->
+      <id>corpus</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>net.hydromatic</groupId><artifactId>sql-logic-test</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

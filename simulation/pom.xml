@@ -19,10 +19,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <additionalClasspathElements>
-            <additionalClasspathElement>${project.basedir}/../raft/target/test-classes</additionalClasspathElement>
-            <additionalClasspathElement>${project.basedir}/../range-store/target/test-classes</additionalClasspathElement>
-            <additionalClasspathElement>${project.basedir}/../txn-layer/target/test-classes</additionalClasspathElement>
-            <additionalClasspathElement>${project.basedir}/../server/target/test-classes</additionalClasspathElement>
+            <additionalClasspathElement>${project.basedir}/../raft/${massif.target}/test-classes</additionalClasspathElement>
+            <additionalClasspathElement>${project.basedir}/../range-store/${massif.target}/test-classes</additionalClasspathElement>
+            <additionalClasspathElement>${project.basedir}/../txn-layer/${massif.target}/test-classes</additionalClasspathElement>
+            <additionalClasspathElement>${project.basedir}/../server/${massif.target}/test-classes</additionalClasspathElement>
           </additionalClasspathElements>
         </configuration>
       </plugin>

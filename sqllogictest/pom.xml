@@ -6,9 +6,18 @@
   <name>MassifDB sqllogictest</name>
   <description>Runner of sqllogictest scripts over java.sql.</description>
   <dependencies>
-    <dependency><groupId>net.hydromatic</groupId><artifactId>sql-logic-test</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>jdbc-driver</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <!-- Maven fetches test dependencies even when it skips the tests, and this one has 111 MB. -->
+      <id>corpus</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>net.hydromatic</groupId><artifactId>sql-logic-test</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

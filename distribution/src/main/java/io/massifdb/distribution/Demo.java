@@ -2,6 +2,9 @@ package io.massifdb.distribution;
 
 import io.massifdb.benchmarks.comparison.MeasureCommand;
 import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.server.memory.MemoryOptions;
+import io.massifdb.server.memory.MemoryPlan;
+import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.shell.Shell;
 import io.massifdb.sqllogictest.fuzz.Fuzz;
 import java.io.IOException;
@@ -21,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code massif demo}: a cluster in this process, sample data, and a shell on it. */
@@ -29,6 +33,8 @@ import picocli.CommandLine.Option;
     description = "A local cluster in one process, with sample data and a shell.",
     mixinStandardHelpOptions = true)
 public final class Demo implements Callable<Integer> {
+  private static final int EXERCISE_MILLIS_PER_QUERY = 13;
+
   @Option(names = "--nodes", description = "number of nodes (default ${DEFAULT-VALUE})")
   private int nodes = 3;
 
@@ -51,9 +57,11 @@ public final class Demo implements Callable<Integer> {
   @Option(names = "-e", paramLabel = "SQL", description = "execute, print and exit")
   private List<String> statements = new ArrayList<>();
 
-  /** For the training run of the start-up cache, which keeps what it learned of hot methods. */
+  @Mixin private MemoryOptions memory = new MemoryOptions();
+
+  /** For the training run of the start-up cache: the milliseconds that each load runs. */
   @Option(names = "--exercise", hidden = true)
-  private boolean exercise;
+  private int exerciseMillis;
 
   private Demo() {}
 
@@ -74,12 +82,13 @@ public final class Demo implements Callable<Integer> {
       System.err.println("massif: --nodes takes 1 to 9");
       return 2;
     }
-    try (EmbeddedCluster cluster = EmbeddedCluster.start(nodes, sqlPort, httpPort, data)) {
+    ProcessMemory budget = memory.budget(MemoryPlan.DEMO_PERCENT);
+    try (EmbeddedCluster cluster = EmbeddedCluster.start(nodes, sqlPort, httpPort, data, budget)) {
       String url = url(cluster);
       loadSample(url);
       if (!statements.isEmpty()) {
         int outcome = Shell.run(shellArguments(url));
-        return outcome == 0 && exercise ? exercise(url) : outcome;
+        return outcome == 0 && exerciseMillis > 0 ? exercise(url) : outcome;
       }
       if (noShell) {
         return waitForTermination(cluster, url);
@@ -92,8 +101,13 @@ public final class Demo implements Callable<Integer> {
    * Generated queries for the planner, then reads, updates, transfers and batches, each for some
    * seconds.
    */
-  private static int exercise(String url) {
-    Fuzz.run(System.out, "--url", url, "--queries", "300");
+  private int exercise(String url) {
+    Fuzz.run(
+        System.out,
+        "--url",
+        url,
+        "--queries",
+        Integer.toString(exerciseMillis / EXERCISE_MILLIS_PER_QUERY));
     return new CommandLine(new MeasureCommand())
         .execute(
             "--url",
@@ -105,7 +119,7 @@ public final class Demo implements Callable<Integer> {
             "--rows",
             "5000",
             "--warm-up-millis",
-            "4000",
+            Integer.toString(exerciseMillis),
             "--windows",
             "1",
             "--window-millis",

@@ -3,6 +3,7 @@ package io.massifdb.server;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.allocator.AllocatorSettings;
+import io.massifdb.server.memory.NodeMemory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param deadAfter a node that is silent for so long is replaced
  * @param leases what leaseholders assume of clocks
  * @param acceptsClock the wall clock is right, though it be far beyond the last timestamp
- * @param heapSharers how many share the process's heap: nodes, and the application around them
+ * @param memory this node's share of the memory of its process
  */
 public record NodeConfiguration(
     Path data,
@@ -38,7 +39,7 @@ public record NodeConfiguration(
     Duration deadAfter,
     LeaseSettings leases,
     boolean acceptsClock,
-    int heapSharers) {
+    NodeMemory memory) {
   public static final long RANGE_SPLIT_BYTES = 64L << 20;
   public static final Duration GC_TTL = MvccSettings.DEFAULT.gcTtl();
   public static final Duration DEAD_AFTER = AllocatorSettings.DEFAULT.deadAfter();

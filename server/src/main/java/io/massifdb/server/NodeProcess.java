@@ -6,7 +6,6 @@ import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.engine.EngineFailure;
 import io.massifdb.rangestore.engine.RocksEngine;
-import io.massifdb.rangestore.engine.RocksSettings;
 import io.massifdb.rangestore.log.FileDisk;
 import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
@@ -19,6 +18,7 @@ import io.massifdb.server.cluster.NodeAddresses;
 import io.massifdb.server.console.Console;
 import io.massifdb.server.console.Metrics;
 import io.massifdb.server.gateway.SqlServer;
+import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.node.NodeSeams;
 import io.massifdb.server.node.NodeSettings;
@@ -47,9 +47,6 @@ import org.slf4j.LoggerFactory;
  * ready when the cluster is initialised and SQL is served. Thread-safe.
  */
 public final class NodeProcess implements AutoCloseable {
-  /** Queries may hold a quarter of the heap, and rows that scans have read another. */
-  private static final int HEAP_PARTS = 4;
-
   private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
   private static final Duration HAND_OVER = Duration.ofSeconds(1);
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
@@ -134,6 +131,7 @@ public final class NodeProcess implements AutoCloseable {
   static NodeProcess start(NodeConfiguration configuration, @Nullable AddressBook routes) {
     try {
       NodeProcess process = new NodeProcess(configuration, routes);
+      configuration.memory().log();
       var _ =
           process
               .membership
@@ -187,7 +185,7 @@ public final class NodeProcess implements AutoCloseable {
     addresses.learn(List.of(numbered(identity.self())));
     transport.becomeMember(identity.clusterId(), identity.self());
     Path data = configuration.data().resolve("engine");
-    RocksEngine opened = RocksEngine.open(data, RocksSettings.DEFAULT);
+    RocksEngine opened = RocksEngine.open(data, configuration.memory().engine());
     engine = opened;
     Node member =
         new Node(
@@ -224,12 +222,12 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   private static NodeSettings settings(NodeConfiguration configuration) {
-    long part = Runtime.getRuntime().maxMemory() / configuration.heapSharers() / HEAP_PARTS;
+    NodeMemory memory = configuration.memory();
     return NodeSettings.DEFAULT
         .withRangeSplitBytes(configuration.rangeSplitBytes())
-        .withQueryMemoryBytes(part)
+        .withQueryMemoryBytes(memory.queryBytes())
         .withLoop(LoopSettings.DEFAULT.withLease(configuration.leases()))
-        .withRows(RowCacheSettings.DEFAULT.withBytesMax(part))
+        .withRows(RowCacheSettings.DEFAULT.withBytesMax(memory.rowCacheBytes()))
         .withMvcc(MvccSettings.DEFAULT.withGcTtl(configuration.gcTtl()))
         .withAllocator(AllocatorSettings.DEFAULT.withDeadAfter(configuration.deadAfter()));
   }

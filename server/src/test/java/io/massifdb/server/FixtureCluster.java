@@ -2,6 +2,7 @@ package io.massifdb.server;
 
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.embedded.FreePorts;
+import io.massifdb.server.memory.ProcessMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +77,7 @@ final class FixtureCluster implements AutoCloseable {
         NodeConfiguration.DEAD_AFTER,
         LeaseSettings.DEFAULT,
         /* acceptsClock= */ true,
-        NODES + 1);
+        ProcessMemory.ofThisProcess().sharedWithApplication(NODES));
   }
 
   NodeProcess node(int index) {

@@ -112,7 +112,7 @@ public final class SqlLogicTest implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try (Corpus corpus = Corpus.load()) {
+    try (Corpus corpus = needsCorpus() ? Corpus.load() : null) {
       List<Sample.Part> parts = parts(corpus);
       if (parts.isEmpty()) {
         System.err.println("sqllogictest: no script to run; name files or use --sample or --share");
@@ -125,16 +125,21 @@ public final class SqlLogicTest implements Callable<Integer> {
     }
   }
 
-  private List<Sample.Part> parts(Corpus corpus) throws IOException {
+  /** Scripts on disk run without the corpus, which the launcher fetches on demand. */
+  private boolean needsCorpus() {
+    return sample || share > 0 || files.stream().anyMatch(file -> file.startsWith(Corpus.SCHEME));
+  }
+
+  private List<Sample.Part> parts(@Nullable Corpus corpus) throws IOException {
     List<Sample.Part> parts = new ArrayList<>();
-    if (sample) {
+    if (corpus != null && sample) {
       parts.addAll(Sample.of(corpus));
     }
-    if (share > 0) {
+    if (corpus != null && share > 0) {
       parts.addAll(Sample.share(corpus, Math.min(share, 100)));
     }
     for (String file : files) {
-      if (file.startsWith(Corpus.SCHEME)) {
+      if (corpus != null && file.startsWith(Corpus.SCHEME)) {
         List<ScriptSource> found = corpus.find(file.substring(Corpus.SCHEME.length()));
         if (found.isEmpty()) {
           throw new IOException("no script of the corpus is called " + file);

@@ -4,6 +4,9 @@ import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.Certificates;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
+import io.massifdb.server.memory.MemoryOptions;
+import io.massifdb.server.memory.MemoryPlan;
+import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.server.rpc.HostAndPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -12,8 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -22,6 +28,9 @@ import picocli.CommandLine.Spec;
 /** Runs one node until SIGTERM; prints {@code ready} when SQL is served. */
 @Command(name = "start", description = "Run one node.", mixinStandardHelpOptions = true)
 public final class StartCommand implements Callable<Integer> {
+  /** The budget is logged at every level of the log. Held here because loggers are weakly kept. */
+  private static final Logger MEMORY_LOG = Logger.getLogger(NodeMemory.class.getName());
+
   @Spec private @Nullable CommandSpec spec;
 
   @Option(names = "--data", required = true, description = "directory of the node's data")
@@ -98,8 +107,11 @@ public final class StartCommand implements Callable<Integer> {
       description = "the date is right, though the cluster last ran more than a year before it")
   private boolean acceptsClock;
 
+  @Mixin private MemoryOptions memory = new MemoryOptions();
+
   @Override
   public Integer call() throws InterruptedException {
+    MEMORY_LOG.setLevel(Level.INFO);
     NodeConfiguration configuration = configuration();
     CountDownLatch stopped = new CountDownLatch(1);
     NodeProcess node = NodeProcess.start(configuration);
@@ -146,7 +158,7 @@ public final class StartCommand implements Callable<Integer> {
           deadAfter,
           new LeaseSettings(leaseMode(), leaseDrift),
           acceptsClock,
-          1);
+          memory.budget(MemoryPlan.NODE_PERCENT).forOneNode());
     } catch (IllegalArgumentException e) {
       throw usage(String.valueOf(e.getMessage()));
     }

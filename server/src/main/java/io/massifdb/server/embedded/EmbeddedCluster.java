@@ -3,6 +3,7 @@ package io.massifdb.server.embedded;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
+import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.rpc.HostAndPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,6 +36,12 @@ public final class EmbeddedCluster implements AutoCloseable {
    * @param data null for a directory that is deleted in the end
    */
   public static EmbeddedCluster start(int count, int sqlPort, int httpPort, @Nullable Path data) {
+    return start(count, sqlPort, httpPort, data, ProcessMemory.ofThisProcess());
+  }
+
+  /** As above, with the memory that the nodes share with each other and with the application. */
+  public static EmbeddedCluster start(
+      int count, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
     Path root = data == null ? temporaryDirectory() : data;
     Path temporary = data == null ? root : null;
     List<String> join = rpcAddresses(count, root);
@@ -57,7 +64,7 @@ public final class EmbeddedCluster implements AutoCloseable {
                     LeaseSettings.DEFAULT,
                     // One clock, and no operator: a file that has rested for years still opens.
                     /* acceptsClock= */ true,
-                    count + 1)));
+                    memory.sharedWithApplication(count))));
       }
       nodes.getFirst().initialise("");
       nodes.forEach(node -> node.ready().join());

@@ -1,0 +1,47 @@
+package io.massifdb.server.memory;
+
+import static io.massifdb.server.memory.MemorySize.MIB;
+import static io.massifdb.server.memory.MemorySize.format;
+
+import io.massifdb.rangestore.engine.RocksSettings;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The memory of one node.
+ *
+ * @param heapBytes its share of the heap
+ * @param cacheBytes RocksDB's block cache, to which the write buffers are charged
+ */
+public record NodeMemory(long heapBytes, long cacheBytes) {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeMemory.class);
+
+  /** What is not flushed is applied again from the Raft log after a crash, which takes time. */
+  private static final long WRITE_BUFFERS_MAX = 256 * MIB;
+
+  /** What all queries may hold before they spill or fail. */
+  public long queryBytes() {
+    return heapBytes / 4;
+  }
+
+  public long rowCacheBytes() {
+    return heapBytes / 4;
+  }
+
+  public RocksSettings engine() {
+    return new RocksSettings(
+        cacheBytes,
+        Math.min(cacheBytes / 2, WRITE_BUFFERS_MAX),
+        RocksSettings.DEFAULT.backgroundJobs());
+  }
+
+  public void log() {
+    LOG.info(
+        "memory budget: heap {} (queries {}, row cache {}), block cache {} (write buffers {})",
+        format(heapBytes),
+        format(queryBytes()),
+        format(rowCacheBytes()),
+        format(cacheBytes),
+        format(engine().writeBufferBytes()));
+  }
+}

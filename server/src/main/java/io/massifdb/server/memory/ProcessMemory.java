@@ -1,0 +1,24 @@
+package io.massifdb.server.memory;
+
+/**
+ * What all nodes of a process may take together.
+ *
+ * @param cacheBytes RocksDB's block caches and write buffers, outside the heap
+ */
+public record ProcessMemory(long heapBytes, long cacheBytes) {
+  /** For nodes within an application, which has chosen the heap. */
+  public static ProcessMemory ofThisProcess() {
+    return new MemoryPlan(MemoryPlan.machineBytes(), MemoryPlan.NODE_PERCENT, null, null)
+        .withHeap(Runtime.getRuntime().maxMemory());
+  }
+
+  /** The share of a node that has the process to itself. */
+  public NodeMemory forOneNode() {
+    return new NodeMemory(heapBytes, cacheBytes);
+  }
+
+  /** The share of each of so many nodes; the application around them keeps one of the heap. */
+  public NodeMemory sharedWithApplication(int nodes) {
+    return new NodeMemory(heapBytes / (nodes + 1), cacheBytes / nodes);
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.massifdb.server.memory;
+
+import org.jspecify.annotations.NullMarked;
