@@ -5,6 +5,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.RowBlock;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.rangestore.mvcc.CachedScan;
@@ -71,6 +72,7 @@ abstract sealed class ScanOutput implements MvccScan.Rows {
 
     @Override
     public boolean accept(Key key, byte[] value) {
+      Work.checkpoint();
       pairs.add(new KeyValue(key, value));
       matches(key);
       bytes += key.length() + value.length;
@@ -101,6 +103,7 @@ abstract sealed class ScanOutput implements MvccScan.Rows {
 
     @Override
     public boolean accept(Key key, byte[] value) {
+      Work.checkpoint();
       boolean passed = evaluation.accept(key.bytes(), value);
       boolean enough = ++visited >= VISITED_MAX || (visited % ROWS_BETWEEN_LOOKS == 0 && isLate());
       if (!passed) {
@@ -112,6 +115,7 @@ abstract sealed class ScanOutput implements MvccScan.Rows {
 
     @Override
     public boolean accept(RowBlock rows, int from, int to) {
+      Work.checkpoint();
       evaluation.accept(rows, from, to);
       visited += to - from;
       return visited >= VISITED_MAX || isTooLong() || isLate();

@@ -2,6 +2,7 @@ package io.massifdb.server.gateway;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.server.backend.LocalBackends;
 import io.massifdb.server.rpc.SocketOutput;
@@ -115,7 +116,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     }
     Session open = session;
     if (open != null) {
-      open.cancel();
+      open.clientDisconnected();
     }
   }
 
@@ -255,7 +256,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
       return;
     }
     lock.lock();
-    try {
+    try (var _ = Work.waiting()) {
       while (!channel.isWritable() && !disconnected) {
         changed.awaitUninterruptibly();
       }

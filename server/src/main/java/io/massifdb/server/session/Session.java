@@ -8,6 +8,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TextFormat;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.server.backend.StatementProgress;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +48,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class Session implements SessionPort {
   private static final Logger LOG = LoggerFactory.getLogger(Session.class);
+
+  /** A shorter text is fingerprinted too quickly to be worth a timer. */
+  private static final int LONG_TEXT_CHARS = 1 << 16;
 
   private final SqlServices services;
   private final MessageWriter writer;
@@ -66,6 +71,7 @@ public final class Session implements SessionPort {
   private final String login;
   private final ShownActivity activity;
   private @Nullable CopyIn copy;
+  private Clock.Timer copyTimeout = () -> {};
 
   /** The copy is part of an extended query, whose Sync commits. */
   private boolean copyOfPortal;
@@ -77,6 +83,7 @@ public final class Session implements SessionPort {
   private final TransactionTokens tokens;
   private final SearchPath searchPath;
   private final Interruption interruption;
+  private final SessionAdmission admission;
   private final Attempts attempts;
 
   /**
@@ -124,6 +131,7 @@ public final class Session implements SessionPort {
     start.role(user);
     this.searchPath = new SearchPath(transaction, databaseId, settings, user);
     this.interruption = new Interruption(services.clock(), transaction::cancel);
+    this.admission = new SessionAdmission(services.admission(), interruption);
     this.attempts =
         new Attempts(services, writer, transaction, portals, interruption, this::finishImplicit);
     this.random = new SessionRandom(services.random());
@@ -314,13 +322,14 @@ public final class Session implements SessionPort {
 
   @Override
   public void simpleQuery(String sql) {
-    Fingerprint shape = shape(sql);
+    Fingerprint shape =
+        sql.length() < LONG_TEXT_CHARS ? shape(sql) : stoppable(sql, () -> shape(sql));
     if (shape != null) {
       portals.close("");
       attempt(sql, true, _ -> runner.runShape(sql, shape));
       return;
     }
-    List<ParsedStatement> parsed = parseText(sql);
+    List<ParsedStatement> parsed = stoppable(sql, () -> parseText(sql));
     if (parsed.isEmpty()) {
       writer.emptyQueryResponse();
       return;
@@ -392,6 +401,23 @@ public final class Session implements SessionPort {
       if (transaction.status() == SessionTransaction.Status.IDLE) {
         timeouts.transactionEnded();
       }
+    }
+  }
+
+  /** Parsing and planning outside of a running statement obey cancel requests and timeouts too. */
+  private <T extends @Nullable Object> T stoppable(String sql, Supplier<T> step) {
+    transaction.clearCancel();
+    interruption.begin(sql);
+    Clock.Timer timeout =
+        interruption.stopAfter(timeouts.statement(services.clock().monotonicNanos()));
+    try {
+      return step.get();
+    } catch (RuntimeException e) {
+      SqlException reason = interruption.reason();
+      throw reason == null ? e : reason;
+    } finally {
+      timeout.cancel();
+      interruption.end();
     }
   }
 
@@ -494,7 +520,9 @@ public final class Session implements SessionPort {
           "prepared statement \"" + message.name() + "\" already exists");
     }
     round.aboutToReplace(message.name());
-    statements.put(message.name(), prepare(message.sql(), message.parameterOids()));
+    statements.put(
+        message.name(),
+        stoppable(message.sql(), () -> prepare(message.sql(), message.parameterOids())));
     notePrepared(message.name(), message.sql(), false);
   }
 
@@ -578,13 +606,23 @@ public final class Session implements SessionPort {
     PreparedStatement statement = statement(name);
     writer.parameterDescription(
         statement.parameterTypes().stream().mapToInt(SqlType::oid).toArray());
-    runner.describe(statement, new short[0]);
+    describe(statement, new short[0]);
   }
 
   @Override
   public void describePortal(String name) {
     Portal portal = portal(name);
-    runner.describe(portal.statement(), portal.resultFormats());
+    describe(portal.statement(), portal.resultFormats());
+  }
+
+  private void describe(PreparedStatement statement, short[] formats) {
+    var _ =
+        stoppable(
+            statement.sql(),
+            () -> {
+              runner.describe(statement, formats);
+              return statement;
+            });
   }
 
   @Override
@@ -667,7 +705,13 @@ public final class Session implements SessionPort {
   // ---- rounds
 
   @Override
+  public Work.Scope serve(boolean inRound) {
+    return admission.serve(inRound);
+  }
+
+  @Override
   public void beginRound() {
+    admission.beginRound();
     var _ = attempts.takeConflict();
     round.begin(transaction.status() == SessionTransaction.Status.IDLE);
   }
@@ -687,6 +731,10 @@ public final class Session implements SessionPort {
     } finally {
       interruption.end();
     }
+  }
+
+  void commitBegins() {
+    admission.commitBegins();
   }
 
   /** What has been committed is not done a second time. */
@@ -711,6 +759,7 @@ public final class Session implements SessionPort {
 
   private void beginCopy(ParsedStatement statement, Statement.Copy from) {
     begin(statement.sql());
+    copyTimeout = interruption.stopAfter(timeouts.statement(services.clock().monotonicNanos()));
     try {
       admit(statement.statement());
       copy = runner.copyIn(from);
@@ -738,6 +787,7 @@ public final class Session implements SessionPort {
   }
 
   private void endCopy() {
+    copyTimeout.cancel();
     copy = null;
     interruption.end();
     activity.rests(transaction.protocolStatus());
@@ -778,6 +828,12 @@ public final class Session implements SessionPort {
 
   /** From any thread: the running statement ends with 57014; nothing happens when none runs. */
   public void cancel() {
+    interruption.cancel();
+  }
+
+  /** From any thread: as {@link #cancel}, and no later statement runs for long. */
+  public void clientDisconnected() {
+    admission.clientDisconnected();
     interruption.cancel();
   }
 

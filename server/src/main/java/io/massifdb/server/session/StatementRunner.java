@@ -600,6 +600,7 @@ final class StatementRunner {
 
   /** Commits; what definitions left to do is done before it returns. */
   void commit() {
+    session.commitBegins();
     List<NotificationRequests.Request> requests;
     boolean readOnly = transaction.isReadOnly();
     try {

@@ -77,7 +77,7 @@ public final class PgConnection {
 
   /** Handles all complete messages that the decoder has. Blocks while statements run. */
   public Next process() {
-    try {
+    try (var _ = session == null ? null : session.serve(round != null)) {
       while (true) {
         FrontendMessage message = decoder.next();
         if (message == null) {

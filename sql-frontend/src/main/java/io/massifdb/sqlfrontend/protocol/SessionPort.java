@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.protocol;
 
+import io.massifdb.kvapi.admission.Work;
 import java.util.Map;
 
 /**
@@ -9,6 +10,13 @@ import java.util.Map;
  * it.
  */
 public interface SessionPort extends AutoCloseable {
+  /**
+   * The calling thread serves messages, under admission control, until it closes the result.
+   *
+   * @param inRound the messages go on with a round that began earlier
+   */
+  Work.Scope serve(boolean inRound);
+
   int processId();
 
   int secretKey();

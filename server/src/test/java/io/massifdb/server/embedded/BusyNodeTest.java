@@ -1,0 +1,79 @@
+package io.massifdb.server.embedded;
+
+import static io.massifdb.server.embedded.TestCluster.rows;
+import static io.massifdb.server.embedded.TestCluster.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Statements that would compute for hours leave an embedded node responsive. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class BusyNodeTest {
+  private static final String ENDLESS =
+      "SELECT count(*) FROM generate_series(1, 100000000) a, generate_series(1, 100000) b"
+          + " WHERE a + b = 7";
+  private static final String BUSY =
+      "FROM pg_stat_activity WHERE state = 'active' AND query LIKE 'SELECT count(*) FROM gen%'";
+  private static final int STATEMENTS = 2 * Runtime.getRuntime().availableProcessors() + 2;
+  private static final Executor THREADS = task -> Thread.ofPlatform().daemon().start(task);
+
+  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
+
+  private static CompletableFuture<String> sqlStateOfEndless(Connection connection) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try (connection) {
+            return rows(connection, ENDLESS).toString();
+          } catch (SQLException e) {
+            return e.getSQLState();
+          }
+        },
+        THREADS);
+  }
+
+  private static void awaitBusy(int count) throws SQLException, InterruptedException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      while (rows(connection, "SELECT pid " + BUSY).size() != count) {
+        Thread.sleep(20);
+      }
+    }
+  }
+
+  @Test
+  void loginsWritesAndCancelsPassMoreBusyStatementsThanProcessors() throws Exception {
+    List<CompletableFuture<String>> busy = new ArrayList<>();
+    for (int i = 0; i < STATEMENTS; i++) {
+      busy.add(sqlStateOfEndless(CLUSTER.connect(0)));
+    }
+    awaitBusy(STATEMENTS);
+
+    try (Connection connection = CLUSTER.connect(0)) {
+      run(connection, "CREATE TABLE t (id int PRIMARY KEY, n int)", "INSERT INTO t VALUES (1, 0)");
+      for (int i = 0; i < 20; i++) {
+        run(connection, "UPDATE t SET n = n + 1 WHERE id = 1");
+      }
+      assertThat(rows(connection, "SELECT n FROM t")).containsExactly("20");
+      assertThat(busy).noneMatch(CompletableFuture::isDone);
+      run(connection, "SELECT pg_cancel_backend(pid) " + BUSY);
+    }
+    assertThat(busy.stream().map(CompletableFuture::join)).containsOnly("57014");
+  }
+
+  @Test
+  void aStatementEndsWhenItsSocketCloses() throws Exception {
+    Connection connection = CLUSTER.connect(0);
+    CompletableFuture<String> busy = sqlStateOfEndless(connection);
+    awaitBusy(1);
+    connection.abort(THREADS);
+    assertThat(busy.join()).startsWith("08");
+    awaitBusy(0);
+  }
+}
