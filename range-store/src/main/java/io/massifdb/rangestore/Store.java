@@ -185,6 +185,11 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return loop.group(range).flatMap(ReplicaGroup::leader);
   }
 
+  /** Why this store cannot serve although its Raft loop ticks; empty while it can. */
+  public Optional<String> stall() {
+    return loop.stall();
+  }
+
   /** All replicas of this store, by range. */
   public List<ReplicaStatus> replicas() {
     List<ReplicaStatus> statuses = new ArrayList<>();

@@ -11,8 +11,11 @@ import io.massifdb.server.cluster.ClusterReply.StatusReport;
 import io.massifdb.server.rpc.HostAndPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +25,19 @@ import org.slf4j.LoggerFactory;
 /** The HTTP server of one node. Answers GET only; nothing can be changed through it. */
 public final class Console implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Console.class);
+  private static final int THREADS_MAX = 32;
 
   private final HttpServer server;
-  private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+
+  /** Platform threads answer while the virtual ones are stuck; virtual ones take the overflow. */
+  private final ExecutorService executor =
+      new ThreadPoolExecutor(0, THREADS_MAX, 1, TimeUnit.MINUTES, new SynchronousQueue<>(),
+          Thread.ofPlatform().daemon().name("http-", 1).factory(),
+          (request, _) -> Thread.startVirtualThread(request));
+
   private final Metrics metrics;
   private volatile @Nullable View view;
+  private volatile Supplier<Optional<String>> trouble = Optional::empty;
 
   /** What there is to see once the node is a running member. */
   public record View(NodeDescriptor self, String clusterId, Supplier<StatusReport> status) {}
@@ -65,6 +76,11 @@ public final class Console implements AutoCloseable {
     view = running;
   }
 
+  /** From now on {@code /health} answers 503 while {@code reason} gives one. It must not block. */
+  public void watch(Supplier<Optional<String>> reason) {
+    trouble = reason;
+  }
+
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       if (!exchange.getRequestMethod().equals("GET")
@@ -74,6 +90,7 @@ public final class Console implements AutoCloseable {
       }
       switch (exchange.getRequestURI().getPath()) {
         case "/health" -> health(exchange);
+        case "/health/live" -> respond(exchange, 200, "application/json", "{\"status\":\"live\"}\n".getBytes(UTF_8));
         case "/metrics" ->
             respond(exchange, 200, "text/plain; version=0.0.4; charset=utf-8", metrics.text());
         case "/" -> page(exchange);
@@ -86,18 +103,24 @@ public final class Console implements AutoCloseable {
 
   private void health(HttpExchange exchange) throws IOException {
     View running = view;
-    if (running == null) {
-      respond(
-          exchange,
-          503,
-          "application/json",
-          "{\"status\":\"waiting for initialisation\"}\n".getBytes(UTF_8));
+    String reason = trouble.get().orElse(null);
+    if (running == null || reason != null) {
+      String body =
+          "{\"status\":\"%s\",\"reason\":\"%s\"}\n"
+              .formatted(
+                  running == null ? "waiting for initialisation" : "unavailable",
+                  escaped(reason == null ? "the node is starting, or the cluster is not initialised" : reason));
+      respond(exchange, 503, "application/json", body.getBytes(UTF_8));
       return;
     }
     String body =
         "{\"status\":\"ok\",\"node\":%d,\"cluster\":\"%s\",\"version\":\"%s\"}\n"
             .formatted(running.self().id().value(), running.clusterId(), running.self().version());
     respond(exchange, 200, "application/json", body.getBytes(UTF_8));
+  }
+
+  private static String escaped(String text) {
+    return text.replace("\\", "\\\\").replace("\"", "\\\"").replaceAll("\\p{Cntrl}", " ");
   }
 
   private void page(HttpExchange exchange) throws IOException {

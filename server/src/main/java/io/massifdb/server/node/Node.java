@@ -34,6 +34,8 @@ import io.massifdb.server.cluster.KnownClusterFile;
 import io.massifdb.server.cluster.NodeAddresses;
 import io.massifdb.server.cluster.NodeStanding;
 import io.massifdb.server.console.Metrics;
+import io.massifdb.server.health.HealthMonitor;
+import io.massifdb.server.health.SqlProbe;
 import io.massifdb.server.notification.NotificationHub;
 import io.massifdb.server.rangecall.RangeCallServer;
 import io.massifdb.server.rangecall.TransportRangeClient;
@@ -107,6 +109,7 @@ public final class Node implements ClusterService, AutoCloseable {
   private final IndexJobs indexJobs;
   private final RangeMoves moves;
   private final Allocator allocator;
+  private final HealthMonitor health;
   private volatile boolean closed;
 
   /**
@@ -243,6 +246,7 @@ public final class Node implements ClusterService, AutoCloseable {
     this.statistics =
         new StatisticsCollection(services.statistics(), services.sampler(), catalog, seams.clock());
     this.indexJobs = new IndexJobs(services, localRanges);
+    this.health = new HealthMonitor(seams.clock(), transport, store, new SqlProbe(sender, oracle), addresses, registry::standings, admission::load);
     Supplier<@Nullable NodeId> systemLeader =
         () -> store.leaderOf(RangeId.SYSTEM).orElseGet(this::systemLeaderElsewhere);
     AdmissionMetrics.register(metrics, admission);
@@ -342,6 +346,7 @@ public final class Node implements ClusterService, AutoCloseable {
     statistics.start(seams.scheduler());
     indexJobs.start(seams.scheduler());
     allocator.start();
+    health.start(seams.scheduler());
   }
 
   /** The wall clock is right, however long ago the last timestamp was issued. */
@@ -362,12 +367,14 @@ public final class Node implements ClusterService, AutoCloseable {
     while (!catalog.isInitialised() && !closed) {
       seams.clock().sleep(READY_PAUSE);
     }
+    health.markReady();
   }
 
   /** Stops serving; what is durable stays. */
   @Override
   public void close() {
     closed = true;
+    health.close();
     admission.close();
     registry.close();
     version.close();
@@ -408,6 +415,10 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public Admission admission() {
     return admission;
+  }
+
+  public HealthMonitor health() {
+    return health;
   }
 
   public Store store() {
