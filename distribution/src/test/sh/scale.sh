@@ -1,0 +1,31 @@
+#!/usr/bin/env bash
+# Large tables and heavy load on three real processes.
+#
+#   scale.sh [--full] [STEP...]
+#
+# Steps: init rollback queue busy planning wide mixed snapshot health. Without names all of these run, at small sizes.
+# --full takes the sizes of real use and adds the step endurance, which ENDURANCE_SECONDS shortens (600).
+set -euo pipefail
+here=$(dirname "${BASH_SOURCE[0]}")
+all=(init rollback queue busy planning wide mixed snapshot health)
+full=
+if [ "${1:-}" = --full ]; then
+  full=1
+  shift
+  all+=(endurance)
+  export MASSIF_JAVA_OPTS=${MASSIF_JAVA_OPTS:--Xmx2g}
+fi
+for name in "$@"; do
+  [[ " ${all[*]} endurance " == *" $name "* ]] || { sed -n '2,7s/^# \{0,1\}//p' "$0" >&2; exit 2; }
+done
+[ $# -gt 0 ] || set -- "${all[@]}"
+command -v psql >/dev/null && command -v pgbench >/dev/null || { echo "SKIPPED: scale.sh needs psql and pgbench"; exit 0; }
+. "$here/cluster.sh"
+for part in clients data load faults endurance; do . "$here/scale/$part.sh"; done
+
+new_cluster
+for name in "$@"; do
+  step "$name"
+  "step_$name"
+done
+echo "scale: all steps passed in $SECONDS s"

@@ -1,0 +1,41 @@
+# shellcheck shell=bash
+# Steps that kill nodes.
+
+step_snapshot() {
+  local rows i
+  rows=$(sized 400 6000)
+  expect 1 'CREATE TABLE packed (id int PRIMARY KEY, t text)' ''
+  kill_node 3
+  for ((i = 1; i <= rows; i += 100)); do
+    expect 1 "INSERT INTO packed SELECT g, repeat(md5(g::text), 3125) FROM generate_series($i, $i + 99) g" ''
+  done
+  expect 1 "SELECT pg_total_relation_size('packed') >= ${rows}00000" t
+  start_node 3
+  wait_ready 3
+  # With node 2 gone, a write to a range commits only once node 3 has caught up on it.
+  kill_node 2
+  local deadline=$((SECONDS + limit))
+  until run 3 "UPDATE packed SET t = t WHERE id % 50 = 0" 2>"$work/out"; do
+    [ "$SECONDS" -lt "$deadline" ] || fail "node 3 did not catch up: $(cat "$work/out")"
+    sleep 1
+  done
+  expect 3 'SELECT sum(length(t)) FROM packed' "${rows}00000"
+  start_node 2
+  wait_ready 2
+  passed "node 3 caught up on $rows rows of 100 kB"
+}
+
+step_health() {
+  await_health 1 /health '"ok"'
+  kill_node 2
+  kill_node 3
+  await_health 1 /health ' 503 .*no quorum'
+  await_health 1 /health/live ' 200 '
+  start_node 2
+  start_node 3
+  wait_ready 2
+  wait_ready 3
+  await_health 1 /health ' 200 .*"ok"'
+  grep -q 'lost peer' "$work/node1.${runs[1]}.log" || fail "node 1 logged no lost peer"
+  passed "503 with two nodes dead, 200 after their return"
+}
