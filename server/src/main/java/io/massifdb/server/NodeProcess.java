@@ -36,6 +36,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -151,6 +152,7 @@ public final class NodeProcess implements AutoCloseable {
       if (configuration.acceptsClock()) {
         member.acceptClock();
       }
+      console.watch(member.health()::trouble);
       member.start();
       membership.serve(member);
       member.awaitReady();
@@ -302,6 +304,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   private void stop() {
+    console.watch(() -> Optional.of("the node is shutting down"));
     sql.close();
     console.close();
     if (node != null) {

@@ -29,7 +29,8 @@ class HealthTest {
   private void script() {
     List<SimulatedMachine> machines = world.cluster().machines();
     List<SimulatedMachine> others = machines.subList(1, machines.size());
-    HealthMonitor health = requireNonNull(requireNonNull(machines.getFirst().sql()).node()).health();
+    HealthMonitor health =
+        requireNonNull(requireNonNull(machines.getFirst().sql()).node()).health();
     world.sleep(Duration.ofSeconds(10));
     assertThat(health.trouble()).isEmpty();
     assertThat(log).isEmpty();

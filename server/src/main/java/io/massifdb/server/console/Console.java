@@ -31,7 +31,12 @@ public final class Console implements AutoCloseable {
 
   /** Platform threads answer while the virtual ones are stuck; virtual ones take the overflow. */
   private final ExecutorService executor =
-      new ThreadPoolExecutor(0, THREADS_MAX, 1, TimeUnit.MINUTES, new SynchronousQueue<>(),
+      new ThreadPoolExecutor(
+          0,
+          THREADS_MAX,
+          1,
+          TimeUnit.MINUTES,
+          new SynchronousQueue<>(),
           Thread.ofPlatform().daemon().name("http-", 1).factory(),
           (request, _) -> Thread.startVirtualThread(request));
 
@@ -90,7 +95,8 @@ public final class Console implements AutoCloseable {
       }
       switch (exchange.getRequestURI().getPath()) {
         case "/health" -> health(exchange);
-        case "/health/live" -> respond(exchange, 200, "application/json", "{\"status\":\"live\"}\n".getBytes(UTF_8));
+        case "/health/live" ->
+            respond(exchange, 200, "application/json", "{\"status\":\"live\"}\n".getBytes(UTF_8));
         case "/metrics" ->
             respond(exchange, 200, "text/plain; version=0.0.4; charset=utf-8", metrics.text());
         case "/" -> page(exchange);
@@ -109,7 +115,10 @@ public final class Console implements AutoCloseable {
           "{\"status\":\"%s\",\"reason\":\"%s\"}\n"
               .formatted(
                   running == null ? "waiting for initialisation" : "unavailable",
-                  escaped(reason == null ? "the node is starting, or the cluster is not initialised" : reason));
+                  escaped(
+                      reason == null
+                          ? "the node is starting, or the cluster is not initialised"
+                          : reason));
       respond(exchange, 503, "application/json", body.getBytes(UTF_8));
       return;
     }

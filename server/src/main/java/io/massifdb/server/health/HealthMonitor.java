@@ -102,7 +102,8 @@ public final class HealthMonitor implements AutoCloseable {
     }
     long now = clock.monotonicNanos();
     if (!closed && (ready || now - startedNanos > START_GRACE.toNanos())) {
-      unavailable.update(probeFailure().map(it -> "this node cannot serve SQL: " + it).orElse(null), now);
+      unavailable.update(
+          probeFailure().map(it -> "this node cannot serve SQL: " + it).orElse(null), now);
     }
   }
 

@@ -39,8 +39,11 @@ final class Peers {
     this.transport = transport;
   }
 
-  /** Takes the answers to the last pings, sends the next ones and returns the nodes that are down. */
-  SortedSet<NodeId> check(List<NodeDescriptor> members, Map<NodeId, NodeStanding> standings, long now) {
+  /**
+   * Takes the answers to the last pings, sends the next ones and returns the nodes that are down.
+   */
+  SortedSet<NodeId> check(
+      List<NodeDescriptor> members, Map<NodeId, NodeStanding> standings, long now) {
     SortedSet<NodeId> down = new TreeSet<>();
     for (NodeDescriptor member : members) {
       NodeId id = member.id();

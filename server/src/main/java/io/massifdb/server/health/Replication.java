@@ -10,7 +10,8 @@ import java.util.SortedSet;
 /** Logs when ranges of this node have voters on nodes that are down. It wakes no range. */
 final class Replication {
   private final Episode underReplicated =
-      new Episode("all ranges of this node have all their replicas on live nodes again", Duration.ZERO);
+      new Episode(
+          "all ranges of this node have all their replicas on live nodes again", Duration.ZERO);
   private final Episode quorumLost =
       new Episode("all ranges of this node have a quorum again", Duration.ZERO);
 
@@ -19,7 +20,10 @@ final class Replication {
     int lost = 0;
     for (RangeDescriptor range : ranges) {
       List<NodeId> voters =
-          range.replicas().stream().filter(it -> !it.learner()).map(ReplicaDescriptor::node).toList();
+          range.replicas().stream()
+              .filter(it -> !it.learner())
+              .map(ReplicaDescriptor::node)
+              .toList();
       long live = voters.stream().filter(node -> !down.contains(node)).count();
       reduced += live < voters.size() ? 1 : 0;
       lost += live <= voters.size() / 2 ? 1 : 0;

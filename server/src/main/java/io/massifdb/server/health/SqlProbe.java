@@ -31,7 +31,10 @@ public record SqlProbe(KvSender sender, TimestampSource timestamps) {
     if (answer instanceof Answer.Value) {
       return null;
     }
-    return "no quorum for " + name + ": " + (answer instanceof Answer.Refused it ? it.message() : answer);
+    return "no quorum for "
+        + name
+        + ": "
+        + (answer instanceof Answer.Refused it ? it.message() : answer);
   }
 
   private @Nullable String draw() {

@@ -246,7 +246,15 @@ public final class Node implements ClusterService, AutoCloseable {
     this.statistics =
         new StatisticsCollection(services.statistics(), services.sampler(), catalog, seams.clock());
     this.indexJobs = new IndexJobs(services, localRanges);
-    this.health = new HealthMonitor(seams.clock(), transport, store, new SqlProbe(sender, oracle), addresses, registry::standings, admission::load);
+    this.health =
+        new HealthMonitor(
+            seams.clock(),
+            transport,
+            store,
+            new SqlProbe(sender, oracle),
+            addresses,
+            registry::standings,
+            admission::load);
     Supplier<@Nullable NodeId> systemLeader =
         () -> store.leaderOf(RangeId.SYSTEM).orElseGet(this::systemLeaderElsewhere);
     AdmissionMetrics.register(metrics, admission);
