@@ -1,10 +1,7 @@
 package io.massifdb.execution;
 
 import io.massifdb.expression.Batch;
-import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.PhysicalPlan.Delete;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// DELETE. A row that the input names several times (DELETE ... USING) is removed once.
@@ -19,21 +16,18 @@ final class DeleteOperator extends WritingOperator {
   }
 
   @Override
-  void write(RowStore rows) {
-    Batch batch = rows.batch();
-    Set<Key> seen = new TreeSet<>();
-    int[] selection = new int[batch.size()];
-    int count = 0;
+  void write(RowSpool rows) {
+    new TargetRows(table, context).forEach(rows, this::delete);
+  }
+
+  private void delete(Batch batch) {
     RowWrites old = new RowWrites(batch);
     for (int i = 0; i < batch.size(); i++) {
       @Nullable Object[] row = old.row(i, 0, table.columns().size());
-      if (seen.add(table.primary().key(row))) {
-        selection[count++] = batch.row(i);
-        writer.delete(row);
-        references.removed(row, null);
-      }
+      writer.delete(row);
+      references.removed(row, null);
     }
-    count(count);
-    returnRows(batch.select(selection, count));
+    count(batch.size());
+    returnRows(batch);
   }
 }

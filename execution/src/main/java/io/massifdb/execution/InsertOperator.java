@@ -4,6 +4,7 @@ import io.massifdb.expression.Batch;
 import io.massifdb.expression.LongVector;
 import io.massifdb.expression.Vector;
 import io.massifdb.planner.layout.TableColumn;
+import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import org.jspecify.annotations.Nullable;
 
@@ -28,24 +29,41 @@ final class InsertOperator extends WritingOperator {
   }
 
   @Override
-  void write(RowStore rows) {
-    Batch batch = newRows(rows);
-    constraints.test(batch);
-    if (plan.conflict() != null) {
-      write(batch, new ConflictResolver(plan, plan.conflict(), update, references, context));
+  void write(RowSpool rows) {
+    Conflict conflict = plan.conflict();
+    ConflictResolver resolver =
+        conflict == null ? null : new ConflictResolver(plan, conflict, update, references, context);
+    if (!rows.isOnDisk() || !references.hasChecks()) {
+      rows.forEach(batch -> references.check(write(batch, resolver)));
       return;
     }
-    RowWrites written = new RowWrites(batch);
-    for (int i = 0; i < batch.size(); i++) {
-      writer.insert(written.row(i));
+    // A row may refer to one that comes later.
+    try (RowSpool written = new RowSpool(tableTypes(), context)) {
+      rows.forEach(batch -> written.append(write(batch, resolver)));
+      written.forEach(references::check);
     }
-    writer.flush();
-    references.check(batch);
-    count(batch.size());
-    returnRows(batch);
   }
 
-  private void write(Batch batch, ConflictResolver resolver) {
+  /// Returns the rows that were written, if RETURNING or a foreign key needs them.
+  private Batch write(Batch input, @Nullable ConflictResolver resolver) {
+    Batch batch = newRows(input);
+    constraints.test(batch);
+    Batch written = resolver == null ? insert(batch) : resolve(batch, resolver);
+    returnRows(written);
+    return written;
+  }
+
+  private Batch insert(Batch batch) {
+    RowWrites rows = new RowWrites(batch);
+    for (int i = 0; i < batch.size(); i++) {
+      writer.insert(rows.row(i));
+    }
+    writer.flush();
+    count(batch.size());
+    return batch;
+  }
+
+  private Batch resolve(Batch batch, ConflictResolver resolver) {
     RowWrites rows = new RowWrites(batch);
     BatchBuilder results = new BatchBuilder(tableTypes());
     for (int i = 0; i < batch.size(); i++) {
@@ -57,15 +75,11 @@ final class InsertOperator extends WritingOperator {
         }
       }
     }
-    if (results.size() > 0) {
-      Batch written = results.take();
-      references.check(written);
-      returnRows(written);
-    }
+    return results.take();
   }
 
-  private Batch newRows(RowStore rows) {
-    Vector[] columns = row.evaluate(rows.batch(), context.evaluation());
+  private Batch newRows(Batch rows) {
+    Vector[] columns = row.evaluate(rows, context.evaluation());
     for (int ordinal : table.primary().keyOrdinals()) {
       TableColumn column = table.columns().get(ordinal);
       if (column.hidden()) {

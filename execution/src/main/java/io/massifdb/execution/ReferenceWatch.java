@@ -44,6 +44,10 @@ final class ReferenceWatch {
     return checks.isEmpty() && referenced.isEmpty();
   }
 
+  boolean hasChecks() {
+    return !checks.isEmpty();
+  }
+
   /// Notes what goes; keys with a NULL are nobody's reference.
   void removed(@Nullable Object[] before, @Nullable Object @Nullable [] after) {
     for (ReferencedKey key : referenced) {

@@ -1,11 +1,11 @@
 package io.massifdb.execution;
 
 import io.massifdb.expression.Batch;
+import io.massifdb.expression.SqlType;
 import io.massifdb.expression.Vector;
-import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.PhysicalPlan.Update;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// UPDATE. A row that the input names several times (UPDATE ... FROM) is changed once.
@@ -26,44 +26,57 @@ final class UpdateOperator extends WritingOperator {
   }
 
   @Override
-  void write(RowStore rows) {
-    Batch old = firstOfEach(rows.batch());
-    if (old.size() == 0) {
+  void write(RowSpool rows) {
+    TargetRows targets = new TargetRows(table, context);
+    if (!rows.isOnDisk()) {
+      targets.forEach(
+          rows,
+          old -> {
+            if (old.size() > 0) {
+              Batch pairs = removeOld(old);
+              addNew(pairs);
+              references.check(pairs);
+            }
+          });
       return;
     }
+    // All old keys go before a new one comes, and references are checked after the last write.
+    List<SqlType> types = new ArrayList<>(tableTypes());
+    types.addAll(rows.types());
+    try (RowSpool pairs = new RowSpool(types, context)) {
+      targets.forEach(rows, old -> pairs.append(removeOld(old)));
+      pairs.forEach(this::addNew);
+      if (references.hasChecks()) {
+        pairs.forEach(references::check);
+      }
+    }
+  }
+
+  /// Returns each new table row followed by its input row.
+  private Batch removeOld(Batch old) {
     Vector[] values = row.evaluate(old, context.evaluation());
     Batch changed = generated.fill(new Batch(old.rowCount(), values, old.selection(), old.size()));
     constraints.test(changed);
     RowWrites oldRows = new RowWrites(old);
     RowWrites newRows = new RowWrites(changed);
-    int width = table.columns().size();
     for (int i = 0; i < old.size(); i++) {
-      writer.removeOld(oldRows.row(i, 0, width), newRows.row(i));
+      writer.removeOld(oldRows.row(i, 0, table.columns().size()), newRows.row(i));
     }
-    for (int i = 0; i < old.size(); i++) {
-      writer.addNew(oldRows.row(i, 0, width), newRows.row(i));
-      references.removed(oldRows.row(i, 0, width), newRows.row(i));
-    }
-    writer.flush();
-    references.check(changed);
-    count(old.size());
-    if (returnsRows()) {
-      returnRows(beside(changed, old));
-    }
+    return beside(changed, old);
   }
 
-  private Batch firstOfEach(Batch batch) {
-    Set<Key> seen = new TreeSet<>();
-    int[] selection = new int[batch.size()];
-    int count = 0;
-    RowWrites rows = new RowWrites(batch);
-    for (int i = 0; i < batch.size(); i++) {
-      @Nullable Object[] old = rows.row(i, 0, table.columns().size());
-      if (seen.add(table.primary().key(old))) {
-        selection[count++] = batch.row(i);
-      }
+  private void addNew(Batch pairs) {
+    RowWrites rows = new RowWrites(pairs);
+    int width = table.columns().size();
+    for (int i = 0; i < pairs.size(); i++) {
+      @Nullable Object[] newRow = rows.row(i, 0, width);
+      @Nullable Object[] oldRow = rows.row(i, width, 2 * width);
+      writer.addNew(oldRow, newRow);
+      references.removed(oldRow, newRow);
     }
-    return batch.select(selection, count);
+    writer.flush();
+    count(pairs.size());
+    returnRows(pairs);
   }
 
   private static Batch beside(Batch left, Batch right) {

@@ -7,21 +7,21 @@ import io.massifdb.expression.Vector;
 import io.massifdb.planner.layout.TableColumn;
 import io.massifdb.planner.layout.TableLayout;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// What INSERT, UPDATE and DELETE share: all work is done at the first call of `next`, then the
 /// rows of RETURNING are delivered. The input is read to its end before the first write, so that a
-/// statement never meets its own rows.
+/// statement never meets its own rows. Input and results go to disk when they are large.
 abstract class WritingOperator implements MutationOperator {
   final TableLayout table;
   final ExecutionContext context;
   private final Operator input;
   private final List<SqlType> inputTypes;
   private final @Nullable List<Expression> returning;
-  private @Nullable RowStore inputRows;
-  private @Nullable RowStore results;
+  private @Nullable Supplier<@Nullable Batch> unreadResults;
+  private @Nullable RowSpool results;
   private boolean done;
-  private int nextResult;
   private long affected;
 
   WritingOperator(
@@ -38,7 +38,7 @@ abstract class WritingOperator implements MutationOperator {
   }
 
   /// Writes what the input rows ask for.
-  abstract void write(RowStore rows);
+  abstract void write(RowSpool rows);
 
   final void count(long rows) {
     affected += rows;
@@ -47,7 +47,7 @@ abstract class WritingOperator implements MutationOperator {
   /// Adds the RETURNING row of each living row; the batch is what RETURNING's expressions see.
   final void returnRows(Batch batch) {
     List<Expression> expressions = returning;
-    RowStore store = results;
+    RowSpool store = results;
     if (expressions == null || store == null || batch.size() == 0) {
       return;
     }
@@ -66,10 +66,10 @@ abstract class WritingOperator implements MutationOperator {
   @Override
   public void open() {
     done = false;
-    nextResult = 0;
+    unreadResults = null;
     affected = 0;
     if (returning != null) {
-      results = new RowStore(returning.stream().map(Expression::type).toList(), context.memory());
+      results = new RowSpool(returning.stream().map(Expression::type).toList(), context);
     }
   }
 
@@ -77,17 +77,13 @@ abstract class WritingOperator implements MutationOperator {
   public @Nullable Batch next() {
     if (!done) {
       done = true;
-      RowStore rows = RowStore.drain(input, inputTypes, context);
-      inputRows = rows;
-      write(rows);
+      try (RowSpool rows = new RowSpool(inputTypes, context)) {
+        rows.drain(input);
+        write(rows);
+      }
+      unreadResults = results == null ? null : results.reader();
     }
-    RowStore store = results;
-    if (store == null || nextResult >= store.size()) {
-      return null;
-    }
-    Batch batch = store.slice(null, nextResult, store.size());
-    nextResult += batch.size();
-    return batch;
+    return unreadResults == null ? null : unreadResults.get();
   }
 
   @Override
@@ -98,10 +94,7 @@ abstract class WritingOperator implements MutationOperator {
   @Override
   public void close() {
     input.close();
-    if (inputRows != null) {
-      inputRows.close();
-      inputRows = null;
-    }
+    unreadResults = null;
     if (results != null) {
       results.close();
       results = null;

@@ -19,6 +19,8 @@ public record Focus(Set<Fault> faults, Set<TinyLimit> limits, boolean slowClient
     RECORD_TIMEOUT,
     TIMESTAMP_CACHE,
     TRANSACTIONS,
+    /** A few rows fill the write buffer, and a store treats them as a large transaction. */
+    WRITE_BUFFER,
     VERSIONS,
     LOG_FILES,
     LOGS,

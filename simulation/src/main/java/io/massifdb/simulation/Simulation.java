@@ -1,6 +1,7 @@
 package io.massifdb.simulation;
 
 import io.massifdb.simulation.workload.InvariantViolation;
+import io.massifdb.simulation.workload.WorkloadKind;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
@@ -49,9 +50,11 @@ public final class Simulation {
         settings.skipped().contains(SimulationSettings.BACKGROUND)
             ? drawn.withoutBackground()
             : drawn;
-    cluster =
-        new SimulatedCluster(
-            timeline, random.split("cluster"), plan, settings.bug(), settings.focus());
+    Focus focus =
+        settings.workload() == WorkloadKind.LARGE
+            ? settings.focus().with(Focus.TinyLimit.WRITE_BUFFER)
+            : settings.focus();
+    cluster = new SimulatedCluster(timeline, random.split("cluster"), plan, settings.bug(), focus);
     scheduler = new SimulatedScheduler(timeline, "world");
     VirtualClock clock = new VirtualClock(timeline, scheduler);
     crew =

@@ -55,8 +55,12 @@ final class TinyLimits {
                       .withBudgets(settings.transactions().requestBudget(), FATE_SOUGHT));
     }
     SeededRandom intents = random.split("intents");
-    if (intents.chance(0.5) || wanted.contains(TinyLimit.TRANSACTIONS)) {
+    if (intents.chance(0.5) || wanted.contains(TinyLimit.WRITE_BUFFER)) {
       settings = settings.withMvcc(settings.mvcc().withIntents(intents(intents)));
+    }
+    if (wanted.contains(TinyLimit.WRITE_BUFFER)) {
+      long bytes = 300L + intents.nextInt(2_000);
+      settings = settings.withTransactions(settings.transactions().withBuffer(bytes));
     }
     if (random.chance(0.7)) {
       settings = settings.withRows(rows(random));

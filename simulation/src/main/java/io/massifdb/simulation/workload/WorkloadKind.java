@@ -31,7 +31,9 @@ public enum WorkloadKind {
   /** Jobs that workers take with SKIP LOCKED. */
   QUEUE,
   /** Rows that refer to others, which change and go. */
-  REFERENCES;
+  REFERENCES,
+  /** Transactions that outgrow the write buffer, with savepoints, rollbacks and readers. */
+  LARGE;
 
   /** A workload with the details drawn. */
   public Workload draw(SeededRandom random) {
@@ -55,6 +57,7 @@ public enum WorkloadKind {
       case MONOTONIC -> new CounterWorkload(isolation, random);
       case QUEUE -> new QueueWorkload(isolation);
       case REFERENCES -> new ReferenceWorkload(isolation);
+      case LARGE -> new LargeTransactionWorkload(random);
       case SETS -> new SetWorkload(SetWorkload.Changes.NONE);
       case DDL -> new SetWorkload(SetWorkload.Changes.INDEXES);
       case DDL_COLUMNS -> new SetWorkload(SetWorkload.Changes.COLUMNS);

@@ -1,0 +1,98 @@
+package io.massifdb.execution;
+
+import io.massifdb.expression.Batch;
+import io.massifdb.kvapi.Key;
+import io.massifdb.planner.layout.TableLayout;
+import io.massifdb.planner.plan.SortKey;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The rows that an UPDATE or DELETE changes. A join may name a table row several times; the first
+/// input row for it counts. Each input row starts with the table row.
+final class TargetRows {
+  private final TableLayout table;
+  private final ExecutionContext context;
+  private final RowOrder byKey;
+
+  TargetRows(TableLayout table, ExecutionContext context) {
+    this.table = table;
+    this.context = context;
+    byKey =
+        new RowOrder(
+            table.primary().keyOrdinals().stream()
+                .map(ordinal -> new SortKey(ordinal, false, false))
+                .toList());
+  }
+
+  /// Rows in memory come as one batch in their order. Rows on disk come in the order of the key.
+  void forEach(RowSpool input, Consumer<Batch> action) {
+    if (!input.isOnDisk()) {
+      input.forEach(batch -> action.accept(firstOfEach(batch)));
+    } else if (isStrictlyAscending(input)) {
+      input.forEach(action);
+    } else {
+      forEachSorted(input, action);
+    }
+  }
+
+  private Batch firstOfEach(Batch batch) {
+    Set<Key> seen = new HashSet<>();
+    int[] selection = new int[batch.size()];
+    int count = 0;
+    RowWrites rows = new RowWrites(batch);
+    for (int i = 0; i < batch.size(); i++) {
+      if (seen.add(table.primary().key(rows.row(i, 0, table.columns().size())))) {
+        selection[count++] = batch.row(i);
+      }
+    }
+    return batch.select(selection, count);
+  }
+
+  private boolean isStrictlyAscending(RowSpool input) {
+    Supplier<@Nullable Batch> rows = input.reader();
+    Batch before = null;
+    for (Batch batch = rows.get(); batch != null; batch = rows.get()) {
+      context.evaluation().checkCancelled();
+      if (risingRows(before, batch).size() < batch.size()) {
+        return false;
+      }
+      before = batch.size() == 0 ? before : batch;
+    }
+    return true;
+  }
+
+  private void forEachSorted(RowSpool input, Consumer<Batch> action) {
+    try (ExternalSort sort = new ExternalSort(input.types(), byKey, context)) {
+      input.forEach(sort::add);
+      sort.finish();
+      Batch before = null;
+      for (Batch batch = sort.next(); batch != null; batch = sort.next()) {
+        context.evaluation().checkCancelled();
+        action.accept(risingRows(before, batch));
+        before = batch;
+      }
+    }
+  }
+
+  /// The rows whose key is above that of the row before them.
+  private Batch risingRows(@Nullable Batch before, Batch batch) {
+    int[] selection = new int[batch.size()];
+    int count = 0;
+    for (int i = 0; i < batch.size(); i++) {
+      Batch previous = i == 0 ? before : batch;
+      if (previous == null
+          || byKey.compare(
+                  previous.columns(),
+                  previous.row(i == 0 ? previous.size() - 1 : i - 1),
+                  batch.columns(),
+                  batch.row(i))
+              < 0) {
+        selection[count++] = batch.row(i);
+      }
+    }
+    return batch.select(selection, count);
+  }
+}
