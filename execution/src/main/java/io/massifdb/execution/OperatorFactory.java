@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ final class OperatorFactory {
   private final ExecutionContext context;
   private final ScopedEvaluation evaluation;
   private final Map<String, RecursionOperator.WorkingRows> recursions = new TreeMap<>();
+  private final Map<Integer, CteRows> ctes = new TreeMap<>();
 
   private final IdentityHashMap<PhysicalPlan, Operator> given = new IdentityHashMap<>(1);
 
@@ -115,6 +117,8 @@ final class OperatorFactory {
       case SetOperation operation -> setOperation(operation);
       case Recursion recursion -> recursion(recursion);
       case WithSteps steps -> steps(steps);
+      case PhysicalPlan.WithCtes with -> withCtes(with);
+      case PhysicalPlan.CteScan scan -> Objects.requireNonNull(ctes.get(scan.id())).reader();
       case StoredScan scan -> new WorkingTableOperator(working(stored(scan.name())));
       case WorkingTable working -> new WorkingTableOperator(working(working.name()));
       case Insert insert ->
@@ -176,6 +180,15 @@ final class OperatorFactory {
     Operator step = create(plan.right());
     recursions.put(plan.name(), around);
     return new RecursionOperator(plan, seed, step, own, context);
+  }
+
+  private Operator withCtes(PhysicalPlan.WithCtes plan) {
+    List<CteRows> own = new ArrayList<>();
+    for (PhysicalPlan.Cte cte : plan.ctes()) {
+      own.add(new CteRows(create(cte.plan()), cte.plan().types(), context));
+      ctes.put(cte.id(), own.getLast());
+    }
+    return new WithCtesOperator(own, create(plan.body()));
   }
 
   private Operator steps(WithSteps plan) {

@@ -27,20 +27,14 @@ final class Compiler {
   /// Longer lists are hashed.
   private static final int KERNELS_MAX = 16;
 
-  /// Of the CASE whose conditions are compiled.
-  private final @Nullable Call caseOperand;
-
-  Compiler(@Nullable Call caseOperand) {
-    this.caseOperand = caseOperand;
-  }
-
   CompiledExpression compile(Expression expression) {
     return switch (expression) {
       case Column column -> new Leaves.ColumnNode(column);
       case Constant constant -> new Leaves.ConstantNode(constant);
       case Parameter parameter -> new Leaves.ParameterNode(parameter);
       case Correlation correlation -> new Leaves.CorrelationNode(correlation);
-      case Call call when call.equals(caseOperand) -> CaseOperand.value(call.type());
+      case Expression.Let let -> new LetNode(all(let.values()), compile(let.body()));
+      case Expression.Bound bound -> LetNode.bound(bound);
       case Call call -> OnceNode.wrap(call, compileCall(call));
       case And and -> new LogicNodes.Junction(all(and.operands()), false);
       case Or or -> new LogicNodes.Junction(all(or.operands()), true);
@@ -111,19 +105,13 @@ final class Compiler {
     List<When> branches = caseWhen.branches();
     CompiledExpression[] conditions = new CompiledExpression[branches.size()];
     CompiledExpression[] results = new CompiledExpression[branches.size()];
-    Call operand = CaseOperand.in(branches.stream().map(When::condition).toList());
-    Compiler tests = new Compiler(operand);
     for (int i = 0; i < conditions.length; i++) {
-      conditions[i] = tests.compile(branches.get(i).condition());
+      conditions[i] = compile(branches.get(i).condition());
       results[i] = compile(branches.get(i).result());
     }
     Expression otherwise = caseWhen.otherwise();
     @Nullable CompiledExpression last = otherwise == null ? null : compile(otherwise);
-    CompiledExpression choice =
-        new ChoiceNodes.CaseNode(conditions, results, last, caseWhen.type());
-    return operand == null
-        ? choice
-        : new CaseOperand(compile(operand.arguments().getFirst()), choice);
+    return new ChoiceNodes.CaseNode(conditions, results, last, caseWhen.type());
   }
 
   private CompiledExpression compileCast(Cast cast) {

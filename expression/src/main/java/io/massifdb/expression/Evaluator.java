@@ -6,7 +6,7 @@ public final class Evaluator {
   private Evaluator() {}
 
   public static CompiledExpression compile(Expression expression) {
-    return new Compiler(null).compile(expression);
+    return new Compiler().compile(expression);
   }
 
   /// The value of an expression without columns, for constant folding and DEFAULTs.

@@ -143,10 +143,30 @@ public sealed interface Expression {
     }
   }
 
+  /// Computes values once for a row; the body reads them as [Bound]. The type is the body's.
+  record Let(List<Expression> values, Expression body) implements Expression {
+    public Let {
+      values = List.copyOf(values);
+    }
+
+    @Override
+    public SqlType type() {
+      return body.type();
+    }
+  }
+
+  /// A value of the innermost [Let] whose body this stands in.
+  record Bound(int index, SqlType type) implements Expression {}
+
   /// The direct operands, in order.
   default List<Expression> children() {
     return switch (this) {
-      case Column _, Constant _, Parameter _, Correlation _ -> List.of();
+      case Column _, Constant _, Parameter _, Correlation _, Bound _ -> List.of();
+      case Let let -> {
+        List<Expression> all = new ArrayList<>(let.values());
+        all.add(let.body());
+        yield List.copyOf(all);
+      }
       case Call call -> call.arguments();
       case And and -> and.operands();
       case Or or -> or.operands();

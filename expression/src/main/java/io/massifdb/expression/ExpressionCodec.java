@@ -135,6 +135,16 @@ public final class ExpressionCodec {
         DatumCodec.writeType(out, row.type());
         writeAll(out, row.fields());
       }
+      case Expression.Let let -> {
+        out.writeByte(19);
+        writeAll(out, let.values());
+        write(out, let.body());
+      }
+      case Expression.Bound bound -> {
+        out.writeByte(20);
+        out.writeVarint(bound.index());
+        DatumCodec.writeType(out, bound.type());
+      }
     }
   }
 
@@ -223,6 +233,8 @@ public final class ExpressionCodec {
         SqlType type = DatumCodec.readType(in);
         yield new RowConstructor(readAll(in), type);
       }
+      case 19 -> new Expression.Let(readAll(in), read(in));
+      case 20 -> new Expression.Bound(in.readCount(), DatumCodec.readType(in));
       default -> throw ByteReader.corrupted();
     };
   }

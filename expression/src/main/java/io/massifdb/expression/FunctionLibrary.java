@@ -35,7 +35,7 @@ public final class FunctionLibrary {
     OverlapsFunctions.register(registry);
     PostgresHash.register(registry);
     Shards.register(registry);
-    CaseOperand.register(registry);
+    RetiredFunctions.register(registry);
     SessionFunctions.register(registry);
     AdvisoryFunctions.register(registry);
     LargeObjectFunctions.register(registry);

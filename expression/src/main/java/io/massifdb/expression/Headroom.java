@@ -11,7 +11,7 @@ import java.util.List;
 /// one that fails.
 ///
 /// It goes by what has survived a collection, and has the garbage collected before it refuses.
-final class Headroom {
+public final class Headroom {
   /// Less than this is not worth a look.
   private static final int LARGE_BYTES = 256 << 10;
 
@@ -47,6 +47,15 @@ final class Headroom {
   static void requireNext(int count) {
     if (count % OBJECTS_PER_LOOK == OBJECTS_PER_LOOK - 1) {
       require(LARGE_BYTES + (long) Long.BYTES * count);
+    }
+  }
+
+  /// For each step of a computation that keeps small objects, such as parsing and planning.
+  ///
+  /// @param steps how many there were so far
+  public static void requireForStep(int steps) {
+    if ((steps + 1) % OBJECTS_PER_LOOK == 0) {
+      require(LARGE_BYTES);
     }
   }
 

@@ -16,7 +16,7 @@ final class OnceNode extends CompiledExpression {
 
   static boolean isSteady(Expression source) {
     return switch (source) {
-      case Expression.Column _ -> false;
+      case Expression.Column _, Expression.Bound _ -> false;
       case Expression.Call call when call.function().isVolatile() -> false;
       default -> {
         for (Expression child : source.children()) {

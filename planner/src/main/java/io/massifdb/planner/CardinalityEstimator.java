@@ -6,6 +6,7 @@ import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.KeyColumn;
 import io.massifdb.expression.ScanProgram.Source;
 import io.massifdb.expression.SqlType;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.layout.IndexLayout;
 import io.massifdb.planner.layout.TableLayout;
 import io.massifdb.planner.plan.ColumnSpan;
@@ -47,6 +48,7 @@ final class CardinalityEstimator {
   }
 
   double rows(PhysicalPlan plan) {
+    Work.checkpoint();
     return switch (plan) {
       case IndexScan scan -> limited(scanRows(scan), scan.limit());
       case PointGet get ->

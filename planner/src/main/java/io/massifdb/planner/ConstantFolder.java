@@ -38,6 +38,8 @@ final class ConstantFolder {
       case And and -> logic(and.operands(), true);
       case Or or -> logic(or.operands(), false);
       case CaseWhen _ -> node;
+      case Expression.Let let ->
+          ExpressionTree.areConstants(let.values()) ? fold(bound(let.body(), let.values())) : let;
       case Call call when isNullByArgument(call) -> new Constant(null, call.type());
       case Call call when call.function().isVolatile() || call.function().isStable() -> node;
       case Call call when call.function().isGatewayOnly() -> node;
@@ -47,6 +49,17 @@ final class ConstantFolder {
           node;
       case Call call -> DateBounds.simplified(evaluate(call));
       default -> evaluate(node);
+    };
+  }
+
+  /// The body of a `Let` with its values put in. A `Let` within has its own.
+  private static Expression bound(Expression body, List<Expression> values) {
+    return switch (body) {
+      case Expression.Bound bound -> values.get(bound.index());
+      case Expression.Let _ -> body;
+      default ->
+          ExpressionTree.withChildren(
+              body, body.children().stream().map(child -> bound(child, values)).toList());
     };
   }
 

@@ -4,8 +4,11 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Or;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// What can be drawn out of OR, so that joins find their equalities and tables their restrictions.
@@ -41,12 +44,11 @@ final class Disjunctions {
 
   private static void factor(Or or, List<Expression> all) {
     List<List<Expression>> branches = branches(or);
-    List<Expression> common =
-        branches.getFirst().stream()
-            .distinct()
-            .filter(part -> !ExpressionTree.isVolatile(part))
-            .filter(part -> branches.stream().allMatch(branch -> branch.contains(part)))
-            .toList();
+    Set<Expression> common = new LinkedHashSet<>(branches.getFirst());
+    for (int i = 1; i < branches.size() && !common.isEmpty(); i++) {
+      common.retainAll(new HashSet<>(branches.get(i)));
+    }
+    common.removeIf(ExpressionTree::isVolatile);
     if (common.isEmpty()) {
       all.add(or);
       return;

@@ -3,6 +3,7 @@ package io.massifdb.planner;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Call;
 import io.massifdb.expression.Expression.Column;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,6 +124,7 @@ final class JoinGraph {
 
   /// Estimated rows of the join of a set of relations, the same in whatever order.
   double rows(long relations) {
+    Work.checkpoint();
     double rows = 1;
     for (int i = 0; i < pieces.size(); i++) {
       if ((relations & (1L << i)) != 0) {

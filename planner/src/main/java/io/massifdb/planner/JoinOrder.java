@@ -7,6 +7,7 @@ import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -71,7 +72,7 @@ final class JoinOrder {
 
   private Piece join(Piece left, Piece right, List<Expression> open) {
     List<Expression> applicable = applicable(open, left, right);
-    open.removeAll(applicable);
+    open.removeAll(new HashSet<>(applicable));
     return builder.join(JoinKind.INNER, left, right, applicable);
   }
 

@@ -15,6 +15,7 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Apply;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -87,7 +88,7 @@ final class JoinTranslator {
       int end = offset + input.getRowType().getFieldCount();
       List<Expression> mine =
           all.stream().filter(conjunct -> JoinOrder.touchesOnly(conjunct, from, end)).toList();
-      open.removeAll(mine);
+      open.removeAll(new HashSet<>(mine));
       List<Expression> restrictions = new ArrayList<>(mine);
       restrictions.addAll(Disjunctions.implied(all, from, end));
       own.add(restrictions);
@@ -96,7 +97,7 @@ final class JoinTranslator {
     // What names no column decides for all rows at once.
     List<Expression> constant =
         open.stream().filter(conjunct -> !ExpressionTree.hasColumns(conjunct)).toList();
-    open.removeAll(constant);
+    open.removeAll(new HashSet<>(constant));
     if (constant.stream().anyMatch(RelTranslator::isNeverTrue)) {
       return RelTranslator.nothing(root);
     }

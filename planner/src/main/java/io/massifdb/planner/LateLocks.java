@@ -2,6 +2,7 @@ package io.massifdb.planner;
 
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.layout.TableLayout;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -65,6 +66,7 @@ final class LateLocks {
 
   /// @param shown for a column of the node that of the top node, or [Piece#ABSENT]
   private RelNode without(RelNode node, IntUnaryOperator shown) {
+    Work.checkpoint();
     if (node instanceof LockingScan scan) {
       return scan.isDeferred() ? scan : deferred(scan, shown);
     }

@@ -1,5 +1,6 @@
 package io.massifdb.planner;
 
+import io.massifdb.kvapi.admission.Work;
 import java.util.List;
 import org.apache.calcite.plan.Contexts;
 import org.apache.calcite.plan.RelOptRule;
@@ -60,7 +61,13 @@ final class LogicalRewrites {
   }
 
   private static RelNode run(HepProgram program, RelNode root) {
-    HepPlanner planner = new HepPlanner(program);
+    HepPlanner planner =
+        new HepPlanner(program) {
+          @Override
+          public void checkCancel() {
+            Work.checkpoint();
+          }
+        };
     planner.setRoot(root);
     return planner.findBestExp();
   }
@@ -101,6 +108,7 @@ final class LogicalRewrites {
     }
 
     private void visit(RelNode node) {
+      Work.checkpoint();
       node.accept(expressions);
       correlations |= !node.getVariablesSet().isEmpty();
       node.getInputs().forEach(this::visit);

@@ -1,5 +1,6 @@
 package io.massifdb.planner;
 
+import io.massifdb.kvapi.admission.Work;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +40,7 @@ final class Metadata {
   private Metadata() {}
 
   static RelMetadataQuery query() {
+    Work.checkpoint();
     return new RelMetadataQuery(Metadata::handler);
   }
 

@@ -9,6 +9,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TypeKind;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.plan.AggregateCall;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.OutputColumn;
@@ -16,8 +17,10 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.Recursion;
 import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
+import io.massifdb.sqlfrontend.validate.SharedScan;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -58,10 +61,17 @@ final class RelTranslator {
   private final CardinalityEstimator estimator;
   private final PartialAggregates phases;
   private final Exchanges exchanges;
+  private final boolean decorrelates;
+
+  /// The shared queries that were met, each behind those that it reads.
+  private final List<PhysicalPlan.Cte> ctes = new ArrayList<>();
+
+  private final Map<Integer, Piece> cteScans = new HashMap<>();
 
   RelTranslator(
       RexTranslator rex, Leaves leaves, CardinalityEstimator estimator, PlannerSettings settings) {
     this.rex = rex;
+    this.decorrelates = settings.allows(Technique.DECORRELATION);
     this.leaves = leaves;
     this.estimator = estimator;
     this.joins = new JoinTranslator(this, leaves, estimator, settings);
@@ -76,7 +86,24 @@ final class RelTranslator {
     List<Integer> all = all(node).subList(0, names.size());
     List<SqlType> types = types(node);
     types.replaceAll(type -> type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type);
-    return translate(node, new TreeSet<>(all), List.of()).exactly(all, names, types).plan();
+    PhysicalPlan plan =
+        translate(node, new TreeSet<>(all), List.of()).exactly(all, names, types).plan();
+    return ctes.isEmpty() ? plan : new PhysicalPlan.WithCtes(ctes, plan);
+  }
+
+  private Piece shared(SharedScan.Query query) {
+    Piece scan = cteScans.get(query.id());
+    if (scan == null) {
+      RelNode rows = LogicalRewrites.rewrite(query.rows(), decorrelates);
+      Piece whole = complete(rows, List.of(), query.rows().getRowType().getFieldNames());
+      ctes.add(new PhysicalPlan.Cte(query.id(), whole.plan()));
+      scan =
+          Piece.identity(
+              new PhysicalPlan.CteScan(whole.plan().columns(), query.id(), query.name()),
+              whole.rows());
+      cteScans.put(query.id(), scan);
+    }
+    return scan;
   }
 
   static List<SqlType> types(RelNode node) {
@@ -105,6 +132,7 @@ final class RelTranslator {
   /// @param conditions over the node's columns; the piece delivers only rows for which they are
   ///   true
   Piece translate(RelNode node, SortedSet<Integer> needed, List<Expression> conditions) {
+    Work.checkpoint();
     if (excludeAll(conditions)) {
       return nothing(node);
     }
@@ -127,6 +155,7 @@ final class RelTranslator {
               conditions);
       case org.apache.calcite.rel.core.Sort sort -> sort(sort, needed, conditions);
       case Values values -> filtered(values(values), conditions);
+      case SharedScan scan -> filtered(shared(scan.query()), conditions);
       case ConflictRow row -> filtered(row.piece(), conditions);
       case SetOp operation -> setOperation(operation, needed, conditions);
       case Correlate correlate -> joins.correlate(correlate, conditions);
@@ -275,9 +304,11 @@ final class RelTranslator {
   /// A key that is shown too is computed twice then, and has to come out the same.
   private static boolean maySortBelow(
       FirstRows first, SortedSet<Integer> needed, List<@Nullable Expression> projections) {
-    return first.columns().stream()
-        .noneMatch(column ->
-            needed.contains(column) && ExpressionTree.isVolatile(present(projections.get(column))));
+    return first.values().stream().noneMatch(key -> Inlining.bloats(key, projections))
+        && first.columns().stream()
+            .noneMatch(column ->
+                needed.contains(column)
+                    && ExpressionTree.isVolatile(present(projections.get(column))));
   }
 
   /// Window functions see all rows, so that no condition goes below them.
@@ -313,7 +344,7 @@ final class RelTranslator {
     return expression;
   }
 
-  /// The condition in terms of the input; null when it must stay above a volatile projection.
+  /// The condition in terms of the input; null when it must stay above the projection.
   private static @Nullable Expression below(
       Expression condition, List<@Nullable Expression> projections) {
     for (int column : ExpressionTree.columns(condition)) {
@@ -321,7 +352,7 @@ final class RelTranslator {
         return null;
       }
     }
-    return inlined(condition, projections);
+    return Inlining.bloats(condition, projections) ? null : inlined(condition, projections);
   }
 
   private static Expression inlined(Expression expression, List<@Nullable Expression> projections) {

@@ -23,7 +23,9 @@ import io.massifdb.expression.ResolvedFunction;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
+import io.massifdb.sqlfrontend.validate.LetCalls;
 import io.massifdb.sqlfrontend.validate.ResolvedOperator;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +60,7 @@ final class RexTranslator {
 
   /// @param inputTypes types of the columns that input references count
   Expression translate(RexNode node, List<SqlType> inputTypes) {
+    Work.checkpoint();
     return switch (node) {
       case RexInputRef ref -> new Column(ref.getIndex(), inputTypes.get(ref.getIndex()));
       case RexLiteral literal -> Literals.constant(literal);
@@ -84,6 +87,13 @@ final class RexTranslator {
     if (call.getOperator().equals(SyntaxNodes.IN_LIST)) {
       List<Expression> operands = operands(call, inputTypes);
       return new In(operands.getFirst(), operands.subList(1, operands.size()));
+    }
+    if (call.getOperator().equals(LetCalls.LET)) {
+      List<Expression> operands = operands(call, inputTypes);
+      return new Expression.Let(operands.subList(0, operands.size() - 1), operands.getLast());
+    }
+    if (call.getOperator() instanceof LetCalls.Bound bound) {
+      return new Expression.Bound(bound.index(), type(call));
     }
     if (call.getOperator() instanceof SyntaxNodes.QuantifiedOperator quantified) {
       return quantified(quantified, call, inputTypes);

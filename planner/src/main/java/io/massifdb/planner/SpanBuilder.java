@@ -2,6 +2,7 @@ package io.massifdb.planner;
 
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Or;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.SpanTemplate;
 import java.util.ArrayList;
@@ -88,6 +89,7 @@ final class SpanBuilder {
   }
 
   private static Branch branch(List<Integer> keyColumns, List<ColumnFact> facts) {
+    Work.checkpoint();
     List<ColumnSpan> spans = new ArrayList<>();
     Set<Expression> used = new LinkedHashSet<>();
     long combinations = 1;

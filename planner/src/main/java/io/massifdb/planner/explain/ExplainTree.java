@@ -116,6 +116,8 @@ final class ExplainTree {
           capitalized(operation.kind().name()) + (operation.all() ? " All" : "");
       case Recursion _ -> "Recursive Union";
       case WithSteps _ -> "Steps";
+      case PhysicalPlan.WithCtes _ -> "Materialized CTEs";
+      case PhysicalPlan.CteScan scan -> "CTE Scan on " + scan.name();
       case StoredScan stored -> "Stored Rows Scan on " + stored.name();
       case WorkingTable working -> "Working Table Scan on " + working.name();
       case Insert insert -> "Insert on " + insert.table().name();

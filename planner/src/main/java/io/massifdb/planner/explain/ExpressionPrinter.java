@@ -71,6 +71,9 @@ final class ExpressionPrinter {
               + print(quantified.array())
               + "))";
       case ArrayConstructor array -> "ARRAY[" + join(array.elements(), ", ") + "]";
+      case Expression.Let let ->
+          "(WITH " + join(let.values(), ", ") + " COMPUTE " + print(let.body()) + ")";
+      case Expression.Bound bound -> "value" + (bound.index() + 1);
       case RowConstructor row -> "ROW(" + join(row.fields(), ", ") + ")";
     };
   }

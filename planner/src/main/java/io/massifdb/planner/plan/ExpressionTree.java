@@ -22,6 +22,7 @@ import io.massifdb.expression.Expression.RowConstructor;
 import io.massifdb.expression.Expression.When;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TypeKind;
+import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -38,7 +39,9 @@ public final class ExpressionTree {
   /// The same expression with other operands, in the order of [Expression#children].
   public static Expression withChildren(Expression expression, List<Expression> children) {
     return switch (expression) {
-      case Column _, Constant _, Parameter _, Correlation _ -> expression;
+      case Column _, Constant _, Parameter _, Correlation _, Expression.Bound _ -> expression;
+      case Expression.Let _ ->
+          new Expression.Let(children.subList(0, children.size() - 1), children.getLast());
       case Call call -> new Call(call.function(), children, call.type());
       case And _ -> new And(children);
       case Or _ -> new Or(children);
@@ -69,6 +72,7 @@ public final class ExpressionTree {
   /// Replaces nodes from the leaves upwards; what does not change stays the same object.
   @SuppressWarnings("ReferenceEquality")
   public static Expression transform(Expression expression, UnaryOperator<Expression> change) {
+    Work.checkpoint();
     List<Expression> children = expression.children();
     if (children.isEmpty()) {
       return change.apply(expression);
@@ -103,6 +107,7 @@ public final class ExpressionTree {
   }
 
   public static boolean any(Expression expression, Predicate<Expression> test) {
+    Work.checkpoint();
     if (test.test(expression)) {
       return true;
     }
@@ -114,8 +119,26 @@ public final class ExpressionTree {
     return false;
   }
 
+  /// Whether it depends on the row: by a column, or by a value of a `Let` around it.
   public static boolean hasColumns(Expression expression) {
-    return any(expression, node -> node instanceof Column);
+    if (expression instanceof Expression.Let) {
+      return any(expression, node -> node instanceof Column);
+    }
+    for (Expression child : expression.children()) {
+      if (hasColumns(child)) {
+        return true;
+      }
+    }
+    return expression instanceof Column || expression instanceof Expression.Bound;
+  }
+
+  /// The number of nodes.
+  public static int size(Expression expression) {
+    int size = 1;
+    for (Expression child : expression.children()) {
+      size += size(child);
+    }
+    return size;
   }
 
   public static boolean isVolatile(Expression expression) {

@@ -587,6 +587,36 @@ public sealed interface PhysicalPlan {
     }
   }
 
+  /// CTEs and views that are computed once, when the first [CteScan] asks for rows, and the body,
+  /// which reads them. A query may read those before it.
+  record WithCtes(List<Cte> ctes, PhysicalPlan body) implements PhysicalPlan {
+    public WithCtes {
+      ctes = List.copyOf(ctes);
+    }
+
+    @Override
+    public List<OutputColumn> columns() {
+      return body.columns();
+    }
+
+    @Override
+    public List<PhysicalPlan> children() {
+      List<PhysicalPlan> all = new ArrayList<>(ctes.stream().map(Cte::plan).toList());
+      all.add(body);
+      return all;
+    }
+  }
+
+  /// A query of [WithCtes].
+  record Cte(int id, PhysicalPlan plan) {}
+
+  /// The rows of a [Cte].
+  record CteScan(List<OutputColumn> columns, int id, String name) implements Leaf {
+    public CteScan {
+      columns = List.copyOf(columns);
+    }
+  }
+
   // ---- shapes
 
   /// A node without input.

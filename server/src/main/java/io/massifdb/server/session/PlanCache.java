@@ -134,9 +134,18 @@ public final class PlanCache {
               && !readsPartialIndex(planned.plan())
               && agree(key.parameterTypes(), shaped.parameterTypes());
       return same ? new Shape.Known(shaped) : new Shape.Unfit();
-    } catch (SqlException _) {
+    } catch (SqlException e) {
+      if (isPassing(e)) {
+        throw e;
+      }
       return new Shape.Unfit();
     }
+  }
+
+  /** A cancel, a shutdown or a lack of resources says nothing about the shape. */
+  private static boolean isPassing(SqlException error) {
+    String code = error.state().code();
+    return code.startsWith("57") || code.startsWith("53") || code.startsWith("25");
   }
 
   /** Then the constants of the text imply the index's predicate; others may not. */

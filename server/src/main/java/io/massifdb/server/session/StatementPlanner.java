@@ -2,8 +2,11 @@ package io.massifdb.server.session;
 
 import io.massifdb.execution.PointWrite;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.Limits;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.UserCasts;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.Planner;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Statistics;
@@ -68,8 +71,21 @@ public final class StatementPlanner {
     CatalogSnapshot asked = catalog.noting(dependencies);
     ValidationContext context =
         new ValidationContext(asked, databaseId, searchPath, systemTables, parameterTypes);
-    return casts(asked, databaseId)
-        .during(() -> plan(parsed, context, dependencies, new Planner(settings)));
+    try {
+      return casts(asked, databaseId)
+          .during(() -> plan(parsed, context, dependencies, new Planner(settings)));
+    } catch (RuntimeException | AssertionError e) {
+      // Calcite wraps what is thrown below its rules, convertlets and metadata handlers.
+      for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+        if (cause instanceof SqlException error) {
+          throw error;
+        }
+        if (cause instanceof VirtualMachineError error) {
+          throw error;
+        }
+      }
+      throw e;
+    }
   }
 
   private PlannedStatement plan(
@@ -80,7 +96,10 @@ public final class StatementPlanner {
     BoundStatement bound = Binder.bind(parsed.statement(), planner.binding(context));
     List<Access> accesses = context.accesses();
     PhysicalPlan plan = planner.plan(bound, context.catalog(), statistics);
+    // Constant folding swallows errors, a cancel too: such a plan must not reach the cache.
+    Work.checkpoint();
     List<Column> columns = columns(bound, plan, context.catalog());
+    Limits.requireResultColumns(columns.size());
     return new PlannedStatement(
         plan,
         columns,

@@ -75,8 +75,9 @@ public final class ColumnNames {
     if (node instanceof SqlIdentifier identifier) {
       return identifier.isStar() ? null : new Name(identifier.names.getLast(), true);
     }
-    if (node instanceof SqlCase choice) {
-      Name otherwise = choice.getElseOperand() == null ? null : name(choice.getElseOperand());
+    if (node instanceof SqlCase || SharedOperands.isCase(node)) {
+      SqlNode last = ((SqlCall) node).getOperandList().getLast();
+      Name otherwise = last == null ? null : name(last);
       return otherwise != null && otherwise.strong() ? otherwise : new Name("case", false);
     }
     if (node instanceof SqlSelect || node instanceof SqlOrderBy || node instanceof SqlWith) {

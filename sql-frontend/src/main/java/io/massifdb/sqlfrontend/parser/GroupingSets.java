@@ -1,7 +1,9 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;
@@ -14,10 +16,32 @@ import org.apache.calcite.util.Litmus;
 
 /// ROLLUP, CUBE and GROUPING SETS as the sets of keys that they stand for.
 public final class GroupingSets {
-  /// As in PostgreSQL.
-  private static final int SETS_MAX = 4096;
-
   private GroupingSets() {}
+
+  /// Counts the sets of a GROUP BY without building them.
+  ///
+  /// @throws SqlException 54001
+  static void requireFew(List<SqlNode> elements) {
+    double sets = 1;
+    for (SqlNode element : elements) {
+      sets *= count(element);
+    }
+    if (sets > Limits.GROUPING_SETS) {
+      throw new SqlException(
+          SqlState.STATEMENT_TOO_COMPLEX,
+          "too many grouping sets present (maximum " + Limits.GROUPING_SETS + ")");
+    }
+  }
+
+  private static double count(SqlNode element) {
+    return switch (element.getKind()) {
+      case GROUPING_SETS ->
+          ((SqlCall) element).getOperandList().stream().mapToDouble(GroupingSets::count).sum();
+      case ROLLUP -> ((SqlCall) element).operandCount() + 1;
+      case CUBE -> Math.pow(2, ((SqlCall) element).operandCount());
+      default -> 1;
+    };
+  }
 
   /// Of an element of GROUP BY. A key that is in a set twice counts once.
   public static List<List<SqlNode>> of(SqlNode element) {
@@ -80,6 +104,7 @@ public final class GroupingSets {
 
   /// Each key once.
   public static List<SqlNode> union(List<SqlNode> first, List<SqlNode> second) {
+    Work.checkpoint();
     List<SqlNode> all = new ArrayList<>(first);
     for (SqlNode key : second) {
       if (all.stream().noneMatch(other -> other.equalsDeep(key, Litmus.IGNORE))) {
@@ -93,10 +118,6 @@ public final class GroupingSets {
   private static List<List<SqlNode>> product(List<List<List<SqlNode>>> factors) {
     List<List<SqlNode>> sets = List.of(List.of());
     for (List<List<SqlNode>> factor : factors) {
-      if (sets.size() * factor.size() > SETS_MAX) {
-        throw new SqlException(
-            SqlState.STATEMENT_TOO_COMPLEX, "too many grouping sets present (maximum 4096)");
-      }
       List<List<SqlNode>> before = sets;
       sets = factor.stream().flatMap(next -> before.stream().map(set -> union(set, next))).toList();
     }

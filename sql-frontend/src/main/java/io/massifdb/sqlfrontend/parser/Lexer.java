@@ -1,7 +1,10 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.expression.Headroom;
+import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -16,9 +19,6 @@ import java.util.Map;
 /// Differences of kind: words of the grammar that PostgreSQL reserves only in some places (`left`,
 /// `row`, `values` ...) become identifiers here where they cannot be meant as keywords.
 final class Lexer {
-  /// Deeper nesting of parentheses would overrun the stack of the recursive parser.
-  static final int NESTING_MAX = 500;
-
   /// Longest identifier in bytes, as PostgreSQL's NAMEDATALEN - 1.
   static final int IDENTIFIER_BYTES_MAX = 63;
 
@@ -83,6 +83,8 @@ final class Lexer {
   private void run() {
     skipBlank();
     while (at < sql.length()) {
+      Work.checkpoint();
+      Headroom.requireForStep(tokens.size());
       token();
       skipBlank();
     }
@@ -163,8 +165,8 @@ final class Lexer {
     switch (kind) {
       case MassifGrammarConstants.LPAREN, MassifGrammarConstants.LBRACKET -> {
         open.push(token);
-        if (open.size() > NESTING_MAX) {
-          throw tooDeep();
+        if (open.size() > Limits.PARENTHESES) {
+          throw Limits.tooDeep("Parentheses", Limits.PARENTHESES);
         }
       }
       case MassifGrammarConstants.RPAREN, MassifGrammarConstants.RBRACKET -> {

@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.expression.CaseOperand;
+import io.massifdb.expression.Limits;
 import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -21,6 +21,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWith;
@@ -35,6 +36,7 @@ class QueryParser extends MassifGrammar {
   final String sql;
   private final List<SqlToken> tokens;
   private final int to;
+  private final Nesting nesting;
 
   private @Nullable Into into;
   private int parameterCount;
@@ -53,6 +55,7 @@ class QueryParser extends MassifGrammar {
     this.sql = sql;
     this.tokens = tokens;
     this.to = to;
+    this.nesting = new Nesting(to - from);
   }
 
   void changes(Changes reader) {
@@ -216,6 +219,22 @@ class QueryParser extends MassifGrammar {
     FrameEnd.check(lower, upper);
   }
 
+  @Override
+  protected void enter() {
+    nesting.enter();
+  }
+
+  @Override
+  protected SqlNode leave(SqlNode tree) {
+    nesting.leave(tree);
+    return tree;
+  }
+
+  @Override
+  protected void checkGroupingSets(List<SqlNode> elements) {
+    GroupingSets.requireFew(elements);
+  }
+
   // ---- looking ahead
 
   @Override
@@ -283,7 +302,7 @@ class QueryParser extends MassifGrammar {
     if (integer && text.length() < 10) {
       return SqlLiteral.createExactNumeric(text, pos(token));
     }
-    BigDecimal value = new BigDecimal(text);
+    BigDecimal value = NumberLiterals.parse(text, token.beginColumn);
     if (integer ? value.toBigInteger().bitLength() < Long.SIZE : value.scale() > 0) {
       return SqlLiteral.createExactNumeric(value.toPlainString(), pos(token));
     }
@@ -561,12 +580,19 @@ class QueryParser extends MassifGrammar {
     return List.of(GroupingSets.distinct(elements));
   }
 
-  /// Calcite copies it into each WHEN.
   @Override
-  protected SqlNode caseOperand(SqlNode operand) {
-    return SyntaxNodes.isVolatile(operand)
-        ? SyntaxNodes.call(CaseOperand.FUNCTION, List.of(operand), operand.getParserPosition())
-        : operand;
+  protected SqlNode simpleCase(
+      SqlNode operand,
+      List<SqlNode> whens,
+      List<SqlNode> thens,
+      @Nullable SqlNode otherwise,
+      SqlParserPos pos) {
+    return SharedOperands.simpleCase(operand, whens, thens, otherwise, pos);
+  }
+
+  @Override
+  protected SqlNode chain(SqlOperator operator, List<SqlNode> operands, List<SqlParserPos> places) {
+    return Chains.of(operator, operands, places);
   }
 
   @Override
@@ -615,6 +641,7 @@ class QueryParser extends MassifGrammar {
 
   @Override
   protected void distinguish(List<SqlNode> items) {
+    Limits.requireResultColumns(items.size());
     ColumnNames.distinguish(items);
   }
 

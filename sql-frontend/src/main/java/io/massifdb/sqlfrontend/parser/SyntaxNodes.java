@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.parser;
 
 import io.massifdb.expression.FunctionLibrary;
+import io.massifdb.expression.Limits;
 import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -260,6 +261,14 @@ public final class SyntaxNodes {
           return SqlStdOperatorTable.COALESCE.createCall(pos, arguments);
         }
         case "grouping" -> {
+          if (arguments.size() > Limits.GROUPING_ARGUMENTS) {
+            throw new SqlException(
+                    SqlState.TOO_MANY_ARGUMENTS,
+                    "GROUPING must have fewer than "
+                        + (Limits.GROUPING_ARGUMENTS + 1)
+                        + " arguments")
+                .withPosition(pos.getColumnNum());
+          }
           return SqlStdOperatorTable.GROUPING.createCall(pos, arguments);
         }
         default -> {}

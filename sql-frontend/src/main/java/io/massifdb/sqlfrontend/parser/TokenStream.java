@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.expression.Headroom;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.parser.generated.Token;
 import io.massifdb.sqlfrontend.parser.generated.TokenManager;
 import java.util.List;
@@ -18,6 +20,8 @@ final class TokenStream implements TokenManager {
 
   @Override
   public Token getNextToken() {
+    Work.checkpoint();
+    Headroom.requireForStep(next);
     if (next < to) {
       return tokens.get(next++);
     }

@@ -1,5 +1,8 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.expression.Headroom;
+import io.massifdb.expression.Limits;
+import io.massifdb.kvapi.admission.Work;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -11,10 +14,24 @@ import org.jspecify.annotations.Nullable;
 /// Copies a whole tree. The validator keeps types by node, so that a tree must not occur twice in a
 /// statement.
 public final class TreeCopy extends SqlShuttle {
-  private TreeCopy() {}
+  private final boolean isRepeated;
+  private int calls;
+
+  private TreeCopy(boolean isRepeated) {
+    this.isRepeated = isRepeated;
+  }
 
   public static SqlNode of(SqlNode node) {
-    SqlNode copy = node.accept(new TreeCopy());
+    return new TreeCopy(false).copy(node);
+  }
+
+  /// An operand for one more use within its construct, whose nesting multiplies the copies.
+  static SqlNode repeated(SqlNode operand) {
+    return new TreeCopy(true).copy(operand);
+  }
+
+  private SqlNode copy(SqlNode node) {
+    SqlNode copy = node.accept(this);
     if (copy == null) {
       throw new AssertionError("copying a tree gave nothing");
     }
@@ -23,6 +40,11 @@ public final class TreeCopy extends SqlShuttle {
 
   @Override
   public @Nullable SqlNode visit(SqlCall call) {
+    Work.checkpoint();
+    Headroom.requireForStep(calls);
+    if (++calls > Limits.COPIED_NODES && isRepeated) {
+      throw Limits.tooManyCopies();
+    }
     CallCopyingArgHandler handler = new CallCopyingArgHandler(call, true);
     call.getOperator().acceptCall(this, call, false, handler);
     return handler.result();

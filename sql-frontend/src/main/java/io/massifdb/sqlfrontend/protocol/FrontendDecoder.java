@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FrontendDecoder {
   public static final int MESSAGE_BYTES_MAX = 64 << 20;
+
+  /** PostgreSQL takes a longer length for a broken client. */
+  private static final int PLAUSIBLE_BYTES_MAX = (1 << 30) - 2;
+
   private static final int STARTUP_BYTES_MAX = 10_000;
   private static final int LOGIN_BYTES_MAX = 64 << 10;
   private static final int TLS_REQUEST = 80877103;
@@ -33,6 +37,8 @@ public final class FrontendDecoder {
   private int end;
   private boolean startup = true;
   private boolean loggedIn;
+  private FrontendMessage.@Nullable Oversized oversized;
+  private int bytesToDiscard;
 
   /** Adds received bytes. */
   public void feed(ByteBuffer bytes) {
@@ -119,12 +125,20 @@ public final class FrontendDecoder {
   }
 
   private @Nullable FrontendMessage nextTyped() {
+    if (oversized != null) {
+      return discard();
+    }
     if (end - start < 5) {
       return null;
     }
     byte type = buffer[start];
     int length = length(start + 1);
     int limit = loggedIn ? MESSAGE_BYTES_MAX : LOGIN_BYTES_MAX;
+    if (loggedIn && length > limit && length <= PLAUSIBLE_BYTES_MAX && "QPBFd".indexOf(type) >= 0) {
+      oversized = new FrontendMessage.Oversized(type, length);
+      bytesToDiscard = 1 + length;
+      return discard();
+    }
     if (length < 4 || length > limit) {
       throw violation("invalid message length");
     }
@@ -142,6 +156,19 @@ public final class FrontendDecoder {
     } catch (BufferUnderflowException _) {
       throw violation("insufficient data left in message");
     }
+  }
+
+  /** Null until all of the oversized message has passed. */
+  private @Nullable FrontendMessage discard() {
+    int present = Math.min(bytesToDiscard, end - start);
+    start += present;
+    bytesToDiscard -= present;
+    if (bytesToDiscard > 0) {
+      return null;
+    }
+    FrontendMessage message = oversized;
+    oversized = null;
+    return message;
   }
 
   private static FrontendMessage typed(byte type, ByteBuffer body) {

@@ -56,5 +56,8 @@ public sealed interface FrontendMessage {
       int function, short[] argumentFormats, List<byte @Nullable []> arguments, short resultFormat)
       implements FrontendMessage {}
 
+  /** A message of this type was longer than the limit; its content is discarded. */
+  record Oversized(byte type, int length) implements FrontendMessage {}
+
   record Terminate() implements FrontendMessage {}
 }

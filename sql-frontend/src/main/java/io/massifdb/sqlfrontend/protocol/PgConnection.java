@@ -269,7 +269,10 @@ public final class PgConnection {
       return Next.CLOSE;
     }
     boolean simple =
-        message instanceof FrontendMessage.Query || message instanceof FrontendMessage.FunctionCall;
+        message instanceof FrontendMessage.Query
+            || message instanceof FrontendMessage.FunctionCall
+            || (message instanceof FrontendMessage.Oversized big
+                && (big.type() == 'Q' || big.type() == 'F'));
     if (state == State.SKIPPING && !(message instanceof FrontendMessage.Sync)) {
       return Next.CONTINUE;
     }
@@ -316,7 +319,8 @@ public final class PgConnection {
   private static boolean isCopyEnd(FrontendMessage message) {
     return message instanceof FrontendMessage.CopyDone
         || message instanceof FrontendMessage.CopyFail
-        || message instanceof FrontendMessage.CopyData;
+        || message instanceof FrontendMessage.CopyData
+        || (message instanceof FrontendMessage.Oversized big && big.type() == 'd');
   }
 
   private static boolean mayComeInCopy(FrontendMessage message) {
@@ -414,6 +418,14 @@ public final class PgConnection {
       case FrontendMessage.FunctionCall call -> {
         open.functionCall(call);
         ready(open);
+      }
+      case FrontendMessage.Oversized(byte type, int length) -> {
+        if (type != 'd' || open.isCopying()) {
+          throw new SqlException(
+              SqlState.PROGRAM_LIMIT_EXCEEDED,
+              "message is too long: size %d, maximum size %d"
+                  .formatted(length, FrontendDecoder.MESSAGE_BYTES_MAX));
+        }
       }
       case FrontendMessage.TlsRequest _,
           FrontendMessage.GssRequest _,

@@ -28,6 +28,7 @@ final class AccessScope {
   private static final String SELECT = "select";
 
   private final Set<Access> log;
+  private final SharedQueries shared;
   private final @Nullable String owner;
   private final Set<Long> changed;
   private final Map<Long, String> owners;
@@ -39,6 +40,7 @@ final class AccessScope {
 
   private AccessScope(
       Set<Access> log,
+      SharedQueries shared,
       @Nullable String owner,
       Set<Long> changed,
       Map<Long, String> owners,
@@ -47,6 +49,7 @@ final class AccessScope {
     this.below = below;
     this.places = places;
     this.log = log;
+    this.shared = shared;
     this.owner = owner;
     this.changed = changed;
     this.owners = owners;
@@ -58,7 +61,13 @@ final class AccessScope {
 
   /// @param places are noted on the way
   static AccessScope lookingFor(@Nullable ColumnPlaces places) {
-    return new AccessScope(new LinkedHashSet<>(), null, Set.of(), Map.of(), Set.of(), places);
+    return new AccessScope(
+        new LinkedHashSet<>(), new SharedQueries(), null, Set.of(), Map.of(), Set.of(), places);
+  }
+
+  /// The statement's CTEs and views.
+  SharedQueries shared() {
+    return shared;
   }
 
   List<Access> accesses() {
@@ -67,14 +76,14 @@ final class AccessScope {
 
   /// The query of a view, which reads in its owner's name.
   AccessScope ofView(TableDescriptor view) {
-    return new AccessScope(log, view.owner(), Set.of(), Map.of(), Set.of(), null);
+    return new AccessScope(log, shared, view.owner(), Set.of(), Map.of(), Set.of(), null);
   }
 
   /// A statement that changes the table.
   AccessScope changing(TableDescriptor table) {
     Set<Long> all = new TreeSet<>(changed);
     all.add(table.id());
-    return new AccessScope(log, owner, all, owners, below, places);
+    return new AccessScope(log, shared, owner, all, owners, below, places);
   }
 
   /// A change of a view, which happens to the relation below it in the name of the view's owner.
@@ -83,7 +92,7 @@ final class AccessScope {
     all.put(relation.id(), view.owner());
     Set<Long> schemas = new TreeSet<>(below);
     schemas.add(relation.schemaId());
-    return new AccessScope(log, owner, changed, all, schemas, places);
+    return new AccessScope(log, shared, owner, changed, all, schemas, places);
   }
 
   private void add(Relation relation, String privilege, int columnId) {

@@ -10,6 +10,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TypeKind;
+import io.massifdb.sqlfrontend.parser.SharedOperands;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import io.massifdb.sqlfrontend.parser.TypeNameSpec;
 import java.util.ArrayList;
@@ -173,6 +174,9 @@ final class CallTyping {
 
   /// The type of a call, null when Calcite shall say it.
   @Nullable RelDataType derive(SqlValidatorScope scope, SqlCall call) {
+    if (call.getOperator() instanceof SharedOperands shared) {
+      return validator.deriveType(scope, shared.definition(call));
+    }
     if (!ours(call)) {
       return null;
     }

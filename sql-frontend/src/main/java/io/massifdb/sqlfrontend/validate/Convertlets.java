@@ -4,6 +4,7 @@ import io.massifdb.expression.Function;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
+import io.massifdb.sqlfrontend.parser.SharedOperands;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import io.massifdb.sqlfrontend.validate.CallTyping.Meaning;
 import java.math.BigDecimal;
@@ -59,6 +60,9 @@ final class Convertlets implements SqlRexConvertletTable {
 
   /// The call over the values of its [CallTyping#operands]; null when its meaning is Calcite's.
   static @Nullable RexNode typed(RexBuilder builder, SqlCall call, List<RexNode> values) {
+    if (call.getOperator() instanceof SharedOperands shared) {
+      return LetCalls.of(builder, shared, call, values);
+    }
     List<SqlNode> operands = CallTyping.operands(call);
     List<SqlType> types = new ArrayList<>(values.size());
     for (int i = 0; i < values.size(); i++) {
@@ -94,6 +98,7 @@ final class Convertlets implements SqlRexConvertletTable {
     if (CallTyping.symbol(operator) != null
         || operator instanceof FunctionOperator
         || operator instanceof TableFunctionOperator
+        || operator instanceof SharedOperands
         || operator instanceof SyntaxNodes.WholeRowOperator
         || operator instanceof SyntaxNodes.FieldOperator
         || operator instanceof SyntaxNodes.QuantifiedOperator

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.sqlfrontend.parser.Chains;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;
@@ -30,11 +31,10 @@ final class CorrelatedValues {
   }
 
   static SqlNode asUnion(SqlCall values) {
-    return values.getOperandList().stream()
-        .map(CorrelatedValues::asSelect)
-        .reduce((rows, row) ->
-            SqlStdOperatorTable.UNION_ALL.createCall(values.getParserPosition(), rows, row))
-        .orElseThrow();
+    return Chains.of(
+        SqlStdOperatorTable.UNION_ALL,
+        values.getOperandList().stream().map(CorrelatedValues::asSelect).toList(),
+        values.getParserPosition());
   }
 
   private static SqlNode asSelect(SqlNode row) {

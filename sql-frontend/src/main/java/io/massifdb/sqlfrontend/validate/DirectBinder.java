@@ -269,7 +269,8 @@ final class DirectBinder {
   }
 
   private NamedRows view(SqlIdentifier name, TableDescriptor view, String alias) {
-    NotPlain.unless(!(name instanceof LockedName));
+    // Only the validator's path shares a view that is read again and again.
+    NotPlain.unless(!(name instanceof LockedName) && context.scope().shared().mayInlineView());
     NamedRows rows =
         new DirectBinder(context.withScope(context.scope().ofView(view)), cluster, parameters, read)
             .query(QueryTrees.ofView(requireNonNull(view.viewSql())), false);

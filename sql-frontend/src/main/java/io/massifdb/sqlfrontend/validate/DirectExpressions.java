@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.validate;
 
 import com.google.common.collect.ImmutableList;
 import io.massifdb.expression.SqlType;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import java.math.BigDecimal;
@@ -67,6 +68,7 @@ final class DirectExpressions {
   }
 
   RexNode value(SqlNode node) {
+    Work.checkpoint();
     return switch (node) {
       case SqlIdentifier name when !name.isStar() -> column(NamedRows.find(names, name), name);
       case SqlLiteral literal -> literal(literal);

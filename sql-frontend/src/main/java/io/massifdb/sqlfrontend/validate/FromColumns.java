@@ -3,8 +3,11 @@ package io.massifdb.sqlfrontend.validate;
 import io.massifdb.expression.FunctionLibrary;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TypeKind;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.system.SystemTable;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +21,11 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.apache.calcite.sql.validate.SqlValidatorUtil;
 import org.apache.calcite.util.Litmus;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +93,7 @@ final class FromColumns {
 
   /// Of one item of FROM.
   @Nullable List<Column> of(SqlNode item) {
+    Work.checkpoint();
     return switch (item) {
       case SqlIdentifier name -> ofRelation(name);
       case SqlCall call when call.getKind() == SqlKind.AS && mayHaveOtherColumns(call) -> null;
@@ -250,11 +256,37 @@ final class FromColumns {
 
   /// What is joined, from the left to the right.
   static List<SqlNode> items(SqlNode from) {
-    if (!(from instanceof SqlJoin join)) {
-      return List.of(from);
+    List<SqlNode> items = new ArrayList<>();
+    Deque<SqlNode> open = new ArrayDeque<>(List.of(from));
+    while (!open.isEmpty()) {
+      SqlNode next = open.pop();
+      if (next instanceof SqlJoin join) {
+        open.push(join.getRight());
+        open.push(join.getLeft());
+      } else {
+        items.add(next);
+      }
     }
-    List<SqlNode> items = new ArrayList<>(items(join.getLeft()));
-    items.addAll(items(join.getRight()));
     return items;
+  }
+
+  /// How often each name stands in a FROM of the tree.
+  static Map<List<String>, Integer> readers(SqlNode tree) {
+    Map<List<String>, Integer> counts = new HashMap<>();
+    tree.accept(
+        new SqlBasicVisitor<@Nullable Void>() {
+          @Override
+          public @Nullable Void visit(SqlCall call) {
+            if (call instanceof SqlSelect select && select.getFrom() != null) {
+              for (SqlNode item : items(select.getFrom())) {
+                if (SqlUtil.stripAs(item) instanceof SqlIdentifier name) {
+                  counts.merge(name.names, 1, Integer::sum);
+                }
+              }
+            }
+            return super.visit(call);
+          }
+        });
+    return counts;
   }
 }

@@ -31,6 +31,7 @@ public final class LockingScan extends TableScan {
           scan.getTable().unwrap(TableDescriptor.class) == null
               ? scan
               : new LockingScan(scan, lock, false);
+      case SharedScan scan -> allOf(scan.query().rows(), lock);
       case Aggregate _ ->
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED,

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.validate;
 import io.massifdb.expression.Function;
 import io.massifdb.expression.FunctionLibrary;
 import io.massifdb.expression.TypeKind;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import java.util.LinkedHashMap;
@@ -99,6 +100,7 @@ final class OperatorTable implements SqlOperatorTable {
       SqlSyntax syntax,
       List<SqlOperator> operatorList,
       SqlNameMatcher nameMatcher) {
+    Work.checkpoint();
     if (syntax != SqlSyntax.FUNCTION) {
       SqlStdOperatorTable.instance()
           .lookupOperatorOverloads(opName, category, syntax, operatorList, nameMatcher);

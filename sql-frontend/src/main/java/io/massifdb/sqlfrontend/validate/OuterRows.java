@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.kvapi.admission.Work;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
@@ -84,6 +85,7 @@ final class OuterRows {
 
     @Override
     public RelNode visit(RelNode other) {
+      Work.checkpoint();
       return super.visit(other).accept(expressions);
     }
   }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.parser.LockedName;
 import io.massifdb.sqlfrontend.parser.RowLock;
 import java.util.ArrayDeque;
@@ -91,7 +92,13 @@ final class QueryConverter extends SqlToRelConverter {
   /// Where the columns of the LIMIT and OFFSET are that are being converted.
   private @Nullable Blackboard ofCounts;
 
-  QueryConverter(SqlValidator validator, RelOptCluster cluster, Config config) {
+  private final SharedQueries shared;
+
+  /// How often each name stands in a FROM of the query.
+  private Map<List<String>, Integer> readers = Map.of();
+
+  QueryConverter(
+      SqlValidator validator, RelOptCluster cluster, Config config, SharedQueries shared) {
     super(
         (rowType, sql, schemaPath, viewPath) -> {
           throw new AssertionError("views are expanded by their tables");
@@ -101,16 +108,20 @@ final class QueryConverter extends SqlToRelConverter {
         cluster,
         Convertlets.INSTANCE,
         config);
+    this.shared = shared;
   }
 
   RelRoot convert(SqlNode query) {
+    readers = FromColumns.readers(query);
+    shared.noteReaders(readers);
     RelRoot root = convertQuery(query, false, true);
-    return root.withRel(SubQueryRows.bind(root.rel, lefts));
+    return root.withRel(SubQueryRows.bind(root.rel, 0, lefts));
   }
 
   @Override
   @SuppressWarnings("ReferenceEquality") // a node is known by its identity
   protected @Nullable RexNode convertExtendedExpression(SqlNode node, Blackboard board) {
+    Work.checkpoint();
     if (node == passing) {
       passing = null;
       return null;
@@ -214,7 +225,10 @@ final class QueryConverter extends SqlToRelConverter {
   protected RelRoot convertQueryRecursive(
       SqlNode query, boolean top, @Nullable RelDataType targetRowType) {
     int before = items.size();
-    RelRoot root = super.convertQueryRecursive(query, top, targetRowType);
+    RelRoot root =
+        query instanceof SqlSelect
+            ? shared.nested(() -> super.convertQueryRecursive(query, top, targetRowType))
+            : super.convertQueryRecursive(query, top, targetRowType);
     items.subList(before, items.size()).clear();
     return root;
   }
@@ -222,6 +236,7 @@ final class QueryConverter extends SqlToRelConverter {
   @Override
   protected void convertFrom(
       Blackboard board, @Nullable SqlNode from, @Nullable List<String> names) {
+    Work.checkpoint();
     int start = position;
     int before = items.size();
     boolean join = from instanceof SqlJoin;
@@ -229,7 +244,11 @@ final class QueryConverter extends SqlToRelConverter {
       joins.push(start);
     }
     lock = from instanceof LockedName name ? name.lock() : null;
-    super.convertFrom(board, from, names);
+    if (from instanceof SqlWithItem cte && readers.getOrDefault(cte.name.names, 0) > 1) {
+      convertRepeated(board, cte);
+    } else {
+      super.convertFrom(board, from, names);
+    }
     position = start + board.root().getRowType().getFieldCount();
     if (join) {
       joins.pop();
@@ -240,6 +259,17 @@ final class QueryConverter extends SqlToRelConverter {
     String alias = from == null ? null : SqlValidatorUtil.alias(from);
     if (alias != null) {
       items.add(new Item(alias, start));
+    }
+  }
+
+  private void convertRepeated(Blackboard board, SqlWithItem cte) {
+    RelNode rows = shared.scanOf(cte);
+    if (rows == null) {
+      super.convertFrom(board, cte, List.of());
+      rows = shared.cte(cte, board.root(), it -> SubQueryRows.bind(it, around.size(), lefts));
+    }
+    if (!rows.equals(board.root)) {
+      board.setRoot(rows, true);
     }
   }
 

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.validate;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.parser.ChangeNode;
 import io.massifdb.sqlfrontend.parser.DistinctOn;
 import io.massifdb.sqlfrontend.parser.FrameEnd;
@@ -106,6 +107,7 @@ final class QueryRewrites extends SqlShuttle {
 
   @Override
   public @Nullable SqlNode visit(SqlCall call) {
+    Work.checkpoint();
     if (call instanceof SqlOrderBy order && CountQueries.areIn(order)) {
       return CountQueries.rewrite(order).accept(this);
     }

@@ -2,11 +2,16 @@ package io.massifdb.sqlfrontend.validate;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.expression.CommonType;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.sqlfrontend.parser.Chains;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -25,6 +30,7 @@ import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOperatorTable;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWindow;
@@ -34,6 +40,7 @@ import org.apache.calcite.sql.validate.AggregatingScope;
 import org.apache.calcite.sql.validate.AliasNamespace;
 import org.apache.calcite.sql.validate.SelectScope;
 import org.apache.calcite.sql.validate.SqlValidator;
+import org.apache.calcite.sql.validate.SqlValidatorCatalogReader;
 import org.apache.calcite.sql.validate.SqlValidatorImpl;
 import org.apache.calcite.sql.validate.SqlValidatorNamespace;
 import org.apache.calcite.sql.validate.SqlValidatorScope;
@@ -49,6 +56,9 @@ final class QueryValidator extends SqlValidatorImpl {
   /// Columns whose name begins so are not part of `*`.
   static final String HIDDEN = "?hidden?";
 
+  /// What Calcite computes again and again is remembered for longer select lists.
+  private static final int NARROW_ITEMS_MAX = 32;
+
   private static final StackWalker STACK = StackWalker.getInstance();
 
   private final Deque<SqlSelect> selects = new ArrayDeque<>();
@@ -56,6 +66,12 @@ final class QueryValidator extends SqlValidatorImpl {
   private final Parameters parameters;
   private final AccessScope accesses;
   private final IdentityHashMap<SqlNode, RelDataType> derived = new IdentityHashMap<>();
+
+  private final IdentityHashMap<SqlSelect, Boolean> aggregating = new IdentityHashMap<>();
+  private final IdentityHashMap<SqlNodeList, SqlNodeList> expandedLists = new IdentityHashMap<>();
+
+  /// The calls of long unions whose queries have their types.
+  private final Set<SqlNode> unionParts = Collections.newSetFromMap(new IdentityHashMap<>());
 
   QueryValidator(
       CatalogReader catalogReader, TypeFactory types, Parameters parameters, AccessScope accesses) {
@@ -78,6 +94,53 @@ final class QueryValidator extends SqlValidatorImpl {
     return new UsingCoercion(types(), this);
   }
 
+  /// Every lookup of a name asks for it.
+  @Override
+  public SqlValidatorCatalogReader getCatalogReader() {
+    Work.checkpoint();
+    return super.getCatalogReader();
+  }
+
+  /// Calcite's walks over the tree ask for it at every call.
+  @Override
+  public SqlOperatorTable getOperatorTable() {
+    Work.checkpoint();
+    return super.getOperatorTable();
+  }
+
+  @Override
+  public @Nullable SqlValidatorNamespace getNamespace(SqlNode node) {
+    Work.checkpoint();
+    return super.getNamespace(node);
+  }
+
+  /// Calcite searches the whole select list for this, once for each of its items.
+  @Override
+  public boolean isAggregate(SqlSelect select) {
+    Work.checkpoint();
+    return isWide(select.getSelectList())
+        ? aggregating.computeIfAbsent(select, super::isAggregate)
+        : super.isAggregate(select);
+  }
+
+  /// Calcite expands the whole select list for each `ORDER BY 1`.
+  @Override
+  public SqlNodeList expandStar(SqlNodeList items, SqlSelect select, boolean includeSystemVars) {
+    if (!isWide(items)) {
+      return super.expandStar(items, select, includeSystemVars);
+    }
+    SqlNodeList known = expandedLists.get(items);
+    if (known == null) {
+      known = super.expandStar(items, select, includeSystemVars);
+      expandedLists.put(items, known);
+    }
+    return known;
+  }
+
+  private static boolean isWide(SqlNodeList items) {
+    return items.size() > NARROW_ITEMS_MAX;
+  }
+
   CallTyping typing() {
     return typing;
   }
@@ -92,6 +155,7 @@ final class QueryValidator extends SqlValidatorImpl {
 
   @Override
   public RelDataType deriveType(SqlValidatorScope scope, SqlNode expr) {
+    types().checkpoint();
     RelDataType known = derived.get(expr);
     if (known != null) {
       return known;
@@ -327,8 +391,12 @@ final class QueryValidator extends SqlValidatorImpl {
   /// Of the sides of a set operation, one that has strings waits for the types of the other.
   @Override
   public void validateQuery(SqlNode node, SqlValidatorScope scope, RelDataType targetRowType) {
+    Work.checkpoint();
     boolean sides = node.isA(SqlKind.SET_QUERY) && ((SqlCall) node).operandCount() == 2;
     if (sides && scopes.get(node) != null) {
+      if (node.getKind() == SqlKind.UNION && !unionParts.contains(node)) {
+        typeLongUnion((SqlCall) node, scope, scopes.get(node));
+      }
       SqlNode left = ((SqlCall) node).operand(0);
       SqlNode right = ((SqlCall) node).operand(1);
       UntypedColumns untyped = new UntypedColumns(this, scope);
@@ -341,6 +409,44 @@ final class QueryValidator extends SqlValidatorImpl {
       }
     }
     super.validateQuery(node, scope, targetRowType);
+  }
+
+  /// The parser has balanced a long UNION, but its strings take their types from left to right.
+  private void typeLongUnion(SqlCall union, SqlValidatorScope scope, SqlValidatorScope inside) {
+    List<SqlNode> queries = Chains.operands(union);
+    if (queries.size() <= Chains.SHORT_MAX) {
+      return;
+    }
+    noteUnionParts(union);
+    UntypedColumns untyped = new UntypedColumns(this, scope);
+    if (untyped.hasStrings(queries.get(0)) && !untyped.hasStrings(queries.get(1))) {
+      Collections.swap(queries, 0, 1);
+    }
+    List<SqlType> types = new ArrayList<>();
+    for (SqlNode query : queries) {
+      untyped.ofSelect(query, types);
+      validateQuery(query, inside, unknownType);
+      List<SqlType> own = columnTypes(query);
+      for (int i = 0; i < own.size(); i++) {
+        if (i == types.size()) {
+          types.add(own.get(i));
+        } else if (!own.get(i).equals(SqlType.UNKNOWN)) {
+          types.set(
+              i,
+              Objects.requireNonNullElse(
+                  CommonType.of(List.of(types.get(i), own.get(i))), own.get(i)));
+        }
+      }
+    }
+  }
+
+  private void noteUnionParts(SqlCall union) {
+    unionParts.add(union);
+    for (SqlNode side : union.getOperandList()) {
+      if (side instanceof SqlCall part && part.getOperator().equals(union.getOperator())) {
+        noteUnionParts(part);
+      }
+    }
   }
 
   private List<SqlType> columnTypes(SqlNode query) {
@@ -377,6 +483,7 @@ final class QueryValidator extends SqlValidatorImpl {
   @Override
   @SuppressWarnings("ReferenceEquality") // the parts of a join are asked for one by one
   protected void validateFrom(SqlNode node, RelDataType targetRowType, SqlValidatorScope scope) {
+    Work.checkpoint();
     super.validateFrom(node, targetRowType, scope);
     SqlSelect select = selects.peek();
     if (select != null && select.getFrom() == node) {
@@ -443,8 +550,8 @@ final class QueryValidator extends SqlValidatorImpl {
         new SqlBasicVisitor<@Nullable Void>() {
           @Override
           public @Nullable Void visit(SqlDynamicParam param) {
-            parameters.known(param.getIndex());
-            setValidatedNodeType(param, types().type(parameters.all().get(param.getIndex()), true));
+            SqlType known = parameters.known(param.getIndex());
+            setValidatedNodeType(param, types().type(known == null ? SqlType.TEXT : known, true));
             return null;
           }
         });

@@ -6,6 +6,7 @@ import io.massifdb.sqlfrontend.catalog.Relation;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptPlanner;
 import org.apache.calcite.rel.RelNode;
@@ -55,7 +56,8 @@ public final class RelConversion {
     try {
       return switch (query.form()) {
         case ValidatedQuery.Tree tree ->
-            new QueryConverter(tree.validator(), cluster, CONFIG).convert(tree.node());
+            new QueryConverter(tree.validator(), cluster, CONFIG, query.context().scope().shared())
+                .convert(tree.node());
         case ValidatedQuery.Algebra(RelNode rows) -> RelRoot.of(rows, SqlKind.SELECT);
       };
     } catch (CalciteContextException e) {
@@ -67,8 +69,9 @@ public final class RelConversion {
 
   static RelNode expandView(
       TableDescriptor view, ValidationContext context, RelOptCluster cluster, RelDataType rowType) {
-    RelNode rel = toRel(validateView(view, context, new ArrayList<>()), cluster).project();
-    return renamed(rel, rowType);
+    Supplier<RelNode> expansion =
+        () -> toRel(validateView(view, context, new ArrayList<>()), cluster).project();
+    return renamed(context.scope().shared().view(view, expansion), rowType);
   }
 
   /// Validates a view's query and notes what it reads.
@@ -79,9 +82,15 @@ public final class RelConversion {
       throw new AssertionError("a view without query: " + view.name());
     }
     ValidatedQuery query =
-        Validator.validate(
-            QueryTrees.ofView(sql),
-            context.withScope(context.scope().ofView(view)).withCluster(null));
+        context
+            .scope()
+            .shared()
+            .validated(
+                view,
+                () ->
+                    Validator.validate(
+                        QueryTrees.ofView(sql),
+                        context.withScope(context.scope().ofView(view)).withCluster(null)));
     for (Relation relation : query.relations()) {
       if (!read.contains(relation)) {
         read.add(relation);

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.sqlfrontend.parser.SharedOperands;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +124,9 @@ final class SetReturningRewrite extends SqlShuttle {
       return ExpandArray.field(
           array, note(array, 0), ((SqlIdentifier) call.operand(1)).getSimple());
     }
-    if (call.getKind() == SqlKind.CASE || call.getKind() == SqlKind.COALESCE) {
+    if (call.getKind() == SqlKind.CASE
+        || SharedOperands.isCase(call)
+        || call.getKind() == SqlKind.COALESCE) {
       SetCalls.refuse(call, call.getKind().name());
     }
     if (!SetCalls.isOne(call)) {

@@ -14,16 +14,12 @@ import io.massifdb.sqlfrontend.validate.BoundStatement.RowExpressions;
 import io.massifdb.sqlfrontend.validate.BoundStatement.Step;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.SqlSelect;
-import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /// Binds statements that need several steps ([BoundStatement.WithSteps]). Each INSERT, UPDATE or
@@ -210,7 +206,8 @@ final class StatementSteps {
   static void refuseRepeated(SqlWith with) {
     for (SqlNode node : with.withList) {
       SqlWithItem item = (SqlWithItem) node;
-      if (stepOf(item) instanceof Statement.Query && readers(item.name, with) > 1) {
+      if (stepOf(item) instanceof Statement.Query
+          && FromColumns.readers(with).getOrDefault(item.name.names, 0) > 1) {
         throw Errors.at(
             new SqlException(
                 SqlState.FEATURE_NOT_SUPPORTED,
@@ -218,26 +215,5 @@ final class StatementSteps {
             item.name);
       }
     }
-  }
-
-  private static int readers(SqlIdentifier query, SqlNode tree) {
-    int[] count = {0};
-    tree.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlCall call) {
-            if (call instanceof SqlSelect select && select.getFrom() != null) {
-              for (SqlNode item : FromColumns.items(select.getFrom())) {
-                count[0] +=
-                    SqlUtil.stripAs(item) instanceof SqlIdentifier name
-                            && name.names.equals(query.names)
-                        ? 1
-                        : 0;
-              }
-            }
-            return super.visit(call);
-          }
-        });
-    return count[0];
   }
 }

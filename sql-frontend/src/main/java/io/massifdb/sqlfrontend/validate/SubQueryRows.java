@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.validate;
 
 import com.google.common.collect.ImmutableSet;
+import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,12 +44,14 @@ final class SubQueryRows extends RelHomogeneousShuttle {
     this.lefts = lefts;
   }
 
-  static RelNode bind(RelNode root, Map<CorrelationId, Integer> lefts) {
-    return root.accept(new SubQueryRows(0, lefts));
+  /// @param depth how many sub-queries are around the root
+  static RelNode bind(RelNode root, int depth, Map<CorrelationId, Integer> lefts) {
+    return root.accept(new SubQueryRows(depth, lefts));
   }
 
   @Override
   public RelNode visit(RelNode other) {
+    Work.checkpoint();
     return super.visit(bound(other).accept(inside));
   }
 

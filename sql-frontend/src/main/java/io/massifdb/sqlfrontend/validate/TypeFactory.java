@@ -1,9 +1,11 @@
 package io.massifdb.sqlfrontend.validate;
 
 import io.massifdb.expression.CommonType;
+import io.massifdb.expression.Headroom;
 import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TypeKind;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.parser.ColumnNames;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +15,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rel.type.RelDataTypeSystem;
+import org.apache.calcite.rel.type.StructKind;
 import org.apache.calcite.sql.SqlCollation;
 import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
 import org.apache.calcite.sql.type.SqlTypeMappingRule;
@@ -26,8 +29,24 @@ public final class TypeFactory extends SqlTypeFactoryImpl {
   private static final AtomicReferenceArray<@Nullable RelDataType> PLAIN =
       new AtomicReferenceArray<>(2 * TypeKind.values().length);
 
+  private int steps;
+
   public TypeFactory() {
     super(new TypeSystem());
+  }
+
+  /// Calcite's validator, converter and rules all ask for types at every step, which makes this the
+  /// place where they give way, hear of a cancel and stop before the heap is full.
+  void checkpoint() {
+    Work.checkpoint();
+    Headroom.requireForStep(steps++);
+  }
+
+  @Override
+  protected RelDataType canonize(
+      StructKind kind, List<String> names, List<RelDataType> types, boolean nullable) {
+    checkpoint();
+    return super.canonize(kind, names, types, nullable);
   }
 
   public static RelDataTypeSystem system() {
@@ -36,6 +55,7 @@ public final class TypeFactory extends SqlTypeFactoryImpl {
 
   @SuppressWarnings("EnumOrdinal") // a place in a table
   public RelDataType type(SqlType type, boolean nullable) {
+    checkpoint();
     if (type.user() != null || type.isArray() || type.precision() >= 0 || type.scale() != -1) {
       return interned(type, nullable);
     }
@@ -130,6 +150,7 @@ public final class TypeFactory extends SqlTypeFactoryImpl {
 
   @Override
   public RelDataType createTypeWithNullability(RelDataType type, boolean nullable) {
+    checkpoint();
     if (type instanceof ScalarType scalar) {
       return scalar.isNullable() == nullable ? scalar : type(scalar.sqlType(), nullable);
     }

@@ -1,0 +1,33 @@
+package io.massifdb.sqlfrontend.parser;
+
+import io.massifdb.expression.Limits;
+import org.apache.calcite.sql.SqlNode;
+
+/// Keeps a statement within the limits of nesting and depth while it is parsed. Every later stage
+/// walks the tree by recursion, and relies on them for its stack.
+final class Nesting {
+  /// The levels of the statement itself around what its author counts: query, FROM, alias.
+  private static final int OWN_LEVELS = 4;
+
+  /// No token adds more levels to the tree.
+  private static final int LEVELS_PER_TOKEN = 4;
+
+  private final boolean mayBeDeep;
+  private int entries;
+
+  Nesting(int tokens) {
+    this.mayBeDeep = tokens > Limits.DEPTH / LEVELS_PER_TOKEN;
+  }
+
+  void enter() {
+    if (++entries > Limits.NESTING + OWN_LEVELS) {
+      throw Limits.tooDeep("Expressions and sub-queries", Limits.NESTING);
+    }
+  }
+
+  void leave(SqlNode tree) {
+    if (--entries == 0 && mayBeDeep && TreeSize.isDeeperThan(tree, Limits.DEPTH + OWN_LEVELS)) {
+      throw Limits.tooDeep("Operators and joins", Limits.DEPTH);
+    }
+  }
+}
