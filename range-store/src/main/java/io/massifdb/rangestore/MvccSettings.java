@@ -14,6 +14,7 @@ import java.time.Duration;
  * @param closedLag closed timestamps stay so far behind the oracle
  * @param closingInterval how often the closed timestamps of active ranges move
  * @param intents bounds on what large transactions cost the store
+ * @param history when dead versions move out of the way of current reads
  */
 public record MvccSettings(
     Duration gcTtl,
@@ -22,7 +23,8 @@ public record MvccSettings(
     Duration abandonedAge,
     Duration closedLag,
     Duration closingInterval,
-    IntentLimits intents) {
+    IntentLimits intents,
+    HistorySettings history) {
   public static final MvccSettings DEFAULT =
       new MvccSettings(
           Duration.ofHours(4),
@@ -31,13 +33,21 @@ public record MvccSettings(
           Duration.ofMinutes(1),
           Duration.ofSeconds(3),
           Duration.ofSeconds(1),
-          IntentLimits.DEFAULT);
+          IntentLimits.DEFAULT,
+          HistorySettings.DEFAULT);
 
   /** Also looks often enough, and keeps records no longer. */
   public MvccSettings withGcTtl(Duration ttl) {
     Duration round = smaller(gcInterval, ttl.dividedBy(4));
     return new MvccSettings(
-        ttl, smaller(recordTtl, ttl), round, abandonedAge, closedLag, closingInterval, intents);
+        ttl,
+        smaller(recordTtl, ttl),
+        round,
+        abandonedAge,
+        closedLag,
+        closingInterval,
+        intents,
+        history);
   }
 
   private static Duration smaller(Duration left, Duration right) {
@@ -46,11 +56,16 @@ public record MvccSettings(
 
   public MvccSettings withGcInterval(Duration interval) {
     return new MvccSettings(
-        gcTtl, recordTtl, interval, abandonedAge, closedLag, closingInterval, intents);
+        gcTtl, recordTtl, interval, abandonedAge, closedLag, closingInterval, intents, history);
   }
 
   public MvccSettings withIntents(IntentLimits limits) {
     return new MvccSettings(
-        gcTtl, recordTtl, gcInterval, abandonedAge, closedLag, closingInterval, limits);
+        gcTtl, recordTtl, gcInterval, abandonedAge, closedLag, closingInterval, limits, history);
+  }
+
+  public MvccSettings withHistory(HistorySettings next) {
+    return new MvccSettings(
+        gcTtl, recordTtl, gcInterval, abandonedAge, closedLag, closingInterval, intents, next);
   }
 }

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What a store does for its ranges from time to time: moves the target of closed timestamps while
- * ranges are written, and collects garbage in the ranges whose leases it holds. Safe for all
- * threads.
+ * ranges are written, and collects garbage and moves old versions in the ranges whose leases it
+ * holds. Safe for all threads.
  */
 final class StoreUpkeep {
   private static final Duration DRAW_BUDGET = Duration.ofSeconds(2);
@@ -31,6 +31,7 @@ final class StoreUpkeep {
   private final GarbageHorizon horizon;
   private final MvccSettings settings;
   private final Supplier<Collection<Replica>> replicas;
+  private final HistoryUpkeep history;
   private volatile boolean closed;
   private volatile Clock.@Nullable Timer closingTimer;
   private volatile Clock.@Nullable Timer collectionTimer;
@@ -44,17 +45,20 @@ final class StoreUpkeep {
     this.horizon = horizon;
     this.settings = settings;
     this.replicas = replicas;
+    history = new HistoryUpkeep(services, settings.history(), replicas);
   }
 
   void start() {
     scheduleClosing();
     scheduleCollection();
+    history.start();
   }
 
   void close() {
     closed = true;
     cancel(closingTimer);
     cancel(collectionTimer);
+    history.close();
   }
 
   private static void cancel(Clock.@Nullable Timer timer) {
@@ -91,7 +95,8 @@ final class StoreUpkeep {
               .clock()
               .schedule(
                   settings.gcInterval(),
-                  () -> services.scheduler().spawn("garbage collection", this::collection));
+                  () ->
+                      services.scheduler().spawnBackground("garbage collection", this::collection));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.massifdb.simulation;
 
 import io.massifdb.kvapi.admission.AdmissionSettings;
+import io.massifdb.rangestore.HistorySettings;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.loop.LeaseSettings;
@@ -61,6 +62,10 @@ final class TinyLimits {
     if (wanted.contains(TinyLimit.WRITE_BUFFER)) {
       long bytes = 300L + intents.nextInt(2_000);
       settings = settings.withTransactions(settings.transactions().withBuffer(bytes));
+    }
+    SeededRandom history = random.split("history");
+    if (history.chance(0.7) || wanted.contains(TinyLimit.VERSIONS)) {
+      settings = settings.withMvcc(settings.mvcc().withHistory(history(history)));
     }
     if (random.chance(0.7)) {
       settings = settings.withRows(rows(random));
@@ -126,6 +131,14 @@ final class TinyLimits {
         8 << random.nextInt(6));
   }
 
+  /** Dead versions move while transactions that need them still run, a few per command. */
+  private static HistorySettings history(SeededRandom random) {
+    return new HistorySettings(
+        Duration.ofMillis(100L + random.nextInt(900)),
+        1 + random.nextInt(20),
+        1 << random.nextInt(7));
+  }
+
   private static MvccSettings mvcc(SeededRandom random) {
     Duration ttl = Duration.ofMillis(500L + random.nextInt(3_000));
     return new MvccSettings(
@@ -135,7 +148,8 @@ final class TinyLimits {
         Duration.ofMillis(300L + random.nextInt(2_000)),
         Duration.ofMillis(random.nextInt(3_000)),
         Duration.ofMillis(100L + random.nextInt(900)),
-        IntentLimits.DEFAULT);
+        IntentLimits.DEFAULT,
+        HistorySettings.DEFAULT);
   }
 
   /** Blocks of one row to a few, so that tiny tables have many, and sometimes no room for them. */

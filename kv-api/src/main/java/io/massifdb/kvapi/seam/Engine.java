@@ -16,6 +16,12 @@ public interface Engine extends EngineReader, AutoCloseable {
   /** Makes everything written before the call durable, in all families at one point. */
   void flush();
 
+  /**
+   * Begins a flush and does not wait for it. The engine then compacts dense runs of tombstones
+   * away, which iterators have to step over until then.
+   */
+  default void startFlush() {}
+
   /** About how many bytes [lower, upper) takes in {@code DATA}. */
   long approximateBytes(byte[] lower, byte[] upper);
 

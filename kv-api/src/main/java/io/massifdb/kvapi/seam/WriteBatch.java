@@ -1,5 +1,6 @@
 package io.massifdb.kvapi.seam;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -129,6 +130,30 @@ public final class WriteBatch {
     }
   }
 
+  /** Calls the visitor for each put and each single delete, without copying keys or values. */
+  public void forEachEntry(EntryVisitor visitor) {
+    int[] position = {HEADER_BYTES};
+    while (position[0] < size) {
+      int tag = buffer[position[0]++] & 0xFF;
+      Family family = Family.ofId(readVarint(position));
+      ByteBuffer key = viewBytes(position);
+      switch (tag) {
+        case PUT -> visitor.entry(family, key, viewBytes(position));
+        case DELETE -> visitor.entry(family, key, null);
+        case DELETE_RANGE -> skipBytes(position);
+        default -> throw new IllegalArgumentException("write batch tag " + tag);
+      }
+    }
+  }
+
+  /** Receives views into the batch, which it must not change. */
+  public interface EntryVisitor {
+    /**
+     * @param value null for a delete
+     */
+    void entry(Family family, ByteBuffer key, @Nullable ByteBuffer value);
+  }
+
   /** Receives keys. */
   public interface SpanVisitor {
     /**
@@ -185,6 +210,12 @@ public final class WriteBatch {
   private void skipBytes(int[] position) {
     int length = readVarint(position);
     position[0] += length;
+  }
+
+  private ByteBuffer viewBytes(int[] position) {
+    int length = readVarint(position);
+    position[0] += length;
+    return ByteBuffer.wrap(buffer, position[0] - length, length);
   }
 
   private byte[] readBytes(int[] position) {

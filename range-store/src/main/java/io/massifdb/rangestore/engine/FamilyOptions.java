@@ -1,6 +1,8 @@
 package io.massifdb.rangestore.engine;
 
 import io.massifdb.kvapi.seam.Family;
+import java.util.Objects;
+import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
@@ -19,20 +21,34 @@ final class FamilyOptions {
   static ColumnFamilyOptions of(Family family, Cache cache, long writeBufferBytes) {
     return switch (family) {
       case DATA ->
-          options(cache, DATA_BLOCK_BYTES)
+          options(compactingTombstones(), cache, DATA_BLOCK_BYTES)
               .setWriteBufferSize(writeBufferBytes / 2)
               .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);
       case HISTORY ->
-          options(cache, DATA_BLOCK_BYTES)
+          options(new ColumnFamilyOptions(), cache, DATA_BLOCK_BYTES)
               .setWriteBufferSize(writeBufferBytes / 4)
               .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);
       case INTENT, META ->
-          options(cache, SMALL_BLOCK_BYTES).setWriteBufferSize(writeBufferBytes / 4);
+          options(new ColumnFamilyOptions(), cache, SMALL_BLOCK_BYTES)
+              .setWriteBufferSize(writeBufferBytes / 4);
     };
   }
 
+  /** RocksDB compacts each file in which half of some run of entries are tombstones. */
+  private static ColumnFamilyOptions compactingTombstones() {
+    Properties properties = new Properties();
+    // The Java API has a setter for this on Options only.
+    properties.setProperty(
+        "table_properties_collectors",
+        "{{id=CompactOnDeletionCollector;window_size=2048;deletion_trigger=1000}}");
+    return Objects.requireNonNull(
+        ColumnFamilyOptions.getColumnFamilyOptionsFromProps(properties),
+        "RocksDB does not know the options");
+  }
+
   /** The comparator stays RocksDB's bytewise one: the order of {@code Key}. */
-  static ColumnFamilyOptions options(Cache cache, int blockBytes) {
+  private static ColumnFamilyOptions options(
+      ColumnFamilyOptions base, Cache cache, int blockBytes) {
     BlockBasedTableConfig table =
         new BlockBasedTableConfig()
             .setBlockSize(blockBytes)
@@ -43,8 +59,7 @@ final class FamilyOptions {
             .setCacheIndexAndFilterBlocksWithHighPriority(true)
             .setPinL0FilterAndIndexBlocksInCache(true)
             .setFormatVersion(5);
-    return new ColumnFamilyOptions()
-        .setTableFormatConfig(table)
+    return base.setTableFormatConfig(table)
         .setCompressionType(CompressionType.LZ4_COMPRESSION)
         .setLevelCompactionDynamicLevelBytes(true)
         .setMaxWriteBufferNumber(4);

@@ -246,8 +246,17 @@ public final class RocksEngine implements Engine {
 
   @Override
   public void flush() {
+    flush(true);
+  }
+
+  @Override
+  public void startFlush() {
+    flush(false);
+  }
+
+  private void flush(boolean waits) {
     enter();
-    try (FlushOptions options = new FlushOptions().setWaitForFlush(true)) {
+    try (FlushOptions options = new FlushOptions().setWaitForFlush(waits)) {
       database.flush(options, List.of(handles));
     } catch (RocksDBException e) {
       throw new EngineFailure("flushing the store failed: " + e.getMessage(), e);

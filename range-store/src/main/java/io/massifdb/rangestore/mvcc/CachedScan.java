@@ -99,7 +99,7 @@ public final class CachedScan {
   /** Returns where it stopped before the end, if it did. */
   private @Nullable Key readGap(KeySpan gap, Rows rows) {
     Draft draft = new Draft(gap);
-    try (VersionCursor cursor = versions.cursor(KeySpans.of(gap), at, false)) {
+    try (ForwardCursor cursor = versions.cursor(KeySpans.of(gap), at)) {
       while (cursor.advance()) {
         draft.add(cursor.key(), cursor.value());
         boolean enough = rows.accept(cursor.key(), cursor.value());

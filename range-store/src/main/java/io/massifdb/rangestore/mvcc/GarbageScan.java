@@ -3,7 +3,6 @@ package io.massifdb.rangestore.mvcc;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
 import java.util.ArrayList;
@@ -17,22 +16,23 @@ import org.jspecify.annotations.Nullable;
  * Confined to one thread; close it.
  */
 public final class GarbageScan implements AutoCloseable {
-  private final EngineIterator iterator;
+  private final AllVersions iterator;
   private final KeySpan span;
   private final Timestamp threshold;
   private Key row = Key.MIN;
   private boolean everything;
   private boolean shadowed;
-  private byte @Nullable [] deletion;
+  private @Nullable Garbage deletion;
+
+  /** A version and the family that holds it. */
+  public record Garbage(Family family, byte[] engineKey) {}
 
   public GarbageScan(EngineReader reader, KeySpan span, Timestamp threshold) {
     this.span = span;
     this.threshold = threshold;
     iterator =
-        reader.iterator(
-            Family.DATA,
-            VersionKey.lowerBound(span.start()),
-            VersionKey.upperBound(reader, span.end()));
+        AllVersions.open(
+            reader, VersionKey.lowerBound(span.start()), VersionKey.upperBound(reader, span.end()));
     iterator.seekToFirst();
   }
 
@@ -43,12 +43,12 @@ public final class GarbageScan implements AutoCloseable {
     return scan;
   }
 
-  /** About {@code max} more keys of the engine; empty when some span had none, null at the end. */
-  public @Nullable List<byte[]> next(int max, int visitedMax) {
+  /** About {@code max} more versions; empty when some span had none, null at the end. */
+  public @Nullable List<Garbage> next(int max, int visitedMax) {
     if (!iterator.isValid() && deletion == null) {
       return null;
     }
-    List<byte[]> found = new ArrayList<>();
+    List<Garbage> found = new ArrayList<>();
     for (int visited = 0;
         iterator.isValid() && found.size() < max && visited < visitedMax;
         visited++) {
@@ -69,18 +69,18 @@ public final class GarbageScan implements AutoCloseable {
     return found;
   }
 
-  private void visit(byte[] encoded, List<byte[]> found) {
+  private void visit(byte[] encoded, List<Garbage> found) {
     if (everything || shadowed) {
-      found.add(encoded);
+      found.add(new Garbage(iterator.family(), encoded));
     } else if (!VersionKey.timestampOf(encoded).isAfter(threshold)) {
       shadowed = true;
-      if (Version.valueOf(iterator.value()) == null) {
-        deletion = encoded;
+      if (Version.isDeletion(iterator.value())) {
+        deletion = new Garbage(iterator.family(), encoded);
       }
     }
   }
 
-  private void endRow(List<byte[]> found) {
+  private void endRow(List<Garbage> found) {
     if (deletion != null) {
       found.add(deletion);
       deletion = null;

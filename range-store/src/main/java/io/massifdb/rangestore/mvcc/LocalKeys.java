@@ -22,6 +22,7 @@ import java.util.List;
  * 0xF9, 8 bytes range id -> what the range knows of itself: descriptor, thresholds
  * 0xFA, 8 bytes range id -> term and sequence of the last applied command
  * 0xFB, 8 bytes range id -> locks that a lease left to the next one
+ * 0xFC, 8 bytes range id -> 8 bytes history threshold; absent while nothing was moved
  * </pre>
  */
 public final class LocalKeys {
@@ -30,6 +31,7 @@ public final class LocalKeys {
   private static final int RANGE_STATE = 0xF9;
   private static final int LAST_COMMAND = 0xFA;
   private static final int LEFT_LOCKS = 0xFB;
+  private static final int HISTORY_THRESHOLD = 0xFC;
 
   private LocalKeys() {}
 
@@ -46,6 +48,11 @@ public final class LocalKeys {
   /** The locks that a lease of the range left to the next one. */
   public static Key leftLocks(RangeId range) {
     return local(LEFT_LOCKS, range);
+  }
+
+  /** Below which timestamp a reader of the range needs the family HISTORY. */
+  public static Key historyThreshold(RangeId range) {
+    return local(HISTORY_THRESHOLD, range);
   }
 
   /** Everything that the ranges of a store know of themselves. */
@@ -69,6 +76,7 @@ public final class LocalKeys {
     spans.add(span(Family.META, KeySpan.of(rangeState(range.id()))));
     spans.add(span(Family.META, KeySpan.of(lastCommand(range.id()))));
     spans.add(span(Family.META, KeySpan.of(leftLocks(range.id()))));
+    spans.add(span(Family.META, KeySpan.of(historyThreshold(range.id()))));
     return spans;
   }
 

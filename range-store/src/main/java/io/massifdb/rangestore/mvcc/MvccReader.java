@@ -5,6 +5,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
@@ -13,26 +14,46 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads of one range's data: committed versions (family DATA, newest first per row), intents
- * (family INTENT, found through the {@link IntentIndex}) and records (family META). The caller
- * holds the latches of what it reads, so that versions, intents and index belong together. A point
- * read without an intent is one lookup in the engine. Confined to one thread.
+ * Reads of one range's data: committed versions (families DATA and HISTORY, newest first per row),
+ * intents (family INTENT, found through the {@link IntentIndex}) and records (family META). The
+ * caller holds the latches of what it reads, so that versions, intents and index belong together. A
+ * point read without an intent is one lookup in the engine. Confined to one thread.
  */
 public final class MvccReader {
+  private final VersionCursor.Source source;
   private final EngineReader engine;
   private final IntentIndex intents;
   private @Nullable VersionProbe probe;
 
+  /** A reader that knows nothing of its range, and so always looks at both families. */
   public MvccReader(EngineReader engine, IntentIndex intents) {
-    this.engine = engine;
+    this(engine, intents, RangeHistory.unknown());
+  }
+
+  public MvccReader(EngineReader engine, IntentIndex intents, RangeHistory history) {
+    this(
+        new VersionCursor.Source(engine, history, engine instanceof Engine.Snapshot, null),
+        intents);
+  }
+
+  private MvccReader(VersionCursor.Source source, IntentIndex intents) {
+    this.source = source;
+    this.engine = source.engine();
     this.intents = intents;
   }
 
   /** The newest version at or below {@code at}, a deletion too; null when there is none. */
   public @Nullable Version newestAtOrBelow(Key key, Timestamp at) {
+    // A row's versions in DATA are newer than those in HISTORY.
+    Version version = newestIn(Family.DATA, key, at);
+    return version == null && source.history().threshold().isAfter(Timestamp.ZERO)
+        ? newestIn(Family.HISTORY, key, at)
+        : version;
+  }
+
+  private @Nullable Version newestIn(Family family, Key key, Timestamp at) {
     try (EngineIterator iterator =
-        engine.iterator(
-            Family.DATA, VersionKey.encode(key, at), VersionKey.afterAllVersions(key))) {
+        engine.iterator(family, VersionKey.encode(key, at), VersionKey.afterAllVersions(key))) {
       iterator.seekToFirst();
       if (!iterator.isValid()) {
         return null;
@@ -54,14 +75,18 @@ public final class MvccReader {
    * too. Costs nothing more than the newest version when that is older than the attempt.
    */
   public @Nullable Timestamp ownVersion(Key key, TransactionId own) {
+    Timestamp committed = ownVersionIn(Family.DATA, key, own);
+    return committed == null && !own.begin().isAfter(source.history().threshold())
+        ? ownVersionIn(Family.HISTORY, key, own)
+        : committed;
+  }
+
+  private @Nullable Timestamp ownVersionIn(Family family, Key key, TransactionId own) {
+    byte[] lower = VersionKey.encode(key, Timestamp.MAX);
     try (EngineIterator iterator =
-        engine.iterator(
-            Family.DATA, VersionKey.encode(key, Timestamp.MAX), VersionKey.afterAllVersions(key))) {
+        engine.iterator(family, lower, VersionKey.afterVersion(key, own.begin()))) {
       for (iterator.seekToFirst(); iterator.isValid(); iterator.next()) {
         Timestamp at = VersionKey.timestampOf(iterator.key());
-        if (at.isBefore(own.begin())) {
-          return null;
-        }
         if (Version.writerOf(at, iterator.value()).equals(own)) {
           return at;
         }
@@ -73,30 +98,8 @@ public final class MvccReader {
   /** Is there a version of another transaction in (from, to] in the span? */
   public boolean hasForeignVersion(
       KeySpan span, Timestamp from, Timestamp to, @Nullable TransactionId own) {
-    try (EngineIterator iterator =
-        engine.iterator(
-            Family.DATA,
-            VersionKey.lowerBound(span.start()),
-            VersionKey.upperBound(engine, span.end()))) {
-      iterator.seekToFirst();
-      while (iterator.isValid()) {
-        byte[] encoded = iterator.key();
-        Key key = VersionKey.keyOf(encoded);
-        Timestamp at = VersionKey.timestampOf(encoded);
-        if (key.compareTo(span.end()) >= 0) {
-          return false;
-        }
-        if (key.compareTo(span.start()) < 0 || at.compareTo(from) <= 0) {
-          iterator.seek(VersionKey.afterAllVersions(key));
-        } else if (at.isAfter(to)) {
-          iterator.seek(VersionKey.encode(key, to));
-        } else if (!Version.writerOf(at, iterator.value()).equals(own)) {
-          return true;
-        } else {
-          iterator.next();
-        }
-      }
-      return false;
+    try (ForwardCursor cursor = new ForwardCursor(source, KeySpans.of(span), from)) {
+      return cursor.findsForeignVersion(to, own);
     }
   }
 
@@ -191,12 +194,20 @@ public final class MvccReader {
     return new MvccScan(this, spec).prepare(wholePage);
   }
 
-  /** The same intents over another view of the engine. */
-  public MvccReader over(EngineReader view) {
-    return new MvccReader(view, intents);
+  /** The same intents over a snapshot that was taken after the filling began. */
+  public MvccReader over(Engine.Snapshot snapshot, RowCache.Filling filling) {
+    return new MvccReader(
+        new VersionCursor.Source(snapshot, source.history(), true, filling.watch()), intents);
   }
 
   VersionCursor cursor(KeySpans spans, Timestamp at, boolean reverse) {
-    return new VersionCursor(engine, spans, at, reverse);
+    if (reverse && !spans.isSingle()) {
+      throw new IllegalArgumentException("several spans are read forward only");
+    }
+    return reverse ? new ReverseCursor(source, spans.hull(), at) : cursor(spans, at);
+  }
+
+  ForwardCursor cursor(KeySpans spans, Timestamp at) {
+    return new ForwardCursor(source, spans, at);
   }
 }

@@ -7,6 +7,8 @@ import io.massifdb.kvapi.port.RowBlock;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.deadspans.DeadSpanCache;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * meets a block that lacks a write. And who fills has begun before he took his snapshot of the
  * engine: what was written since is noted with him, and such a block is not kept.
  *
+ * <p>The store's {@link DeadSpanCache} follows the same calls.
+ *
  * <p>Blocks do not overlap. When memory is short, those that are in use stay: of a table that is
  * larger than the cache a part is served from it each time, where the order of use would throw out
  * each block just before it is read again. Safe for all threads.
@@ -39,6 +43,15 @@ public final class RowCache {
   /** An array without its content, and the reference to it. */
   private static final int ARRAY_BYTES = 20;
 
+  /** Dead spans get this part of the blocks' memory on top of it, or this much without blocks. */
+  private static final int DEAD_SPANS_PART = 16;
+
+  private static final long DEAD_SPANS_BYTES_ALONE = 4 << 20;
+
+  /** Iterator steps that a dead span must save; fewer where blocks are smaller. */
+  private static final int DEAD_SPAN_STEPS_MIN = 16;
+
+  private final DeadSpanCache deadSpans;
   private final Clock clock;
   private final RowCacheSettings settings;
   private final ConcurrentSkipListMap<Key, Block> blocks = new ConcurrentSkipListMap<>();
@@ -54,6 +67,16 @@ public final class RowCache {
     this.clock = clock;
     this.settings = settings;
     this.sweptNanos = clock.monotonicNanos() - SWEEP_NANOS;
+    deadSpans =
+        new DeadSpanCache(
+            settings.bytesMax() == 0
+                ? DEAD_SPANS_BYTES_ALONE
+                : settings.bytesMax() / DEAD_SPANS_PART,
+            Math.min(DEAD_SPAN_STEPS_MIN, settings.blockRows()));
+  }
+
+  public DeadSpanCache deadSpans() {
+    return deadSpans;
   }
 
   /** All rows of [from, to). */
@@ -138,6 +161,7 @@ public final class RowCache {
 
   /** The engine holds the batch now. */
   public void applied(WriteBatch batch) {
+    cutDeadSpans(batch);
     // In this order: what a filling leaves, it leaves before it ends.
     if (fillings.isEmpty() && blocks.isEmpty()) {
       return;
@@ -154,8 +178,25 @@ public final class RowCache {
         });
   }
 
+  /** Removing a version, or moving it, brings no row to life. */
+  private void cutDeadSpans(WriteBatch batch) {
+    if (deadSpans.isUnused()) {
+      return;
+    }
+    List<KeySpan> rows = new ArrayList<>();
+    batch.forEachEntry((family, key, value) -> {
+      if (family == Family.DATA && value != null) {
+        rows.add(KeySpan.of(VersionKey.keyOf(key)));
+      }
+    });
+    if (!rows.isEmpty()) {
+      deadSpans.written(rows);
+    }
+  }
+
   /** Something else than a batch changed what the engine holds of the span. */
   public void replaced(KeySpan span) {
+    deadSpans.written(List.of(span));
     changed(span.start(), span.end());
   }
 
@@ -241,10 +282,16 @@ public final class RowCache {
 
     private final KeySpan span;
     private final NavigableSet<Key> changes = new TreeSet<>();
+    private final DeadSpanCache.Watch watch;
     private boolean isOver;
 
     private Filling(KeySpan span) {
       this.span = span;
+      watch = deadSpans.watch(span);
+    }
+
+    DeadSpanCache.Watch watch() {
+      return watch;
     }
 
     private void changed(Key from, Key to) {
@@ -275,6 +322,7 @@ public final class RowCache {
     @Override
     public void close() {
       fillings.remove(this);
+      watch.close();
     }
   }
 }

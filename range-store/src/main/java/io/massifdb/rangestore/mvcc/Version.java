@@ -2,6 +2,7 @@ package io.massifdb.rangestore.mvcc;
 
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +43,16 @@ public record Version(Timestamp timestamp, TransactionId writer, byte @Nullable 
     return new Version(timestamp, writer, valueOf(encoded));
   }
 
+  static boolean isDeletion(byte[] encoded) {
+    return (encoded[0] & DELETION) != 0;
+  }
+
+  static boolean isDeletion(ByteBuffer encoded) {
+    return (encoded.get(encoded.position()) & DELETION) != 0;
+  }
+
   static byte @Nullable [] valueOf(byte[] encoded) {
-    if ((encoded[0] & DELETION) != 0) {
+    if (isDeletion(encoded)) {
       return null;
     }
     int from = (encoded[0] & WRITER) != 0 ? 9 : 1;

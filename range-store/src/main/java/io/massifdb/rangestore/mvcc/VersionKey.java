@@ -4,7 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
-import io.massifdb.kvapi.seam.Family;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +36,12 @@ final class VersionKey {
     return new Key(Arrays.copyOf(encoded, encoded.length - SUFFIX_BYTES));
   }
 
+  static Key keyOf(ByteBuffer encoded) {
+    byte[] key = new byte[encoded.remaining() - SUFFIX_BYTES];
+    encoded.get(encoded.position(), key);
+    return new Key(key);
+  }
+
   static Timestamp timestampOf(byte[] encoded) {
     long inverted = 0;
     for (int i = encoded.length - SUFFIX_BYTES; i < encoded.length; i++) {
@@ -55,6 +61,11 @@ final class VersionKey {
     byte[] bytes = Arrays.copyOf(key.bytes(), key.length() + SUFFIX_BYTES + 1);
     Arrays.fill(bytes, key.length(), key.length() + SUFFIX_BYTES, (byte) 0xFF);
     return bytes;
+  }
+
+  /** Above the key's versions at or above the timestamp, and below its older ones. */
+  static byte[] afterVersion(Key key, Timestamp timestamp) {
+    return Arrays.copyOf(encode(key, timestamp), key.length() + SUFFIX_BYTES + 1);
   }
 
   static byte[] lowerBound(Key start) {
@@ -85,7 +96,7 @@ final class VersionKey {
 
   /** The row below the bound that has versions above it. */
   static @Nullable Key rowAcross(EngineReader engine, Key bound) {
-    try (EngineIterator iterator = engine.iterator(Family.DATA, bound.bytes(), Key.MAX.bytes())) {
+    try (EngineIterator iterator = AllVersions.open(engine, bound.bytes(), Key.MAX.bytes())) {
       iterator.seekToFirst();
       Key row = iterator.isValid() ? keyOf(iterator.key()) : null;
       return row != null && row.compareTo(bound) < 0 ? row : null;

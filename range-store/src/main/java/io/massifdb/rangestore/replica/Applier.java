@@ -14,6 +14,7 @@ import io.massifdb.rangestore.loop.RangeStateMachine;
 import io.massifdb.rangestore.mvcc.IntentIndex;
 import io.massifdb.rangestore.mvcc.IntentLimits;
 import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.mvcc.RangeHistory;
 import io.massifdb.rangestore.mvcc.RowCache;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,7 @@ final class Applier implements RangeStateMachine {
   private final RowCache rows;
   private final Listener listener;
   private final IntentIndex intents;
+  private final RangeHistory history;
   private volatile @Nullable RangeState state;
   private volatile Timestamp newestApplied = Timestamp.ZERO;
   private volatile Timestamp closed = Timestamp.ZERO;
@@ -79,6 +81,7 @@ final class Applier implements RangeStateMachine {
     this.engine = engine;
     this.rows = rows;
     this.listener = listener;
+    history = new RangeHistory(range, rows.deadSpans());
     load();
   }
 
@@ -93,6 +96,10 @@ final class Applier implements RangeStateMachine {
       throw new AssertionError("replica without state: " + range);
     }
     return present;
+  }
+
+  RangeHistory history() {
+    return history;
   }
 
   IntentIndex intents() {
@@ -153,11 +160,13 @@ final class Applier implements RangeStateMachine {
     }
     WriteBatch writes = WriteBatch.decode(command.writes());
     into.append(writes);
+    history.follow(writes);
     writeState(effects, next, into);
     RangeDescriptor right = effects.right();
     if (right != null) {
       RangeStatistics rest = before.statistics().minus(statistics).withEstimates(1);
       next.ofRightSide(right, effects.byHand(), rest).writeTo(into);
+      history.split(right.id(), into);
       listener.splitting(right, into);
     }
     state = next;
@@ -185,6 +194,7 @@ final class Applier implements RangeStateMachine {
     into.delete(Family.META, LocalKeys.rangeState(right.id()).bytes());
     into.delete(Family.META, LocalKeys.lastCommand(right.id()).bytes());
     into.delete(Family.META, LocalKeys.leftLocks(right.id()).bytes());
+    history.absorb(right.id(), engine, into);
     intents.absorb(engine, right.span());
     newestApplied = Timestamp.max(newestApplied, absorb.mark());
   }
@@ -304,6 +314,7 @@ final class Applier implements RangeStateMachine {
   }
 
   private void load() {
+    history.load(engine);
     RangeState read = RangeState.read(engine, range);
     state = read;
     if (read != null) {

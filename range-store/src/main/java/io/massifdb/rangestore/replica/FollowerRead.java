@@ -15,6 +15,7 @@ import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.mvcc.IntentIndex;
 import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.MvccScan;
+import io.massifdb.rangestore.mvcc.RangeHistory;
 import io.massifdb.rangestore.mvcc.Version;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,7 +90,8 @@ final class FollowerRead {
     List<KeySpan> spans = batch.requests().stream().map(Request::span).toList();
     IntentIndex intents = applier.intents().copyOf(spans);
     try (Engine.Snapshot snapshot = replica.services().engine().snapshot()) {
-      List<Answer> answers = answers(new MvccReader(snapshot, intents), at);
+      RangeHistory history = RangeHistory.storedIn(snapshot, replica.range());
+      List<Answer> answers = answers(new MvccReader(snapshot, intents, history), at);
       boolean sameData =
           installations % 2 == 0
               && applier.installations() == installations

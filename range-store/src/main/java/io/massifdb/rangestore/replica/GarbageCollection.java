@@ -2,6 +2,7 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
@@ -10,7 +11,6 @@ import io.massifdb.rangestore.loop.ProposalOutcome;
 import io.massifdb.rangestore.mvcc.GarbageScan;
 import io.massifdb.rangestore.mvcc.IntentCursor;
 import io.massifdb.rangestore.mvcc.MvccWriter;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -30,14 +30,15 @@ import org.jspecify.annotations.Nullable;
 final class GarbageCollection {
   private static final int VERSIONS_PER_COMMAND = 500;
   private static final int VISITED_PER_TURN = 5_000;
-  private static final Duration PAUSE = Duration.ofMillis(1);
 
   private final Replica replica;
   private final Applier applier;
   private final AbandonedTransactions abandoned;
+  private final Sweeper sweeper;
   private @Nullable Timestamp scanned;
 
-  GarbageCollection(Replica replica, Applier applier) {
+  GarbageCollection(Replica replica, Applier applier, Sweeper sweeper) {
+    this.sweeper = sweeper;
     this.replica = replica;
     this.applier = applier;
     abandoned = new AbandonedTransactions(replica);
@@ -60,7 +61,10 @@ final class GarbageCollection {
       return 0;
     }
     Timestamp threshold = replica.state().gcThreshold();
-    long deleted = deleteBeneath(tenure, threshold);
+    long deleted;
+    try (Sweeper.Sweep sweep = sweeper.begin()) {
+      deleted = sweep == null ? -1 : deleteBeneath(sweep, tenure, threshold);
+    }
     if (deleted >= 0) {
       scanned = threshold;
     }
@@ -131,28 +135,30 @@ final class GarbageCollection {
   }
 
   /** Negative when it could not be done to the end. */
-  private long deleteBeneath(Tenure tenure, Timestamp threshold) throws InterruptedException {
-    KeySpan span = replica.state().span();
-    RangeEpoch epoch = replica.state().descriptor().epoch();
+  private long deleteBeneath(Sweeper.Sweep sweep, Tenure tenure, Timestamp threshold)
+      throws InterruptedException {
+    RangeDescriptor range = replica.state().descriptor();
     long deleted = 0;
     try (Engine.Snapshot snapshot = replica.services().engine().snapshot();
-        GarbageScan scan = new GarbageScan(snapshot, span, threshold)) {
-      List<byte[]> garbage;
+        GarbageScan scan = new GarbageScan(snapshot, range.span(), threshold)) {
+      List<GarbageScan.Garbage> garbage;
       while ((garbage = scan.next(VERSIONS_PER_COMMAND, VISITED_PER_TURN)) != null) {
-        if (garbage.isEmpty()) {
-          replica.services().clock().sleep(PAUSE);
-          continue;
-        }
-        MvccWriter writer = new MvccWriter();
-        garbage.forEach(writer::removeVersion);
-        if (!isApplied(replica.proposer().propose(tenure, epoch, writer, Command.Effects.NONE))) {
+        if (!garbage.isEmpty() && !sweep.apply(tenure, range.epoch(), removal(garbage))) {
           return -1;
         }
         deleted += garbage.size();
-        replica.services().clock().sleep(PAUSE);
+        if (!sweep.pause()) {
+          return -1;
+        }
       }
     }
     return deleted;
+  }
+
+  private static MvccWriter removal(List<GarbageScan.Garbage> garbage) {
+    MvccWriter writer = new MvccWriter();
+    garbage.forEach(version -> writer.removeVersion(version.family(), version.engineKey()));
+    return writer;
   }
 
   /**
@@ -166,22 +172,29 @@ final class GarbageCollection {
     if (replica.state().gcThreshold().isBefore(droppedAt) || replica.reader().hasIntentIn(span)) {
       return new Answer.Refused(Answer.Reason.CONFLICT, "an intent lies in what was dropped");
     }
-    Engine engine = replica.services().engine();
-    RangeEpoch epoch = replica.state().descriptor().epoch();
-    MvccWriter writer = new MvccWriter();
-    try (GarbageScan everything = GarbageScan.ofAll(engine, span)) {
-      List<byte[]> versions = everything.next(VERSIONS_PER_COMMAND, VISITED_PER_TURN);
-      if (versions == null || versions.isEmpty()) {
-        return new Answer.Done();
-      }
-      if (versions.size() < VERSIONS_PER_COMMAND) {
-        versions.forEach(writer::removeVersion); // a range tombstone would cost its readers more
-      } else {
-        writer.clear(span);
-      }
+    try (Sweeper.Sweep sweep = sweeper.begin()) {
+      return sweep != null && clear(sweep, tenure, span)
+          ? new Answer.Done()
+          : new Answer.Refused(Answer.Reason.DEADLINE, "the range could not be cleared");
     }
-    return isApplied(replica.proposer().propose(tenure, epoch, writer, Command.Effects.NONE))
-        ? new Answer.Done()
-        : new Answer.Refused(Answer.Reason.DEADLINE, "the range could not be cleared");
+  }
+
+  private boolean clear(Sweeper.Sweep sweep, Tenure tenure, KeySpan span)
+      throws InterruptedException {
+    RangeEpoch epoch = replica.state().descriptor().epoch();
+    List<GarbageScan.Garbage> versions;
+    try (GarbageScan everything = GarbageScan.ofAll(replica.services().engine(), span)) {
+      versions = everything.next(VERSIONS_PER_COMMAND, VISITED_PER_TURN);
+    }
+    if (versions == null || versions.isEmpty()) {
+      return true;
+    }
+    if (versions.size() < VERSIONS_PER_COMMAND) {
+      // A range tombstone would cost its readers more.
+      return sweep.apply(tenure, epoch, removal(versions));
+    }
+    MvccWriter writer = new MvccWriter();
+    writer.clear(span);
+    return sweep.apply(tenure, epoch, writer);
   }
 }

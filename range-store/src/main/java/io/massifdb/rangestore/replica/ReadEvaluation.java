@@ -161,7 +161,7 @@ final class ReadEvaluation {
         Engine.Snapshot snapshot = turn.longRead().snapshot()) {
       note(turn, scan, null);
       turn.longRead().releaseLatches();
-      MvccReader versions = turn.reader.over(snapshot);
+      MvccReader versions = turn.reader.over(snapshot, filling);
       return output instanceof CachedScan.Rows rows && prepared.isPlain() && !cache.isOff()
           ? new CachedScan(versions, cache, filling, scan.spans(), turn.readTimestamp()).run(rows)
           : prepared.run(versions, output);

@@ -22,6 +22,7 @@ import io.massifdb.rangestore.loop.RangeStateMachine;
 import io.massifdb.rangestore.loop.ReplicaGroup;
 import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.MvccWriter;
+import io.massifdb.rangestore.mvcc.RangeHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +70,7 @@ public final class Replica {
   private final ConcurrencyControl concurrency;
   private final CloseExecution closing;
   private final GarbageCollection garbage;
+  private final HistoryMove historyMove;
   private final RangeSize size;
   private final IntentSettler settler = new IntentSettler(this);
   private final LongAdder batches = new LongAdder();
@@ -98,7 +100,9 @@ public final class Replica {
     evaluator = new Evaluator(services.programs(), services.rows(), services.clock());
     closing = new CloseExecution(this, applier);
     changedNanos = services.clock().monotonicNanos() - TIDY_AFTER_NANOS;
-    garbage = new GarbageCollection(this, applier);
+    Sweeper sweeper = new Sweeper(this, services.clock());
+    garbage = new GarbageCollection(this, applier, sweeper);
+    historyMove = new HistoryMove(this, sweeper);
     size = new RangeSize(this, applier);
     origins = new RequestOrigins(services.clock().monotonicNanos());
   }
@@ -148,6 +152,14 @@ public final class Replica {
   /** A round of garbage collection; returns how many versions went. */
   public long collectGarbage(GarbageWishes wishes) throws InterruptedException {
     return garbage.run(wishes);
+  }
+
+  public RangeHistory history() {
+    return applier.history();
+  }
+
+  public HistoryMove historyMove() {
+    return historyMove;
   }
 
   /** Nothing below may be read any more. */
@@ -422,7 +434,7 @@ public final class Replica {
   }
 
   MvccReader reader() {
-    return new MvccReader(services.engine(), applier.intents());
+    return new MvccReader(services.engine(), applier.intents(), applier.history());
   }
 
   ReplicaHost host() {

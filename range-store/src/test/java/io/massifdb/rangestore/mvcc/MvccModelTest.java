@@ -8,7 +8,6 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
-import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.testkit.MemoryEngine;
 import java.nio.charset.StandardCharsets;
@@ -84,24 +83,24 @@ class MvccModelTest {
       @ForAll @LongRange(max = 90) long threshold,
       @ForAll @IntRange(min = 1, max = 4) int perCommand) {
     fill(writes);
-    List<byte[]> garbage = new ArrayList<>();
+    List<GarbageScan.Garbage> garbage = new ArrayList<>();
     KeySpan all = new KeySpan(key(0), key(9));
     try (GarbageScan scan = new GarbageScan(engine, all, new Timestamp(threshold))) {
-      List<byte[]> some;
+      List<GarbageScan.Garbage> some;
       while ((some = scan.next(perCommand, 7)) != null) {
         garbage.addAll(some);
       }
     }
-    for (byte[] version : garbage) {
+    for (GarbageScan.Garbage version : garbage) {
       WriteBatch batch = new WriteBatch();
-      batch.delete(Family.DATA, version);
+      batch.delete(version.family(), version.engineKey());
       engine.write(batch);
       for (long at = threshold; at <= 91; at += 7) {
         assertThat(scanInPages(all, false, at, 3)).isEqualTo(modelScan(all, false, at));
       }
     }
     try (GarbageScan again = new GarbageScan(engine, all, new Timestamp(threshold))) {
-      List<byte[]> rest;
+      List<GarbageScan.Garbage> rest;
       while ((rest = again.next(100, 100)) != null) {
         assertThat(rest).isEmpty();
       }

@@ -9,7 +9,6 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.RowBlock;
 import io.massifdb.kvapi.seam.Engine;
-import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.testkit.MemoryEngine;
 import io.massifdb.testkit.SeededRandom;
@@ -131,10 +130,10 @@ class RowCacheTest {
   private void collectGarbage(SeededRandom random) {
     threshold += random.nextInt((int) (now - threshold) + 1);
     try (GarbageScan scan = new GarbageScan(engine, all(), new Timestamp(threshold))) {
-      List<byte[]> some;
+      List<GarbageScan.Garbage> some;
       while ((some = scan.next(5, 100)) != null) {
         WriteBatch batch = new WriteBatch();
-        some.forEach(version -> batch.delete(Family.DATA, version));
+        some.forEach(version -> batch.delete(version.family(), version.engineKey()));
         apply(batch);
       }
     }

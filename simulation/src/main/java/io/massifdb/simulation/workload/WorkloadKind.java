@@ -30,6 +30,8 @@ public enum WorkloadKind {
   TRUNCATE,
   /** Jobs that workers take with SKIP LOCKED. */
   QUEUE,
+  /** Queues that delete much, read in the present and in the past. */
+  HISTORY,
   /** Rows that refer to others, which change and go. */
   REFERENCES,
   /** Transactions that outgrow the write buffer, with savepoints, rollbacks and readers. */
@@ -55,6 +57,7 @@ public enum WorkloadKind {
       case LONG_FORK -> new InsertWorkload(Reading.LONG_FORK, isolation, random);
       case SEQUENTIAL -> new InsertWorkload(Reading.SEQUENTIAL, isolation, random);
       case MONOTONIC -> new CounterWorkload(isolation, random);
+      case HISTORY -> new HistoryWorkload(isolation);
       case QUEUE -> new QueueWorkload(isolation);
       case REFERENCES -> new ReferenceWorkload(isolation);
       case LARGE -> new LargeTransactionWorkload(random);

@@ -1,0 +1,112 @@
+package io.massifdb.rangestore;
+
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.port.TimestampUnavailableException;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.rangestore.replica.HistoryMove;
+import io.massifdb.rangestore.replica.Replica;
+import io.massifdb.rangestore.replica.StoreServices;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts the {@link HistoryMove}s of a store that are due, one at a time, and flushes the engine
+ * after versions have left DATA: only a flush lets it compact their tombstones away. A round in
+ * which nothing is due sends no message. Thread-safe.
+ */
+final class HistoryUpkeep {
+  private static final Logger LOG = LoggerFactory.getLogger(HistoryUpkeep.class);
+  private static final Duration DRAW_BUDGET = Duration.ofSeconds(2);
+  private static final int ROUNDS_PER_AGE = 4;
+
+  /** A flush causes a compaction, which is too costly to repeat after every move. */
+  private static final int ROUNDS_BETWEEN_FLUSHES = 12;
+
+  private static final long TOMBSTONES_MIN = 1_000;
+
+  private final StoreServices services;
+  private final HistorySettings settings;
+  private final Supplier<Collection<Replica>> replicas;
+  private volatile boolean closed;
+  private volatile Clock.@Nullable Timer timer;
+
+  // Rounds follow each other, and only they use these.
+  private long tombstones;
+  private long roundsSinceFlush = ROUNDS_BETWEEN_FLUSHES;
+
+  HistoryUpkeep(
+      StoreServices services, HistorySettings settings, Supplier<Collection<Replica>> replicas) {
+    this.services = services;
+    this.settings = settings;
+    this.replicas = replicas;
+  }
+
+  void start() {
+    schedule();
+  }
+
+  void close() {
+    closed = true;
+    Clock.Timer pending = timer;
+    if (pending != null) {
+      pending.cancel();
+    }
+  }
+
+  private void schedule() {
+    if (!closed) {
+      timer =
+          services
+              .clock()
+              .schedule(
+                  settings.age().dividedBy(ROUNDS_PER_AGE),
+                  () -> services.scheduler().spawnBackground("move history", this::round));
+    }
+  }
+
+  private void round() {
+    try {
+      List<Replica> all = List.copyOf(replicas.get());
+      flushIfDue(all);
+      for (Replica replica : all) {
+        if (!closed && replica.historyMove().isDue(settings.deadStepsMin(), settings.age())) {
+          move(replica);
+        }
+      }
+    } catch (TimestampUnavailableException _) {
+      // The moves stay due.
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return;
+    } catch (RuntimeException e) {
+      if (!closed) {
+        LOG.warn("moving old versions failed; the next round tries again", e);
+      }
+    }
+    schedule();
+  }
+
+  private void move(Replica replica) throws InterruptedException {
+    Timestamp horizon =
+        services.timestamps().draw(DRAW_BUDGET).minusMillis(settings.age().toMillis());
+    long moved = replica.historyMove().run(horizon, settings.versionsPerCommand());
+    LOG.debug("old versions moved: range={} versions={}", replica.range(), moved);
+  }
+
+  /** Waits for a round without removals. While they go on, the write buffer fills by itself. */
+  private void flushIfDue(List<Replica> all) {
+    long added = all.stream().mapToLong(replica -> replica.history().takeTombstones()).sum();
+    tombstones += added;
+    roundsSinceFlush++;
+    if (added == 0 && tombstones >= TOMBSTONES_MIN && roundsSinceFlush >= ROUNDS_BETWEEN_FLUSHES) {
+      tombstones = 0;
+      roundsSinceFlush = 0;
+      services.engine().startFlush();
+    }
+  }
+}

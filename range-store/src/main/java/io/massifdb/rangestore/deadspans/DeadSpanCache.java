@@ -1,0 +1,199 @@
+package io.massifdb.rangestore.deadspans;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link DeadSpan}s of a store, in bounded memory. A scan or a refresh at or above a span's
+ * timestamp seeks over it ({@link DeadSpanTracker}).
+ *
+ * <p>Two rules keep the spans true. The applier calls {@link #written} after the engine holds a
+ * batch and before the writer's latches are released, so a reader under latches never meets a span
+ * that misses a write. A scan opens its {@link Watch} before its view of the engine, and what is
+ * written from then on is cut out of the spans that it adds.
+ *
+ * <p>The span before a busy queue's head grows all the time, and its timestamp with it, so it is
+ * too new for a transaction that began a moment ago. The cache therefore has tiers. Each takes only
+ * deletions of a certain age, and an older reader falls back on a slower tier instead of walking
+ * the whole span. Spans of one tier do not overlap.
+ *
+ * <p>Thread-safe. Lookups take no lock.
+ */
+public final class DeadSpanCache {
+  /** By tier, how much older than its own timestamp a deletion must be for a scan to add it. */
+  static final List<Long> TIER_LAG_MILLIS = List.of(0L, 50L, 1_000L, 30_000L);
+
+  private final long bytesMax;
+  private final int stepsMin;
+  private final List<NavigableMap<Key, DeadSpan>> tiers = new ArrayList<>();
+  private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
+
+  /** Guards all changes of the tiers and of the watches' state. */
+  private final ReentrantLock lock = new ReentrantLock();
+
+  private final AtomicLong bytes = new AtomicLong();
+
+  /**
+   * @param stepsMin a span is kept when it saves at least this many iterator steps
+   */
+  public DeadSpanCache(long bytesMax, int stepsMin) {
+    this.bytesMax = bytesMax;
+    this.stepsMin = stepsMin;
+    TIER_LAG_MILLIS.forEach(_ -> tiers.add(new ConcurrentSkipListMap<>()));
+  }
+
+  /** Call before the scan opens its iterator or takes its snapshot. */
+  public Watch watch(KeySpan span) {
+    Watch watch = new Watch(span);
+    watches.add(watch);
+    return watch;
+  }
+
+  /** True when no write needs to be reported now. */
+  public boolean isUnused() {
+    // In this order: a scan adds its spans before it closes its watch.
+    return watches.isEmpty() && bytes.get() == 0;
+  }
+
+  /** The engine holds new versions in these spans. */
+  public void written(List<KeySpan> spans) {
+    lock.lock();
+    try {
+      for (NavigableMap<Key, DeadSpan> tier : tiers) {
+        if (!tier.isEmpty()) {
+          spans.forEach(span -> cut(tier, span));
+        }
+      }
+      // After the cuts: a scan that saw an uncut span has its watch open by now.
+      for (Watch watch : watches) {
+        spans.forEach(watch::note);
+      }
+      evictIfFull();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** The estimated memory in use. */
+  public long bytes() {
+    return bytes.get();
+  }
+
+  int stepsMin() {
+    return stepsMin;
+  }
+
+  List<NavigableMap<Key, DeadSpan>> tiers() {
+    return tiers;
+  }
+
+  private void add(NavigableMap<Key, DeadSpan> tier, DeadSpan found, Watch watch) {
+    lock.lock();
+    try {
+      KeySpan changed = watch.changed;
+      for (DeadSpan part : changed == null ? List.of(found) : found.without(changed)) {
+        cut(tier, part.keys());
+        put(tier, part);
+      }
+      evictIfFull();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void cut(NavigableMap<Key, DeadSpan> tier, KeySpan span) {
+    Map.Entry<Key, DeadSpan> entry = tier.lowerEntry(span.end());
+    while (entry != null && entry.getValue().keys().overlaps(span)) {
+      DeadSpan old = entry.getValue();
+      // The parts come first, so that lookups in the meantime still find the span.
+      for (DeadSpan part : old.without(span)) {
+        if (2 * part.weight().share() >= stepsMin) {
+          put(tier, part);
+        }
+      }
+      remove(tier, old);
+      entry = tier.lowerEntry(entry.getKey());
+    }
+  }
+
+  private void put(NavigableMap<Key, DeadSpan> tier, DeadSpan span) {
+    DeadSpan replaced = tier.put(span.keys().start(), span);
+    bytes.addAndGet(span.bytes() - (replaced == null ? 0 : replaced.bytes()));
+  }
+
+  private void remove(NavigableMap<Key, DeadSpan> tier, DeadSpan span) {
+    if (tier.remove(span.keys().start(), span)) {
+      bytes.addAndGet(-span.bytes());
+    }
+  }
+
+  /**
+   * Drops the lighter half. The rest loses the largest dropped weight, so that unused spans go in
+   * the end too.
+   */
+  private void evictIfFull() {
+    if (bytes.get() <= bytesMax) {
+      return;
+    }
+    record Candidate(NavigableMap<Key, DeadSpan> tier, DeadSpan span, long share) {}
+    List<Candidate> candidates = new ArrayList<>();
+    for (NavigableMap<Key, DeadSpan> tier : tiers) {
+      tier.values().forEach(it -> candidates.add(new Candidate(tier, it, it.weight().share())));
+    }
+    candidates.sort(Comparator.comparingLong(Candidate::share));
+    long evictedShare = 0;
+    for (Candidate candidate : candidates) {
+      if (bytes.get() > bytesMax / 2) {
+        remove(candidate.tier(), candidate.span());
+        evictedShare = candidate.share();
+      } else if (candidate.span().weight().share() == candidate.share()) {
+        candidate.span().weight().reduceShare(evictedShare); // once for all parts that share it
+      }
+    }
+  }
+
+  /** A scan that may add spans, and the hull of what was written in its span since it began. */
+  public final class Watch implements AutoCloseable {
+    private final KeySpan span;
+    private @Nullable KeySpan changed;
+
+    private Watch(KeySpan span) {
+      this.span = span;
+    }
+
+    private void note(KeySpan written) {
+      if (span.overlaps(written)) {
+        changed = hull(changed, written);
+      }
+    }
+
+    void add(int tier, DeadSpan found) {
+      DeadSpanCache.this.add(tiers.get(tier), found, this);
+    }
+
+    @Override
+    public void close() {
+      watches.remove(this);
+    }
+  }
+
+  static KeySpan hull(@Nullable KeySpan one, KeySpan other) {
+    if (one == null) {
+      return other;
+    }
+    return new KeySpan(
+        one.start().compareTo(other.start()) <= 0 ? one.start() : other.start(),
+        one.end().compareTo(other.end()) >= 0 ? one.end() : other.end());
+  }
+}

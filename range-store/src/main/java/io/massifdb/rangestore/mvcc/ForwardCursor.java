@@ -1,0 +1,224 @@
+package io.massifdb.rangestore.mvcc;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A cursor over one or more spans in key order. */
+final class ForwardCursor extends VersionCursor {
+  private final List<KeySpan> spans;
+  private KeySpan span;
+  private int nextSpan = 1;
+
+  /** The start of the current span, or the end of the last dead span in it. */
+  private Key from;
+
+  /** Entries that may still be stepped over on the way to {@link #from}. */
+  private int steps;
+
+  /** Whether the last span was reached by steps: then the next one is tried that way too. */
+  private boolean isNear = true;
+
+  private boolean isPositioned;
+
+  /** Where the iterator stands, null at its end. A call for it is not free. */
+  private byte @Nullable [] current;
+
+  /** The row of the entry that {@link #nextEntry} returned. */
+  private Key row = Key.MIN;
+
+  /** The last row that had a version above the cursor's timestamp. */
+  private @Nullable Key newerRow;
+
+  private Timestamp newest = Timestamp.ZERO;
+
+  ForwardCursor(Source source, KeySpans spans, Timestamp at) {
+    super(source, spans.hull(), at);
+    this.spans = spans.all();
+    span = this.spans.getFirst();
+    from = span.start();
+  }
+
+  @Override
+  boolean advance() {
+    for (byte[] encoded = nextEntry(); encoded != null; encoded = nextEntry()) {
+      Timestamp written = VersionKey.timestampOf(encoded);
+      newest = Timestamp.max(newest, written);
+      if (written.isAfter(at)) {
+        noteNewer();
+        skipNewer();
+        continue;
+      }
+      byte[] live = Version.valueOf(iterator.value());
+      leaveRow(live == null ? written : null);
+      if (live != null) {
+        key = row;
+        value = live;
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Has another transaction a version above the cursor's timestamp and at or below {@code to}? */
+  boolean findsForeignVersion(Timestamp to, @Nullable TransactionId own) {
+    for (byte[] encoded = nextEntry(); encoded != null; encoded = nextEntry()) {
+      Timestamp written = VersionKey.timestampOf(encoded);
+      if (!written.isAfter(at)) {
+        leaveRow(tracker != null && Version.isDeletion(iterator.value()) ? written : null);
+        continue;
+      }
+      noteNewer();
+      if (written.isAfter(to)) {
+        seek(VersionKey.encode(row, to));
+      } else if (Version.writerOf(written, iterator.value()).equals(own)) {
+        step();
+      } else {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** No version of the rows since the last call is newer, nor of deleted ones between them. */
+  Timestamp takeNewest() {
+    Timestamp taken = Timestamp.max(newest, unseen);
+    newest = Timestamp.ZERO;
+    return tracker == null ? taken : Timestamp.max(taken, tracker.newestSkipped());
+  }
+
+  /** The first entry from the iterator's place on that lies in a span and in no dead span. */
+  private byte @Nullable [] nextEntry() {
+    if (!isPositioned) {
+      isPositioned = true;
+      beginSpan();
+      seek(VersionKey.lowerBound(from));
+    }
+    for (byte[] encoded = current; encoded != null; encoded = current) {
+      Key candidate = VersionKey.keyOf(encoded);
+      if (candidate.compareTo(from) < 0) {
+        approach(candidate, encoded);
+      } else if (candidate.compareTo(span.end()) >= 0) {
+        enterSpan(candidate);
+      } else if (!skipsDeadSpan(candidate)) {
+        row = candidate;
+        return encoded;
+      }
+    }
+    endSpan();
+    return null;
+  }
+
+  private void beginSpan() {
+    from = span.start();
+    track(span, false);
+    skipsDeadSpan(from);
+  }
+
+  private void endSpan() {
+    if (tracker != null) {
+      tracker.exhausted();
+    }
+  }
+
+  /** Moves {@link #from} behind the dead spans at the position, if there are any. */
+  private boolean skipsDeadSpan(Key position) {
+    Key behind = tracker == null ? null : tracker.skip(position);
+    if (behind != null) {
+      from = behind;
+      steps = 0;
+    }
+    return behind != null;
+  }
+
+  /** Goes on with the next span that does not end before the candidate, or ends the walk. */
+  private void enterSpan(Key candidate) {
+    endSpan();
+    while (nextSpan < spans.size()) {
+      span = spans.get(nextSpan++);
+      if (candidate.compareTo(span.end()) < 0) {
+        steps = isNear ? STEPS_MAX : 0;
+        isNear = true;
+        beginSpan();
+        return;
+      }
+    }
+    current = null;
+  }
+
+  /** From an entry before {@link #from} towards it; spans often lie close to each other. */
+  private void approach(Key candidate, byte[] encoded) {
+    if (steps > 0) {
+      steps--;
+      step();
+      return;
+    }
+    isNear = false;
+    byte[] start = VersionKey.lowerBound(from);
+    // Versions of a neighbour may lie above the bound: see VersionKey.
+    boolean isBelow = Arrays.compareUnsigned(encoded, start) < 0;
+    seek(isBelow ? start : VersionKey.afterAllVersions(candidate));
+  }
+
+  private void noteNewer() {
+    newerRow = row;
+    passed(row, null, 1);
+  }
+
+  private void skipNewer() {
+    step();
+    byte[] next = current;
+    if (next != null
+        && VersionKey.isVersionOf(row, next)
+        && VersionKey.timestampOf(next).isAfter(at)) {
+      seek(VersionKey.encode(row, at));
+    }
+  }
+
+  /** Leaves the row from its visible version, which is a deletion when {@code deleted} is set. */
+  private void leaveRow(@Nullable Timestamp deleted) {
+    Timestamp deletedAt = row.equals(newerRow) ? null : deleted;
+    if (span.isPoint()) {
+      enterSpan(row);
+    } else if (tracker != null && tracker.hasSpansAhead() && tracker.maySkip(row.next())) {
+      // A step could lead through all the engine's tombstones in the dead span.
+      passed(row, deletedAt, 1);
+      if (!skipsDeadSpan(row.next())) {
+        skipOlder();
+      }
+    } else {
+      passed(row, deletedAt, skipOlder());
+    }
+  }
+
+  /** Returns how many versions of the row it touched. */
+  private int skipOlder() {
+    for (int touched = 1; touched <= STEPS_MAX; touched++) {
+      step();
+      if (current == null || !VersionKey.isVersionOf(row, current)) {
+        return touched;
+      }
+    }
+    seek(VersionKey.afterAllVersions(row));
+    return STEPS_MAX + 1;
+  }
+
+  private void step() {
+    iterator.next();
+    arrive();
+  }
+
+  private void seek(byte[] target) {
+    iterator.seek(target);
+    arrive();
+  }
+
+  private void arrive() {
+    current = iterator.isValid() ? iterator.key() : null;
+  }
+}

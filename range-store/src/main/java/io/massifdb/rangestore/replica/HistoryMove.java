@@ -1,0 +1,92 @@
+package io.massifdb.rangestore.replica;
+
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.RangeDescriptor;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.rangestore.mvcc.HistoryScan;
+import io.massifdb.rangestore.mvcc.MvccWriter;
+import java.time.Duration;
+
+/**
+ * Moves a range's dead versions from DATA to HISTORY, in small commands that each raise the history
+ * threshold too. No read changes its answer, so the move takes no latches.
+ *
+ * <p>A move is due when dead versions have cost scans about as much as the last move cost. A range
+ * whose rows are only updated and read by key never moves anything. Runs on the leaseholder; one
+ * thread at a time calls it.
+ */
+public final class HistoryMove {
+  private static final int VISITED_PER_COMMAND = 5_000;
+
+  private final Replica replica;
+  private final Sweeper sweeper;
+
+  /** The entries that the last move looked at and left in DATA. */
+  private long lastCost;
+
+  /** The dead steps that the next move answers for; 0 when none is planned. */
+  private long plannedSteps;
+
+  private long plannedNanos;
+
+  HistoryMove(Replica replica, Sweeper sweeper) {
+    this.replica = replica;
+    this.sweeper = sweeper;
+  }
+
+  /** Plans a move when it pays, and says when the versions behind that are {@code age} old. */
+  public boolean isDue(long deadStepsMin, Duration age) {
+    long now = replica.services().clock().monotonicNanos();
+    long steps = replica.history().deadSteps();
+    if (plannedSteps == 0 && steps >= Math.max(deadStepsMin, lastCost / 2)) {
+      plannedSteps = steps;
+      plannedNanos = now;
+    }
+    return plannedSteps > 0 && now - plannedNanos >= age.toNanos() && replica.isLeaseholder();
+  }
+
+  /** Moves what was dead at the horizon, and returns how many versions that were. */
+  public long run(Timestamp horizon, int versionsPerCommand) throws InterruptedException {
+    Tenure tenure = replica.tenures().current(replica.settings().proposalWait());
+    if (tenure == null) {
+      return 0;
+    }
+    try (Sweeper.Sweep sweep = sweeper.tryBegin()) {
+      return sweep == null ? 0 : run(sweep, tenure, horizon, versionsPerCommand);
+    }
+  }
+
+  private long run(Sweeper.Sweep sweep, Tenure tenure, Timestamp horizon, int versionsPerCommand)
+      throws InterruptedException {
+    RangeDescriptor range = replica.state().descriptor();
+    long moved = 0;
+    long visited = 0;
+    for (KeySpan rest = range.span(); rest != null; ) {
+      MvccWriter writer = new MvccWriter();
+      HistoryScan.Progress progress =
+          HistoryScan.next(
+              replica.services().engine(),
+              rest,
+              horizon,
+              versionsPerCommand,
+              VISITED_PER_COMMAND,
+              writer.batch());
+      if (progress.moved() > 0) {
+        replica.history().raise(horizon, writer.batch());
+        if (!sweep.apply(tenure, range.epoch(), writer)) {
+          return moved;
+        }
+      }
+      moved += progress.moved();
+      visited += progress.visited();
+      rest = progress.rest();
+      if (rest != null && !sweep.pause()) {
+        return moved;
+      }
+    }
+    lastCost = visited - moved;
+    replica.history().addDeadSteps(-plannedSteps);
+    plannedSteps = 0;
+    return moved;
+  }
+}

@@ -1,0 +1,91 @@
+package io.massifdb.rangestore.replica;
+
+import io.massifdb.kvapi.RangeEpoch;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.rangestore.loop.ProposalOutcome;
+import io.massifdb.rangestore.mvcc.MvccWriter;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets one job at a time remove or move a range's versions, and paces it. Such jobs take no
+ * latches, so each must see all that the one before it did: a version that moved behind garbage
+ * collection's back would outlive the deletion that hides it. Thread-safe.
+ */
+final class Sweeper {
+  private static final Duration POLL = Duration.ofMillis(5);
+  private static final long PAUSE_NANOS_MIN = 1_000_000;
+  private static final long PAUSE_NANOS_MAX = 100_000_000;
+
+  private final Replica replica;
+  private final Clock clock;
+  private final AtomicBoolean busy = new AtomicBoolean();
+  private final AtomicInteger waiting = new AtomicInteger();
+  private volatile @Nullable CompletableFuture<ProposalOutcome> lastProposal;
+
+  Sweeper(Replica replica, Clock clock) {
+    this.replica = replica;
+    this.clock = clock;
+  }
+
+  /** Null while another job runs, or its last command may still be applied. */
+  @Nullable Sweep tryBegin() {
+    if (!busy.compareAndSet(false, true)) {
+      return null;
+    }
+    CompletableFuture<ProposalOutcome> last = lastProposal;
+    if (last != null && !last.isDone()) {
+      busy.set(false);
+      return null;
+    }
+    return new Sweep();
+  }
+
+  /** Asks the running job to stop, and waits for it. Null when that takes too long. */
+  @Nullable Sweep begin() throws InterruptedException {
+    Deadline deadline = Deadline.after(clock, replica.settings().proposalWait());
+    waiting.incrementAndGet();
+    try {
+      Sweep sweep;
+      while ((sweep = tryBegin()) == null && !deadline.isPast()) {
+        clock.sleep(POLL);
+      }
+      return sweep;
+    } finally {
+      waiting.decrementAndGet();
+    }
+  }
+
+  /** One job's exclusive turn. Confined to its thread. */
+  final class Sweep implements AutoCloseable {
+    private long resumedNanos = clock.monotonicNanos();
+
+    /** False when the job must stop. */
+    boolean apply(Tenure tenure, RangeEpoch epoch, MvccWriter writer) throws InterruptedException {
+      CompletableFuture<ProposalOutcome> proposal =
+          replica.proposer().propose(tenure, epoch, writer, Command.Effects.NONE);
+      lastProposal = proposal;
+      return clock.await(proposal, replica.settings().proposalWait())
+          && proposal.join() instanceof ProposalOutcome.Applied applied
+          && applied.result() == null;
+    }
+
+    /** Rests for as long as the last step took. False when the job must stop. */
+    boolean pause() throws InterruptedException {
+      long worked = clock.monotonicNanos() - resumedNanos;
+      clock.sleep(Duration.ofNanos(Math.clamp(worked, PAUSE_NANOS_MIN, PAUSE_NANOS_MAX)));
+      Work.giveWay();
+      resumedNanos = clock.monotonicNanos();
+      return waiting.get() == 0 && !replica.isDestroyed();
+    }
+
+    @Override
+    public void close() {
+      busy.set(false);
+    }
+  }
+}

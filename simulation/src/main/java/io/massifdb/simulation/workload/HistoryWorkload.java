@@ -1,0 +1,133 @@
+package io.massifdb.simulation.workload;
+
+import io.massifdb.testkit.SeededRandom;
+import io.massifdb.testkit.history.Fate;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/**
+ * Queues through which many rows pass, read in the present, in the past and by slow transactions. A
+ * row of {@code lanes} says which ids its queue holds, so every snapshot can be checked by itself.
+ */
+final class HistoryWorkload implements Workload {
+  private static final int LANES = 3;
+  private static final int PAST_MILLIS_MAX = 3_000;
+
+  private final Isolation isolation;
+
+  HistoryWorkload(Isolation isolation) {
+    this.isolation = isolation;
+  }
+
+  @Override
+  public List<String> setup() {
+    return List.of(
+        "CREATE TABLE IF NOT EXISTS lanes (lane INT PRIMARY KEY, low BIGINT NOT NULL, high BIGINT"
+            + " NOT NULL)",
+        "CREATE TABLE IF NOT EXISTS passing (lane INT, id BIGINT, due BIGINT NOT NULL, PRIMARY KEY"
+            + " (lane, id))",
+        "CREATE INDEX IF NOT EXISTS passing_due ON passing (lane, due)",
+        "INSERT INTO lanes VALUES (0, 0, 0), (1, 0, 0), (2, 0, 0) ON CONFLICT DO NOTHING");
+  }
+
+  @Override
+  public String split(SeededRandom random) {
+    return "ALTER TABLE passing SPLIT AT VALUES (%d, %d)"
+        .formatted(random.nextInt(LANES), random.nextInt(100));
+  }
+
+  @Override
+  public void act(Actor actor) {
+    int lane = actor.random().nextInt(LANES);
+    int choice = actor.random().nextInt(10);
+    if (choice < 5) {
+      var _ = actor.transact(isolation.begin(), () -> advance(actor, lane));
+    } else if (choice < 7) {
+      var _ = audit(actor, lane, "BEGIN READ ONLY", 0);
+    } else if (choice < 8) {
+      var _ = audit(actor, lane, "BEGIN READ ONLY", actor.random().nextInt(600));
+    } else {
+      // The tables may not have been there.
+      var _ = actor.tolerating("42P01");
+      int age = 1 + actor.random().nextInt(PAST_MILLIS_MAX);
+      var _ = audit(actor, lane, "BEGIN AS OF SYSTEM TIME '-" + age + "ms'", 0);
+      var _ = actor.tolerating();
+    }
+  }
+
+  /** Adds rows at the tail and deletes rows at the head, often all of them. */
+  private static boolean advance(Actor actor, int lane) {
+    List<Long> ends =
+        actor.numbers("SELECT low, high FROM lanes WHERE lane = $1 FOR UPDATE", lane).getFirst();
+    long high = ends.get(1) + 1 + actor.random().nextInt(6);
+    long low = Math.min(high, ends.get(0) + actor.random().nextInt(10));
+    actor.expectTag(
+        "INSERT 0 " + (high - ends.get(1)),
+        "INSERT INTO passing SELECT %d, g, -g FROM generate_series(%d, %d) g"
+            .formatted(lane, ends.get(1), high - 1));
+    actor.expectTag(
+        "DELETE " + (low - ends.get(0)),
+        "DELETE FROM passing WHERE lane = $1 AND id < $2",
+        lane,
+        low);
+    actor.expectTag(
+        "UPDATE 1", "UPDATE lanes SET low = $1, high = $2 WHERE lane = $3", low, high, lane);
+    return true;
+  }
+
+  private static boolean audit(Actor actor, int lane, String begin, int pauseMillis) {
+    Fate fate =
+        actor.transact(
+            begin,
+            () -> {
+              List<List<Long>> ends =
+                  actor.numbers("SELECT low, high FROM lanes WHERE lane = $1", lane);
+              List<Long> ids =
+                  ends.isEmpty()
+                      ? List.of()
+                      : LongStream.range(ends.getFirst().get(0), ends.getFirst().get(1))
+                          .boxed()
+                          .toList();
+              actor.sleep(Duration.ofMillis(pauseMillis));
+              check(actor, lane, ids);
+              check(actor, lane, ids);
+              return true;
+            });
+    return fate == Fate.COMMITTED;
+  }
+
+  private static void check(Actor actor, int lane, List<Long> ids) {
+    boolean byIndex = actor.random().chance(0.5);
+    boolean descending = actor.random().chance(0.5);
+    boolean headOnly = actor.random().chance(0.5);
+    String query =
+        "SELECT id FROM passing WHERE lane = %d ORDER BY %s%s%s"
+            .formatted(
+                lane,
+                byIndex ? "due" : "id",
+                descending ? " DESC" : "",
+                headOnly ? " LIMIT 1" : "");
+    List<Long> ordered = byIndex == descending ? ids : ids.reversed();
+    List<Long> expected = headOnly ? ordered.stream().limit(1).toList() : ordered;
+    List<Long> found = actor.column(query);
+    if (!found.equals(expected)) {
+      throw new InvariantViolation("%s: expected %s, was %s".formatted(query, expected, found));
+    }
+  }
+
+  @Override
+  public boolean finish(Actor actor) {
+    for (int lane = 0; lane < LANES; lane++) {
+      if (!audit(actor, lane, "BEGIN READ ONLY", 0)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public void judge() {
+    // Each snapshot was checked when it was read.
+  }
+}
