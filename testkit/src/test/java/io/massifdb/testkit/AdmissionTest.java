@@ -176,6 +176,15 @@ class AdmissionTest {
   }
 
   @Test
+  void aStatementIsNotRefusedBecauseOfItsOwnSlot() {
+    admission = admission(1, 0);
+    Task alone = start(Priority.FRESH, 100);
+    run(200);
+    assertThat(alone.done).isTrue();
+    assertThat(admission.load().refusals()).isZero();
+  }
+
+  @Test
   void aQueuedStatementStopsWithoutWaitingForItsTurn() {
     busy(200);
     Task task = start(LONG, FOR_EVER);

@@ -91,7 +91,10 @@ final class SlotQueue {
         return;
       }
       long now = clock.monotonicNanos();
-      RuntimeException refusal = mayRefuse && isFull(now) ? stop.refusal(waiting.size()) : null;
+      // A task that nobody waits behind gets its own slot back.
+      boolean keepsSlot = ticket.holdsSlot && waiting.size() == 0;
+      RuntimeException refusal =
+          mayRefuse && !keepsSlot && isFull(now) ? stop.refusal(waiting.size()) : null;
       if (refusal != null) {
         refusals++;
         throw refusal;
