@@ -21,7 +21,10 @@ public final class Limits {
   /// The protocol counts the columns of a row in 16 bits.
   public static final int RESULT_COLUMNS = Short.MAX_VALUE;
 
-  public static final int GROUPING_SETS = 4096;
+  public static final int GROUPING_SETS = 65_536;
+
+  /// Sets that are compared with one another, as by GROUP BY DISTINCT.
+  public static final int COMPARED_GROUPING_SETS = 4096;
 
   /// GROUPING answers with one bit of an integer for each argument.
   public static final int GROUPING_ARGUMENTS = 31;

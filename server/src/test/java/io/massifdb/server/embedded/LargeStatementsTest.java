@@ -66,6 +66,15 @@ final class LargeStatementsTest {
   }
 
   @Test
+  void viewsThatEachJoinTheOneBeforeWithItself() throws SQLException {
+    run(
+        connection,
+        "CREATE VIEW v0 AS SELECT id, a FROM t",
+        list(25, ";", "CREATE VIEW v# AS SELECT x.id, y.a FROM v@ x JOIN v@ y ON x.id = y.id"));
+    assertEquals("4|10", value("SELECT count(*), sum(a) FROM v25"));
+  }
+
+  @Test
   void inListOfParameters() throws SQLException {
     int count = 16_000;
     try (PreparedStatement query =
@@ -179,10 +188,15 @@ final class LargeStatementsTest {
   }
 
   @Test
-  void countsAreLimited() {
+  void countsAreLimited() throws SQLException {
+    String cube = "CUBE (" + list(13, ",", "a + #") + ")";
+    assertEquals(
+        "8192",
+        value("SELECT count(*) FROM (SELECT 1 FROM t WHERE id = 1 GROUP BY " + cube + ") q"));
+    assertRefused("54001", "SELECT 1 FROM t GROUP BY DISTINCT " + cube);
     assertRefused("54011", "SELECT " + list(32_768, ",", "1"));
     assertRefused("54011", "CREATE TABLE wide (" + list(1601, ",", "c# int") + ")");
-    assertRefused("54001", "SELECT 1 FROM t GROUP BY CUBE (" + list(13, ",", "a + #") + ")");
+    assertRefused("54001", "SELECT 1 FROM t GROUP BY CUBE (" + list(17, ",", "a + #") + ")");
     assertRefused("54023", "SELECT grouping(" + list(32, ",", "a") + ") FROM t GROUP BY a");
   }
 
@@ -190,6 +204,7 @@ final class LargeStatementsTest {
   void sizesAreLimited() throws SQLException {
     run(connection, "CREATE TABLE big (id int PRIMARY KEY, s text)");
     assertRefused("54000", "INSERT INTO big VALUES (1, repeat('x', 3400001))");
+    assertEquals("f", value("SELECT 1e-20000 = 0"));
     assertRefused("22003", "SELECT 1e-999999999");
     assertRefused("54000", "SELECT '" + "x".repeat(64 << 20) + "'");
     assertEquals("1", value("SELECT 1"));

@@ -26,10 +26,13 @@ public final class GroupingSets {
     for (SqlNode element : elements) {
       sets *= count(element);
     }
-    if (sets > Limits.GROUPING_SETS) {
+    requireAtMost(Limits.GROUPING_SETS, sets);
+  }
+
+  private static void requireAtMost(int limit, double sets) {
+    if (sets > limit) {
       throw new SqlException(
-          SqlState.STATEMENT_TOO_COMPLEX,
-          "too many grouping sets present (maximum " + Limits.GROUPING_SETS + ")");
+          SqlState.STATEMENT_TOO_COMPLEX, "too many grouping sets present (maximum " + limit + ")");
     }
   }
 
@@ -118,6 +121,7 @@ public final class GroupingSets {
   private static List<List<SqlNode>> product(List<List<List<SqlNode>>> factors) {
     List<List<SqlNode>> sets = List.of(List.of());
     for (List<List<SqlNode>> factor : factors) {
+      requireAtMost(Limits.COMPARED_GROUPING_SETS, (double) sets.size() * factor.size());
       List<List<SqlNode>> before = sets;
       sets = factor.stream().flatMap(next -> before.stream().map(set -> union(set, next))).toList();
     }

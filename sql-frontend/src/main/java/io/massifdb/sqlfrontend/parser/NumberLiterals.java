@@ -4,11 +4,11 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.math.BigDecimal;
 
-/// Reads numeric constants within the range of PostgreSQL's `numeric`. Parsing more digits takes
-/// quadratic time, and `1e-999999999` written out would fill the heap.
+/// Reads numeric constants of a bounded number of digits. Parsing more digits takes quadratic time,
+/// and `1e-999999999` written out would fill the heap.
 final class NumberLiterals {
   private static final int INTEGER_DIGITS_MAX = 131_072;
-  private static final int FRACTION_DIGITS_MAX = 16_383;
+  private static final int FRACTION_DIGITS_MAX = 131_072;
 
   /// A point, an `e`, its sign and its digits.
   private static final int OTHER_CHARACTERS = 16;
