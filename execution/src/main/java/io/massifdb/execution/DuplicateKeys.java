@@ -38,6 +38,27 @@ public final class DuplicateKeys {
         SqlState.UNIQUE_VIOLATION, "duplicate key value violates unique constraint");
   }
 
+  /// For a key of any index of the table.
+  public static SqlException error(TableLayout table, Key key, EvaluationContext context) {
+    for (IndexLayout index : table.indexes()) {
+      if (index.span().contains(key)) {
+        return error(table, index, key, context);
+      }
+    }
+    throw new AssertionError("key " + key + " is of no index of " + table.name());
+  }
+
+  /// For rows that collide in a unique index which is being built.
+  public static SqlException ofNewIndex(
+      TableLayout table, IndexLayout index, Key key, EvaluationContext context) {
+    String detail = error(table, index, key, context).detail();
+    return new SqlException(
+        SqlState.UNIQUE_VIOLATION,
+        "could not create unique index \"" + index.name() + "\"",
+        detail == null ? null : detail.replace("already exists", "is duplicated"),
+        null);
+  }
+
   static SqlException error(
       TableLayout table, IndexLayout index, Key key, EvaluationContext context) {
     @Nullable Object[] values = KeyCodec.decode(key.bytes(), index.keyColumns());

@@ -56,6 +56,11 @@ public record ExecutionContext(
         new ReferenceEvents());
   }
 
+  public ExecutionContext withData(DataAccess other) {
+    return new ExecutionContext(
+        other, evaluation, memory, spill, rowIds, systemTables, system, profile, references);
+  }
+
   ExecutionContext withProfile(@Nullable PlanProfile other) {
     return new ExecutionContext(
         data, evaluation, memory, spill, rowIds, systemTables, system, other, references);

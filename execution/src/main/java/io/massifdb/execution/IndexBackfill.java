@@ -2,7 +2,6 @@ package io.massifdb.execution;
 
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -112,23 +111,13 @@ public final class IndexBackfill {
       if (old == null) {
         missing.add(entries.get(i));
       } else if (!Arrays.equals(old, entries.get(i).value())) {
-        throw collision(table, index, entries.get(i).key(), context);
+        throw DuplicateKeys.ofNewIndex(table, index, entries.get(i).key(), context);
       }
     }
     Key taken = missing.isEmpty() ? null : data.insert(missing);
     if (taken != null) {
-      throw collision(table, index, taken, context);
+      throw DuplicateKeys.ofNewIndex(table, index, taken, context);
     }
-  }
-
-  private static SqlException collision(
-      TableLayout table, IndexLayout index, Key key, EvaluationContext context) {
-    String detail = DuplicateKeys.error(table, index, key, context).detail();
-    return new SqlException(
-        SqlState.UNIQUE_VIOLATION,
-        "could not create unique index \"" + index.name() + "\"",
-        detail == null ? null : detail.replace("already exists", "is duplicated"),
-        null);
   }
 
   /// @param rest what is still to be read; null = done

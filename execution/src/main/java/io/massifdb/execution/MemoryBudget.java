@@ -32,7 +32,7 @@ public final class MemoryBudget implements MemoryAccount {
   }
 
   /// What an operator that can go to disk may hold.
-  long operatorBytes() {
+  public long operatorBytes() {
     return operatorBytes;
   }
 

@@ -1,5 +1,6 @@
 package io.massifdb.execution;
 
+import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.expression.Batch;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -41,6 +42,9 @@ public final class ResultCursor implements AutoCloseable {
     Batch batch = root.next();
     if (batch == null) {
       exhausted = true;
+      if (context.data() instanceof BulkLoad load) {
+        load.finish();
+      }
     } else {
       rows += batch.size();
     }
@@ -91,6 +95,9 @@ public final class ResultCursor implements AutoCloseable {
     if (open) {
       open = false;
       root.close();
+    }
+    if (context.data() instanceof BulkLoad load) {
+      load.close();
     }
   }
 }

@@ -5,6 +5,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.planner.layout.IndexLayout;
 import io.massifdb.planner.layout.TableLayout;
+import io.massifdb.planner.plan.Locking;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -65,23 +66,41 @@ final class RowWriter {
     }
     Key taken = data.insert(List.copyOf(pending));
     pending.clear();
-    if (taken == null) {
-      return;
+    if (taken != null) {
+      throw DuplicateKeys.error(table, taken, context);
     }
-    for (IndexLayout index : indexes) {
-      if (index.span().contains(taken)) {
-        throw DuplicateKeys.error(table, index, taken, context);
-      }
-    }
-    throw new AssertionError("key " + taken + " is of no index of " + table.name());
   }
 
   void delete(@Nullable Object[] row) {
     for (IndexLayout index : indexes) {
       if (index.includes(row)) {
-        data.delete(index.key(row));
+        delete(index, row);
       }
     }
+  }
+
+  /// While a unique index is built, a row may lack its entry and another row may have the key.
+  private void delete(IndexLayout index, @Nullable Object[] row) {
+    Key key = index.key(row);
+    if (isUnfinishedUnique(index, row)) {
+      byte[] present = data.check(List.of(key), Locking.EXCLUSIVE).getFirst();
+      if (present != null && !Arrays.equals(present, index.value(row))) {
+        return;
+      }
+    }
+    data.delete(key);
+  }
+
+  private static boolean isUnfinishedUnique(IndexLayout index, @Nullable Object[] row) {
+    return !index.state().isPublic() && index.mayConflict(row);
+  }
+
+  /// Whether an update removes the row's entry and inserts another, rather than overwriting it.
+  private static boolean replaces(
+      IndexLayout index, @Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    return !index.key(oldRow).equals(index.key(newRow))
+        || (isUnfinishedUnique(index, oldRow)
+            && !Arrays.equals(index.value(oldRow), index.value(newRow)));
   }
 
   /// First half of an update: removes the entries whose key changes. The halves are apart so that a
@@ -91,11 +110,10 @@ final class RowWriter {
       if (!index.includes(oldRow)) {
         continue;
       }
-      Key oldKey = index.key(oldRow);
       if (!index.state().isWritten()
           || !index.includes(newRow)
-          || !oldKey.equals(index.key(newRow))) {
-        data.delete(oldKey);
+          || replaces(index, oldRow, newRow)) {
+        delete(index, oldRow);
       }
     }
   }
@@ -106,14 +124,13 @@ final class RowWriter {
       if (!index.state().isWritten() || !index.includes(newRow)) {
         continue;
       }
-      Key newKey = index.key(newRow);
-      if (!index.includes(oldRow) || !newKey.equals(index.key(oldRow))) {
+      if (!index.includes(oldRow) || replaces(index, oldRow, newRow)) {
         insert(index, newRow);
         continue;
       }
       byte[] value = index.value(newRow);
       if (!Arrays.equals(value, index.value(oldRow))) {
-        data.put(newKey, value);
+        data.put(index.key(newRow), value);
       }
     }
   }

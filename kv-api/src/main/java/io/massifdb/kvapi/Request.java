@@ -332,6 +332,23 @@ public sealed interface Request {
      */
     record ClearSpan(KeySpan span, Timestamp droppedAt) implements Upkeep {}
 
+    /**
+     * Writes the entries as committed versions of keys that have neither version nor intent, and
+     * answers the entries whose keys hold something else as {@link Answer.Pairs}.
+     *
+     * @param snapshot refused if the garbage collection threshold has passed it
+     * @param at the timestamp of the versions, in a span that nobody else can see yet; null for a
+     *     fresh one, drawn by the leaseholder
+     * @param asFile replicate an SST file instead of a write batch
+     */
+    record Ingest(SortedEntries entries, Timestamp snapshot, @Nullable Timestamp at, boolean asFile)
+        implements Upkeep {
+      @Override
+      public KeySpan span() {
+        return entries.span();
+      }
+    }
+
     /** A border at {@code at} that was made by hand may go from now on, like any other. */
     record ReleaseBorder(Key at) implements Upkeep {
       @Override

@@ -51,7 +51,7 @@ public final class Simulation {
             ? drawn.withoutBackground()
             : drawn;
     Focus focus =
-        settings.workload() == WorkloadKind.LARGE
+        settings.workload() == WorkloadKind.LARGE || settings.workload() == WorkloadKind.INGESTION
             ? settings.focus().with(Focus.TinyLimit.WRITE_BUFFER)
             : settings.focus();
     cluster = new SimulatedCluster(timeline, random.split("cluster"), plan, settings.bug(), focus);

@@ -58,6 +58,17 @@ final class TracedEngine implements Engine {
   }
 
   @Override
+  public byte[] buildFile(FileContent content) {
+    return engine.buildFile(content);
+  }
+
+  @Override
+  public void ingest(byte[] file) {
+    timeline.note(owner, "ingest", Arrays.hashCode(file));
+    engine.ingest(file);
+  }
+
+  @Override
   public Snapshot snapshot() {
     return engine.snapshot();
   }

@@ -57,6 +57,30 @@ public final class MemoryEngine implements Engine {
   }
 
   @Override
+  public byte[] buildFile(FileContent content) {
+    WriteBatch file = new WriteBatch();
+    content.writeTo((key, value) -> file.put(Family.DATA, key, value));
+    return file.encode();
+  }
+
+  /** As in RocksDB, the file survives a crash that loses earlier batches. */
+  @Override
+  public void ingest(byte[] file) {
+    beforeCall.run();
+    writing.lock();
+    try {
+      WriteBatch entries = WriteBatch.decode(file);
+      durable = durable.apply(entries);
+      present = present.apply(entries);
+      // Keeping fewer of the possible crash states is cheaper than adding the file to each.
+      unflushed.clear();
+      unflushed.addLast(present);
+    } finally {
+      writing.unlock();
+    }
+  }
+
+  @Override
   public Snapshot snapshot() {
     return present;
   }

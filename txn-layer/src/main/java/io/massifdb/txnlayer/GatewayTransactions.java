@@ -8,6 +8,7 @@ import io.massifdb.kvapi.port.TimestampSource;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.txnlayer.ingest.Ingester;
 import io.massifdb.txnlayer.routing.RangeSender;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
@@ -77,6 +78,17 @@ public final class GatewayTransactions implements TransactionCoordinator {
     TransactionHeader header =
         new TransactionHeader(token.id(), token.anchor(), gateway.self(), token.id().begin());
     return new OwnRecord(gateway, header, token.anchor(), List.of()).recover();
+  }
+
+  @Override
+  public Ingester ingester(Ingester.Target target) {
+    return new Ingester(
+        gateway.sender(), gateway.clock(), gateway.scheduler(), gateway.limits(), target);
+  }
+
+  @Override
+  public long ingestBytesMin() {
+    return Ingester.fileBytesMin(gateway.limits());
   }
 
   @Override

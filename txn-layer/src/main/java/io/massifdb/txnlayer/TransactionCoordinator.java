@@ -2,6 +2,7 @@ package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.txnlayer.ingest.Ingester;
 import java.util.function.LongUnaryOperator;
 
 /** Begins transactions at this gateway. Thread-safe. */
@@ -27,6 +28,12 @@ public interface TransactionCoordinator {
    * not committed is aborted by asking. Blocks.
    */
   Fate fate(TransactionToken token);
+
+  /** Writes sorted entries outside of any transaction. */
+  Ingester ingester(Ingester.Target target);
+
+  /** A load of fewer bytes is cheaper as ordinary writes than through an {@link Ingester}. */
+  long ingestBytesMin();
 
   /** A fresh timestamp: "now" for {@code now()}, expiry and TTL. */
   Timestamp now();

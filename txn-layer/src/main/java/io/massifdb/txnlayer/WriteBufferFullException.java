@@ -2,7 +2,7 @@ package io.massifdb.txnlayer;
 
 /** The transaction wrote more than the write buffer holds. */
 public final class WriteBufferFullException extends TransactionException {
-  WriteBufferFullException(String message) {
+  public WriteBufferFullException(String message) {
     super("54000", message);
   }
 }

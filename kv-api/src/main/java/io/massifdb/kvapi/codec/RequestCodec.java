@@ -224,6 +224,7 @@ final class RequestCodec {
             PartsCodec.key(transfer.getKey()), new NodeId(transfer.getTarget()));
       }
       case CLOSE_TIMESTAMPS -> UpkeepCodec.of(request.getCloseTimestamps());
+      case INGEST -> UpkeepCodec.of(request.getIngest());
       case CLEAR_SPAN -> UpkeepCodec.of(request.getClearSpan());
       case MERGING -> UpkeepCodec.of(request.getMerging());
       case CHANGE_VOTERS -> UpkeepCodec.of(request.getChangeVoters());

@@ -4,6 +4,7 @@ import io.massifdb.kvapi.MergeStep;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.SortedEntries;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.proto.KvProto;
 import java.util.List;
@@ -24,6 +25,7 @@ final class UpkeepCodec {
               KvProto.ClearSpan.newBuilder()
                   .setSpan(PartsCodec.span(clear.span()))
                   .setDroppedAt(clear.droppedAt().value()));
+      case Request.Upkeep.Ingest ingest -> into.setIngest(ingest(ingest));
       case Request.Upkeep.ReleaseBorder release ->
           into.setReleaseBorder(PartsCodec.bytes(release.at()));
       case Request.Upkeep.ChangeVoters change ->
@@ -84,6 +86,24 @@ final class UpkeepCodec {
         new RangeId(merging.getRight()),
         new Timestamp(merging.getAttempt()),
         step);
+  }
+
+  private static KvProto.Ingest.Builder ingest(Request.Upkeep.Ingest ingest) {
+    KvProto.Ingest.Builder message =
+        KvProto.Ingest.newBuilder()
+            .setEntries(PartsCodec.bytes(ingest.entries().packed()))
+            .setSnapshot(ingest.snapshot().value())
+            .setAsFile(ingest.asFile());
+    Timestamp at = ingest.at();
+    return at == null ? message : message.setAt(at.value());
+  }
+
+  static Request of(KvProto.Ingest ingest) {
+    return new Request.Upkeep.Ingest(
+        SortedEntries.decode(ingest.getEntries().toByteArray()),
+        new Timestamp(ingest.getSnapshot()),
+        ingest.hasAt() ? new Timestamp(ingest.getAt()) : null,
+        ingest.getAsFile());
   }
 
   static Request of(KvProto.ClearSpan clear) {

@@ -1,5 +1,7 @@
 package io.massifdb.kvapi.seam;
 
+import java.util.function.BiConsumer;
+
 /**
  * The ordered store under the replicas: RocksDB with its write-ahead log off in production, a model
  * in memory with an explicit durable image in simulation. Durability comes from the Raft log: what
@@ -9,6 +11,21 @@ package io.massifdb.kvapi.seam;
 public interface Engine extends EngineReader, AutoCloseable {
   /** Applies all operations atomically and in order. */
   void write(WriteBatch batch);
+
+  /** Makes a file for {@link #ingest}, of at least one entry. */
+  byte[] buildFile(FileContent content);
+
+  /**
+   * Adds a file that any node's engine has built to {@code DATA}. The file is durable at once, also
+   * if a crash loses batches that were written before it.
+   */
+  void ingest(byte[] file);
+
+  /** The entries of a file. */
+  interface FileContent {
+    /** Gives keys and values in strictly ascending key order. */
+    void writeTo(BiConsumer<byte[], byte[]> sink);
+  }
 
   /** A consistent view; close it. */
   Snapshot snapshot();

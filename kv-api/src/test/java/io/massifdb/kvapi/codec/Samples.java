@@ -19,6 +19,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.SortedEntries;
 import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
@@ -113,7 +114,7 @@ final class Samples {
         new RangeEpoch(random.nextLong(99), random.nextLong(99)));
   }
 
-  static final int REQUEST_CASES = 26;
+  static final int REQUEST_CASES = 27;
 
   Request request(int which) {
     LockStrength lock = oneOf(List.of(LockStrength.values()));
@@ -168,6 +169,13 @@ final class Samples {
               new RangeId(random.nextInt(99)),
               timestamp(),
               oneOf(List.of(MergeStep.values())));
+      case 26 -> {
+        SortedEntries.Builder entries = new SortedEntries.Builder();
+        entries.add(Key.of(4, random.nextInt(256)), bytes());
+        entries.add(Key.of(5), bytes());
+        yield new Request.Upkeep.Ingest(
+            entries.take(), timestamp(), maybeTimestamp(), random.nextBoolean());
+      }
       case 24 -> new Request.Upkeep.ReleaseBorder(key());
       case 25 ->
           new Request.Upkeep.ChangeVoters(

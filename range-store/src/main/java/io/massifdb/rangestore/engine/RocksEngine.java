@@ -50,6 +50,7 @@ public final class RocksEngine implements Engine {
   private final List<AutoCloseable> natives;
   private final RocksDB database;
   private final ColumnFamilyHandle[] handles;
+  private final SstFiles files;
   private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
   private final ReadOptions readOptions = new ReadOptions();
   private final ConcurrentLinkedDeque<BoundedOptions> pool = new ConcurrentLinkedDeque<>();
@@ -63,8 +64,10 @@ public final class RocksEngine implements Engine {
       Path directory,
       List<AutoCloseable> natives,
       RocksDB database,
-      List<ColumnFamilyHandle> opened) {
+      List<ColumnFamilyHandle> opened,
+      SstFiles files) {
     this.directory = directory;
+    this.files = files;
     this.natives = natives;
     this.database = database;
     this.handles = opened.toArray(ColumnFamilyHandle[]::new);
@@ -83,10 +86,11 @@ public final class RocksEngine implements Engine {
     DBOptions options = keep(natives, databaseOptions(settings, cache, natives));
     List<ColumnFamilyHandle> opened = new ArrayList<>();
     try {
-      RocksDB database =
-          RocksDB.open(
-              options, directory.toString(), descriptors(settings, cache, natives), opened);
-      RocksEngine engine = new RocksEngine(directory, natives, database, opened);
+      List<ColumnFamilyDescriptor> families = descriptors(settings, cache, natives);
+      RocksDB database = RocksDB.open(options, directory.toString(), families, opened);
+      ColumnFamilyOptions data = families.get(Family.DATA.id()).getOptions();
+      SstFiles files = keep(natives, new SstFiles(directory.resolve("ingest"), options, data));
+      RocksEngine engine = new RocksEngine(directory, natives, database, opened, files);
       engine.checkFamilyIds();
       return engine;
     } catch (RocksDBException e) {
@@ -233,6 +237,26 @@ public final class RocksEngine implements Engine {
       database.write(writeOptions, encoded);
     } catch (RocksDBException e) {
       throw new EngineFailure("writing the store failed: " + e.getMessage(), e);
+    } finally {
+      exit();
+    }
+  }
+
+  @Override
+  public byte[] buildFile(FileContent content) {
+    enter();
+    try {
+      return files.build(content);
+    } finally {
+      exit();
+    }
+  }
+
+  @Override
+  public void ingest(byte[] file) {
+    enter();
+    try {
+      files.ingest(database, handle(Family.DATA), file);
     } finally {
       exit();
     }

@@ -23,6 +23,7 @@ public final class MvccWriter {
   private boolean touchesIntents;
   private boolean deletesSpans;
   private final StatisticsDelta statistics;
+  private Ingestion.@Nullable SstFile file;
 
   /** For commands that write no rows. Rows that it does write make the statistics an estimate. */
   public MvccWriter() {
@@ -133,6 +134,16 @@ public final class MvccWriter {
       batch.deleteRange(
           family, VersionKey.lowerBound(span.start()), VersionKey.upperBound(span.end()));
     }
+  }
+
+  /** Versions at {@code at} that replicas ingest before they write the batch. */
+  void file(Ingestion.SstFile versions, Timestamp at) {
+    file = versions;
+    note(at);
+  }
+
+  public Ingestion.@Nullable SstFile file() {
+    return file;
   }
 
   public WriteBatch batch() {

@@ -11,6 +11,7 @@ import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.loop.Application;
 import io.massifdb.rangestore.loop.EngineSpan;
 import io.massifdb.rangestore.loop.RangeStateMachine;
+import io.massifdb.rangestore.mvcc.Ingestion;
 import io.massifdb.rangestore.mvcc.IntentIndex;
 import io.massifdb.rangestore.mvcc.IntentLimits;
 import io.massifdb.rangestore.mvcc.LocalKeys;
@@ -138,6 +139,14 @@ final class Applier implements RangeStateMachine {
       return Application.refused(refusal);
     }
     RangeStatistics statistics = statisticsAfter(command, before.statistics());
+    Ingestion.SstFile file = command.file();
+    if (file != null) {
+      // A restart may ingest the file a second time, which changes nothing.
+      engine.ingest(file.content());
+      rows.replaced(file.span());
+      // A recount that is running may see the file before it sees this command's statistics.
+      statistics = statistics.isEstimate() ? statistics.plus(RangeStatistics.UNKNOWN) : statistics;
+    }
     RangeState next =
         before.after(command.term(), command.sequence(), command.closed(), statistics);
     Command.Effects effects = command.effects();
@@ -197,6 +206,11 @@ final class Applier implements RangeStateMachine {
     history.absorb(right.id(), engine, into);
     intents.absorb(engine, right.span());
     newestApplied = Timestamp.max(newestApplied, absorb.mark());
+  }
+
+  @Override
+  public boolean needsEarlierWrites(byte[] command) {
+    return Command.hasFile(command);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.rangestore.mvcc.ByteSink;
 import io.massifdb.rangestore.mvcc.ByteSource;
+import io.massifdb.rangestore.mvcc.Ingestion;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * of the term of its evaluation, to a range of the same epoch, once.
  *
  * <pre>
- * 1 byte format (3), 8 term, 8 sequence, 8 closed timestamp, 8 epoch.configuration, 8 epoch.span, 8 newest timestamp,
+ * 1 byte format (3, or 4 with an SST file), 8 term, 8 sequence, 8 closed timestamp, 8 epoch.configuration, 8 epoch.span, 8 newest timestamp,
  * 1 byte flags (1 = touches intents, 2 = descriptor, 4 = right side of a split, 8 = thresholds,
  * 16 = deletes spans, 32 = a step of a merge, 64 = the split is by hand, 128 = the border is released),
- * statistics (absent in format 2), [descriptor], [right descriptor], [8 GC threshold, 8 record threshold], [step of a merge], write batch in the engine's
+ * statistics (absent in format 2), [descriptor], [right descriptor], [8 GC threshold, 8 record threshold], [step of a merge], [span and content of the SST file], write batch in the engine's
  * own format, which followers hand on without looking into it
  * </pre>
  *
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param deletesSpans files can be given back
  * @param statistics what it adds to the range's; of a split, the estimate for the left side; null
  *     in format 2
+ * @param file versions to ingest
  */
 record Command(
     long term,
@@ -38,7 +40,9 @@ record Command(
     boolean deletesSpans,
     Effects effects,
     @Nullable RangeStatistics statistics,
+    Ingestion.@Nullable SstFile file,
     byte[] writes) {
+  private static final int FORMAT_WITH_FILE = 4;
   private static final int FORMAT = 3;
   private static final int FORMAT_WITHOUT_STATISTICS = 2;
   private static final int SEQUENCE_POSITION = 9;
@@ -116,7 +120,10 @@ record Command(
     RangeDescriptor right = effects.right;
     ByteSink sink =
         new ByteSink(96 + writes.length)
-            .u8(statistics == null ? FORMAT_WITHOUT_STATISTICS : FORMAT)
+            .u8(
+                statistics == null
+                    ? FORMAT_WITHOUT_STATISTICS
+                    : file == null ? FORMAT : FORMAT_WITH_FILE)
             .i64(term)
             .i64(sequence)
             .i64(closed.value())
@@ -148,7 +155,15 @@ record Command(
     if (merge != null) {
       merge.encode(sink);
     }
+    if (file != null) {
+      sink.span(file.span());
+      sink.bytes(file.content());
+    }
     return sink.raw(writes).toBytes();
+  }
+
+  static boolean hasFile(byte[] encoded) {
+    return encoded[0] == FORMAT_WITH_FILE;
   }
 
   /** Gives an encoded command its place in the order of proposals, known only when it is made. */
@@ -166,7 +181,7 @@ record Command(
   static Command decode(byte[] encoded) {
     ByteSource source = new ByteSource(encoded);
     int format = source.u8();
-    if (format != FORMAT && format != FORMAT_WITHOUT_STATISTICS) {
+    if (format != FORMAT && format != FORMAT_WITH_FILE && format != FORMAT_WITHOUT_STATISTICS) {
       throw new AssertionError("command of unknown format " + format);
     }
     long term = source.i64();
@@ -175,7 +190,8 @@ record Command(
     RangeEpoch epoch = new RangeEpoch(source.i64(), source.i64());
     Timestamp newest = source.timestamp();
     int flags = source.u8();
-    RangeStatistics statistics = format == FORMAT ? StatisticsCodec.decode(source) : null;
+    RangeStatistics statistics =
+        format == FORMAT_WITHOUT_STATISTICS ? null : StatisticsCodec.decode(source);
     RangeDescriptor descriptor = (flags & DESCRIPTOR) != 0 ? descriptor(source) : null;
     RangeDescriptor right = (flags & RIGHT) != 0 ? descriptor(source) : null;
     boolean thresholds = (flags & THRESHOLDS) != 0;
@@ -200,6 +216,7 @@ record Command(
         deletesSpans,
         effects,
         statistics,
+        format == FORMAT_WITH_FILE ? new Ingestion.SstFile(source.span(), source.bytes()) : null,
         source.rest());
   }
 

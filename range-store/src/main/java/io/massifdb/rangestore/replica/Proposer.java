@@ -82,6 +82,7 @@ final class Proposer {
             writer.deletesSpans(),
             effects,
             writer.statistics(),
+            writer.file(),
             writer.batch().encode())
         .encode();
   }

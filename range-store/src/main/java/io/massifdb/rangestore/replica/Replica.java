@@ -321,6 +321,7 @@ public final class Replica {
       case Request.Upkeep.ClearSpan clear ->
           new BatchResult.Answers(List.of(garbage.clear(clear.span(), clear.droppedAt())));
       case Request.Upkeep.Merging asked -> new MergeRightSide(this, applier, asked, deadline).run();
+      case Request.Upkeep.Ingest ingest -> new IngestExecution(this, batch, ingest, deadline).run();
       case Request.Upkeep.ReleaseBorder release -> releaseBorder(release, deadline);
       case Request.Upkeep.ChangeVoters change -> changeVoters(change, deadline);
     };

@@ -262,6 +262,7 @@ class LeaseholderRulesTest {
                 decoded.deletesSpans(),
                 decoded.effects(),
                 decoded.statistics(),
+                decoded.file(),
                 decoded.writes())
             .encode();
     assertThat(group.applyEntry(1, otherEpoch).accepted()).isFalse();

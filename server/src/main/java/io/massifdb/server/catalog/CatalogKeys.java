@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
  * but still take space ({@link DroppedData}). Unversioned (system area): {@code 70} + node:
  * descriptor leases, {@code 71} row id blocks, {@code 72} + sequence id: last value of a sequence,
  * {@code 74} + table id: fences ({@link FenceEntries}), {@code 75} blocks of ids, {@code 76} + id:
- * jobs ({@link SchemaJob}).
+ * jobs ({@link SchemaJob}), {@code 7A} + table id + index id: {@link PendingLoads}.
  */
 final class CatalogKeys {
   static final Key VERSION = Key.of(0x03, 0x01);
@@ -27,6 +27,7 @@ final class CatalogKeys {
   static final Key SEQUENCES = Key.of(0x01, 0x72);
   static final Key FENCES = Key.of(0x01, 0x74);
   static final Key JOBS = Key.of(0x01, 0x76);
+  static final Key LOADS = Key.of(0x01, 0x7A);
   static final Key LAST_ID = Key.of(0x01, 0x75);
 
   private CatalogKeys() {}

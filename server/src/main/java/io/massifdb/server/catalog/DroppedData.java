@@ -46,6 +46,7 @@ public final class DroppedData implements AutoCloseable {
   private final GarbageHorizon horizon;
   private final Duration ttl;
   private final Duration catalogLease;
+  private final PendingLoads loads;
   private final LeaderRounds rounds;
 
   public DroppedData(
@@ -62,6 +63,7 @@ public final class DroppedData implements AutoCloseable {
     this.horizon = horizon;
     this.ttl = ttl;
     this.catalogLease = catalogLease;
+    this.loads = new PendingLoads(new MetaEntries(sender), transactions);
     this.rounds = new LeaderRounds("dropped data", clock, lease, interval, this::round);
   }
 
@@ -76,10 +78,12 @@ public final class DroppedData implements AutoCloseable {
 
   private void round() {
     List<KeyValue> entries = entries();
-    Timestamp oldest = entries.isEmpty() ? null : horizon.oldestNeeded(BUDGET);
+    List<KeyValue> pending = loads.all();
+    Timestamp oldest = entries.isEmpty() && pending.isEmpty() ? null : horizon.oldestNeeded(BUDGET);
     if (oldest == null) {
       return;
     }
+    pending.forEach(load -> loads.sweep(load, oldest));
     Timestamp now = transactions.now();
     Timestamp unseen = Timestamp.min(oldest, now.minusMillis(ttl.toMillis()));
     for (KeyValue entry : entries) {

@@ -10,12 +10,19 @@ import java.util.concurrent.locks.ReentrantLock;
 final class NumberBlocks {
   private final MetaEntries entries;
   private final Key key;
-  private final long blockSize;
+  private final long blockSizeMax;
   private final ReentrantLock lock = new ReentrantLock();
+  private long blockSize;
   private long next;
   private long end;
 
   NumberBlocks(MetaEntries entries, Key key, long blockSize) {
+    this(entries, key, blockSize, blockSize);
+  }
+
+  /** Each block is twice the one before, up to the maximum. */
+  NumberBlocks(MetaEntries entries, Key key, long blockSize, long blockSizeMax) {
+    this.blockSizeMax = blockSizeMax;
     this.entries = entries;
     this.key = key;
     this.blockSize = blockSize;
@@ -43,6 +50,7 @@ final class NumberBlocks {
       if (entries.compareAndSetOnce(key, present, CatalogKeys.longBytes(taken + blockSize))) {
         next = taken;
         end = taken + blockSize;
+        blockSize = Math.min(2 * blockSize, blockSizeMax);
         return;
       }
     }

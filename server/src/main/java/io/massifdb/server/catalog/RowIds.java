@@ -2,14 +2,15 @@ package io.massifdb.server.catalog;
 
 import io.massifdb.execution.RowIdSource;
 
-/** Hidden keys of tables without a primary key, in blocks of 1,024 per node. */
+/** Hidden keys of tables without a primary key, in blocks per node that grow with use. */
 public final class RowIds implements RowIdSource {
   private static final long BLOCK = 1024;
+  private static final long BLOCK_MAX = 1 << 18;
 
   private final NumberBlocks numbers;
 
   public RowIds(MetaEntries entries) {
-    this.numbers = new NumberBlocks(entries, CatalogKeys.ROW_IDS, BLOCK);
+    this.numbers = new NumberBlocks(entries, CatalogKeys.ROW_IDS, BLOCK, BLOCK_MAX);
   }
 
   @Override

@@ -183,7 +183,7 @@ public record SchemaChange(
     }
   }
 
-  static SchemaChange of(CatalogSnapshot catalog) {
+  public static SchemaChange of(CatalogSnapshot catalog) {
     return new SchemaChange(
         catalog, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
   }

@@ -1,74 +1,53 @@
 package io.massifdb.server.session;
 
+import io.massifdb.expression.Batch;
 import io.massifdb.expression.EvaluationContext;
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Constant;
-import io.massifdb.expression.Expression.Parameter;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TextParser;
-import io.massifdb.planner.plan.ExpressionTree;
-import io.massifdb.planner.plan.OutputColumn;
-import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.expression.Vector;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.server.backend.StatementProgress;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * COPY FROM STDIN under way: records become rows of an INSERT whose plan is made once, some
- * thousand rows at a time, so that keys are checked in few round trips.
- */
-final class CopyIn {
-  private static final int ROWS_MAX = 1000;
+/** COPY FROM STDIN under way: records become batches of values for a {@link TableLoad}. */
+final class CopyIn implements AutoCloseable {
+  /** A batch of wide rows ends early. */
+  private static final int BATCH_BYTES_MAX = 4 << 20;
 
-  private final StatementRunner statements;
-  private final PhysicalPlan.Insert plan;
+  private final TableLoad load;
   private final List<ColumnDescriptor> columns;
-
+  private final List<SqlType> types;
+  private final List<SqlType> typesAsRead;
   private final EvaluationContext evaluation;
+  private final StatementProgress progress;
   private final CopyReader records;
-  private final List<OutputColumn> outputs;
-  private final List<Expression> template;
-  private final List<List<Expression>> rows = new ArrayList<>();
-  private long count;
+  private Vector[] batch;
+  private int batchRows;
+  private long batchBytes;
 
-  /**
-   * @param plan of {@code INSERT INTO table (columns) VALUES ($1, $2 ...)}
-   */
   CopyIn(
-      StatementRunner statements,
-      PhysicalPlan.Insert plan,
+      TableLoad load,
       List<ColumnDescriptor> columns,
-      CopyOptions options) {
-    this.statements = statements;
-    this.plan = plan;
+      CopyOptions options,
+      EvaluationContext evaluation,
+      StatementProgress progress) {
+    this.load = load;
     this.columns = columns;
-
-    this.evaluation = statements.evaluation(List.of());
+    this.types = columns.stream().map(it -> it.type().withoutModifiers()).toList();
+    this.typesAsRead = columns.stream().map(it -> it.type().asRead()).toList();
+    this.evaluation = evaluation;
+    this.progress = progress;
+    this.batch = Batch.vectors(types, 16);
     this.records =
         options.binary()
-            ? new BinaryCopy(
-                columns.stream().map(it -> it.type().withoutModifiers()).toList(), this::add)
+            ? new BinaryCopy(types, this::add)
             : new CopyRecords(
                 options, columns.stream().map(ColumnDescriptor::name).toList(), this::row);
-    this.outputs = plan.input().columns();
-    this.template = template(plan.input());
-  }
-
-  private static List<Expression> template(PhysicalPlan input) {
-    return switch (input) {
-      case PhysicalPlan.Values values when values.rows().size() == 1 -> values.rows().getFirst();
-      case PhysicalPlan.Compute(_, PhysicalPlan beneath, var filter, var projections)
-          when filter == null -> {
-        List<Expression> inner = template(beneath);
-        yield projections == null
-            ? inner
-            : projections.stream().map(it -> ExpressionTree.substitute(it, inner)).toList();
-      }
-      default -> throw new AssertionError("VALUES of one row is planned as " + input);
-    };
   }
 
   int width() {
@@ -76,6 +55,8 @@ final class CopyIn {
   }
 
   void data(byte[] content) {
+    batchBytes += content.length;
+    progress.addBytes(content.length);
     records.feed(content);
   }
 
@@ -83,7 +64,12 @@ final class CopyIn {
   long finish() {
     records.finish();
     flush();
-    return count;
+    return load.finish();
+  }
+
+  @Override
+  public void close() {
+    load.close();
   }
 
   private void row(List<@Nullable String> record) {
@@ -96,51 +82,32 @@ final class CopyIn {
           SqlState.BAD_COPY_FILE_FORMAT,
           "missing data for column \"" + columns.get(record.size()).name() + "\"");
     }
-    List<@Nullable Object> values = new ArrayList<>();
+    List<@Nullable Object> values = new ArrayList<>(columns.size());
     for (int i = 0; i < columns.size(); i++) {
-      values.add(value(record.get(i), columns.get(i)));
+      String text = record.get(i);
+      values.add(text == null ? null : TextParser.parse(text, typesAsRead.get(i), evaluation));
     }
     add(values);
   }
 
   private void add(List<@Nullable Object> values) {
-    List<Expression> row = new ArrayList<>();
-    for (Expression each : template) {
-      row.add(
-          ExpressionTree.transform(
-              each,
-              part ->
-                  part instanceof Parameter(int index, SqlType type)
-                      ? new Constant(values.get(index), type)
-                      : part));
+    Work.checkpoint();
+    for (int i = 0; i < batch.length; i++) {
+      batch[i].append(values.get(i));
     }
-    rows.add(row);
-    if (rows.size() >= ROWS_MAX) {
+    if (++batchRows == Batch.CAPACITY || batchBytes >= BATCH_BYTES_MAX) {
       flush();
     }
   }
 
-  private @Nullable Object value(@Nullable String text, ColumnDescriptor column) {
-    return text == null ? null : TextParser.parse(text, column.type().asRead(), evaluation);
-  }
-
   private void flush() {
-    if (rows.isEmpty()) {
+    if (batchRows == 0) {
       return;
     }
-    PhysicalPlan.Insert batch =
-        new PhysicalPlan.Insert(
-            List.of(),
-            new PhysicalPlan.Values(outputs, rows),
-            plan.table(),
-            plan.row(),
-            plan.checks(),
-            plan.generated(),
-            plan.references(),
-            plan.referenced(),
-            null,
-            null);
-    count += statements.runBatch(batch);
-    rows.clear();
+    load.add(new Batch(batchRows, batch));
+    progress.addTuples(batchRows);
+    batch = Batch.vectors(types, batchRows);
+    batchRows = 0;
+    batchBytes = 0;
   }
 }

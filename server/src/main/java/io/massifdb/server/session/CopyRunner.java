@@ -71,7 +71,14 @@ final class CopyRunner {
     if (!(plan.plan() instanceof PhysicalPlan.Insert insert)) {
       throw new AssertionError("an INSERT is planned as " + plan.plan());
     }
-    CopyIn started = new CopyIn(statements, insert, columns, options);
+    session.progress().beginCopy(table.id(), true);
+    CopyIn started =
+        new CopyIn(
+            new TableLoad(statements, insert),
+            columns,
+            options,
+            statements.evaluation(List.of()),
+            session.progress());
     writer.copyIn(started.width(), options.formatCode());
     return started;
   }
@@ -115,6 +122,7 @@ final class CopyRunner {
     transaction.ensure();
     CopyOptions options = CopyOptions.of(copy.options());
     String sql = copy.querySql();
+    session.progress().beginCopy(sql.isEmpty() ? table(copy).id() : null, false);
     if (sql.isEmpty()) {
       TableDescriptor table = table(copy);
       if (table.kind() != TableDescriptor.Kind.TABLE) {
@@ -164,7 +172,7 @@ final class CopyRunner {
       EvaluationContext evaluation) {
     for (int row = 0; row < batch.size(); row++) {
       if (options.binary()) {
-        writer.copyData(BinaryCopy.row(batch, row, types));
+        send(BinaryCopy.row(batch, row, types));
         continue;
       }
       List<String> values = new ArrayList<>();
@@ -179,12 +187,17 @@ final class CopyRunner {
       }
       line(values, options);
     }
+    session.progress().addTuples(batch.size());
     return batch.size();
   }
 
   private void line(List<String> values, CopyOptions options) {
-    writer.copyData(
-        (String.join(String.valueOf(options.delimiter()), values) + "\n").getBytes(UTF_8));
+    send((String.join(String.valueOf(options.delimiter()), values) + "\n").getBytes(UTF_8));
+  }
+
+  private void send(byte[] row) {
+    writer.copyData(row);
+    session.progress().addBytes(row.length);
   }
 
   private static String quoted(String text, boolean force, CopyOptions options) {

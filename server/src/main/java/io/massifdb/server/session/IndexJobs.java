@@ -1,10 +1,12 @@
 package io.massifdb.server.session;
 
+import io.massifdb.execution.MemoryBudget;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.server.backend.StatementProgress;
 import io.massifdb.server.catalog.LeaderRounds;
 import io.massifdb.server.catalog.SchemaJob;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
@@ -27,6 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class IndexJobs implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(IndexJobs.class);
+  private static final long SORT_BYTES = 32 << 20;
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
   /** How long an index without a job is left to the node that made it. */
@@ -121,7 +124,10 @@ public final class IndexJobs implements AutoCloseable {
         };
     try {
       services.catalog().settle(Set.of(job.tableId()), unlessClosed);
-      new IndexSteps(services, EvaluationContext.NONE, unlessClosed).run(job);
+      MemoryBudget memory =
+          new MemoryBudget(SORT_BYTES, MemoryBudget.DEFAULT_BYTES, services.memory());
+      new IndexSteps(services, EvaluationContext.NONE, unlessClosed)
+          .run(job, memory, new StatementProgress());
     } catch (RuntimeException e) {
       LOG.warn("job failed: id={}, statement={}", job.id(), job.statement(), e);
     }

@@ -2,13 +2,17 @@ package io.massifdb.server.session;
 
 import io.massifdb.execution.IndexBackfill;
 import io.massifdb.execution.IndexBackfill.Progress;
+import io.massifdb.execution.MemoryBudget;
 import io.massifdb.execution.TransactionAccess;
+import io.massifdb.execution.bulk.BulkServices;
+import io.massifdb.execution.bulk.IndexBuild;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.planner.layout.TableLayout;
+import io.massifdb.server.backend.StatementProgress;
 import io.massifdb.server.catalog.CatalogLease;
 import io.massifdb.server.catalog.CatalogStore;
 import io.massifdb.server.catalog.SchemaJob;
@@ -33,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Takes an index of a table in use from step to step, as a job that any node can go on with:
  *
  * <pre>
- * CREATE  DELETE_ONLY -> WRITE_ONLY -> backfill in chunks -> PUBLIC
+ * CREATE  DELETE_ONLY -> WRITE_ONLY -> backfill -> PUBLIC
  * DROP    WRITE_ONLY -> DELETE_ONLY -> gone
  * </pre>
  *
@@ -73,10 +77,10 @@ final class IndexSteps {
    * From where it stands to its end. An index that cannot be built is taken away again; a node that
    * stops leaves the job to others.
    */
-  void run(SchemaJob job) {
+  void run(SchemaJob job, MemoryBudget memory, StatementProgress progress) {
     try {
       switch (job.kind()) {
-        case CREATE_INDEX -> create(job);
+        case CREATE_INDEX -> create(job, new Backfill(job, memory, progress));
         case DROP_INDEX -> drop(job);
       }
     } catch (TakenOver _) {
@@ -126,11 +130,11 @@ final class IndexSteps {
   // ---- creating
 
   /** An index that somebody drops meanwhile counts as created before: PostgreSQL's DROP waits. */
-  private void create(SchemaJob job) {
+  private void create(SchemaJob job, Backfill backfill) {
     SchemaJob last = job;
     if (change(job, SchemaState.DELETE_ONLY, SchemaState.WRITE_ONLY)
         || state(job) == SchemaState.WRITE_ONLY) {
-      last = backfill(job);
+      last = backfill.run();
       var _ = change(job, SchemaState.WRITE_ONLY, SchemaState.PUBLIC);
     }
     String remark = state(job) == SchemaState.PUBLIC ? "" : DROPPED;
@@ -205,31 +209,83 @@ final class IndexSteps {
 
   // ---- backfill
 
-  /** One transaction per chunk: writers go on meanwhile and maintain the index themselves. */
-  private SchemaJob backfill(SchemaJob job) {
-    SchemaJob last = job;
-    TableDescriptor first = catalog.latest().table(job.tableId()).orElse(null);
-    if (first == null) {
+  /** Somebody dropped the index or its table. */
+  private static final class Dropped extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  /**
+   * Fills the index while writers go on and maintain it themselves: a large table by ingestion from
+   * one snapshot, a small one in a transaction per chunk. A node that takes over begins anew.
+   */
+  private final class Backfill {
+    private final MemoryBudget memory;
+    private final StatementProgress progress;
+    private SchemaJob job;
+    private @Nullable IndexProgress shown;
+    private long notedNanos = services.clock().monotonicNanos();
+
+    Backfill(SchemaJob job, MemoryBudget memory, StatementProgress progress) {
+      this.memory = memory;
+      this.progress = progress;
+      this.job = job;
+    }
+
+    SchemaJob run() {
+      Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
+      try {
+        fill(reader);
+      } catch (Dropped _) {
+        // Nothing is left to fill.
+      } finally {
+        reader.rollback();
+      }
+      note();
       return job;
     }
-    KeySpan whole = TableLayout.of(first, "").primary().span();
-    byte[] from = job.rest();
-    KeySpan rest = from == null ? whole : new KeySpan(new Key(from), whole.end());
-    long rows = job.rows();
-    long noted = services.clock().monotonicNanos();
-    while (rest != null) {
-      KeySpan span = rest;
-      Progress progress = own(own -> chunk(own, job, span));
-      rest = progress.rest();
-      rows += progress.rows();
-      cancelled.run();
-      if (rest != null && services.clock().monotonicNanos() - noted > NOTE.toNanos()) {
-        SchemaJob further = last.at(rows, rest.start().bytes());
-        last = jobs().proceed(last, further).orElseThrow(TakenOver::new);
-        noted = services.clock().monotonicNanos();
+
+    private void fill(Transaction reader) {
+      // No lease is held during the scan: it would hold up other DDL on the table.
+      Timestamp snapshot = reader.readTimestamp();
+      TableDescriptor table = catalog.read(reader).table(job.tableId()).orElseThrow(Dropped::new);
+      IndexDescriptor index = table.findIndex(job.indexId()).orElseThrow(Dropped::new);
+      IndexProgress listener = new IndexProgress(progress, table, index);
+      shown = listener;
+      BulkServices bulk =
+          new BulkServices(transactions, memory, services.spill(), evaluation, this::tick);
+      try (IndexBuild build = new IndexBuild(table, index, bulk, listener)) {
+        if (build.scan(new TransactionAccess(reader, false))) {
+          build.loadBesideWriters(snapshot, row -> inChunks(KeySpan.of(row)));
+        } else {
+          inChunks(TableLayout.of(table, "").primary().span());
+        }
       }
     }
-    return jobs().proceed(last, last.at(rows, null)).orElseThrow(TakenOver::new);
+
+    private void inChunks(KeySpan rows) {
+      for (KeySpan rest = rows; rest != null; ) {
+        KeySpan span = rest;
+        rest = own(own -> chunk(own, job, span)).rest();
+        tick();
+      }
+    }
+
+    private void tick() {
+      cancelled.run();
+      if (services.clock().monotonicNanos() - notedNanos > NOTE.toNanos()) {
+        note();
+        if (state(job) == null) {
+          throw new Dropped();
+        }
+      }
+    }
+
+    /** Also renews the claim on the job. */
+    private void note() {
+      long rows = shown == null ? 0 : shown.rows();
+      job = jobs().proceed(job, job.at(rows, null)).orElseThrow(TakenOver::new);
+      notedNanos = services.clock().monotonicNanos();
+    }
   }
 
   /** Under the present catalog: the table may have changed since the last chunk. */
@@ -242,10 +298,10 @@ final class IndexSteps {
       if (table == null || index == null) {
         return NOTHING_LEFT;
       }
-      Progress progress =
+      Progress done =
           IndexBackfill.run(new TransactionAccess(own, false), table, index, from, evaluation);
       own.commit();
-      return progress;
+      return done;
     }
   }
 

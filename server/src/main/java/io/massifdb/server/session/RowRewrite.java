@@ -1,7 +1,11 @@
 package io.massifdb.server.session;
 
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.expression.Batch;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.SqlType;
+import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.server.schema.Names;
 import io.massifdb.server.schema.SchemaChange;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
@@ -10,33 +14,14 @@ import io.massifdb.sqlfrontend.catalog.ColumnDescriptor.Filling;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the rows of a table whose key changes, inside the transaction of the change. The old and
- * the new table have one id, so no statement can name both: the rows wait in a copy of the table
- * which no catalog ever shows to others.
+ * the new table have one id, so no statement can name both: a query under the old catalog feeds an
+ * INSERT under the new one.
  */
-final class RowRewrite {
-  private final OwnStatements statements;
-  private final SchemaChange.Rewrite rewrite;
-  private final TableDescriptor copy;
-
-  /**
-   * @param copyId a new id
-   */
-  RowRewrite(OwnStatements statements, SchemaChange.Rewrite rewrite, long copyId) {
-    this.statements = statements;
-    this.rewrite = rewrite;
-    this.copy =
-        rewrite
-            .old()
-            .withId(copyId)
-            .withName("rows_of_" + rewrite.old().id())
-            .withIndexes(List.of())
-            .withChecks(List.of())
-            .withForeignKeys(List.of());
-  }
-
+record RowRewrite(StatementRunner statements, SchemaChange.Rewrite rewrite) {
   /** What else computes rows would read columns that the rewritten ones no longer have. */
   static void requireAlone(SchemaChange change) {
     boolean others =
@@ -51,50 +36,45 @@ final class RowRewrite {
     }
   }
 
-  /**
-   * @param before the catalog that shows the old table
-   */
-  void keep(CatalogSnapshot before) {
-    CatalogSnapshot catalog = before.with(copy);
-    String columns = String.join(", ", names(copy, rewrite.old()));
-    copy(copy, columns, columns, rewrite.old(), catalog);
-  }
-
-  /**
-   * @param after the catalog that shows the new table
-   */
-  void write(CatalogSnapshot after) {
-    TableDescriptor table = after.table(rewrite.old().id()).orElseThrow();
-    CatalogSnapshot catalog = after.with(copy).with(table.withForeignKeys(List.of()));
+  void run(CatalogSnapshot before, CatalogSnapshot after) {
+    TableDescriptor old = rewrite.old();
+    TableDescriptor table = after.table(old.id()).orElseThrow();
+    List<String> names = new ArrayList<>();
     List<String> values = new ArrayList<>();
-    for (ColumnDescriptor column : written(table, copy)) {
+    List<String> parameters = new ArrayList<>();
+    for (ColumnDescriptor column : written(table, old)) {
       String value = rewrite.values().get(column.id());
-      values.add(value == null ? Names.quoted(column.name()) : "(" + value + ")");
+      String oldName = Names.quoted(old.column(column.id()).name());
+      names.add(Names.quoted(column.name()));
+      values.add(value == null ? oldName : "(" + value + ")");
+      parameters.add("$" + names.size());
     }
-    copy(table, String.join(", ", names(table, copy)), String.join(", ", values), copy, catalog);
-    var _ = statements.define("DELETE FROM " + Names.qualified(copy, catalog), catalog);
-  }
-
-  private void copy(
-      TableDescriptor to,
-      String columns,
-      String values,
-      TableDescriptor from,
-      CatalogSnapshot catalog) {
-    var _ =
-        statements.define(
-            "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s FROM %s AS %s"
-                .formatted(
-                    Names.qualified(to, catalog),
-                    columns,
-                    values,
-                    Names.qualified(from, catalog),
-                    Names.quoted(rewrite.old().name())),
-            catalog);
-  }
-
-  private static List<String> names(TableDescriptor to, TableDescriptor from) {
-    return written(to, from).stream().map(column -> Names.quoted(column.name())).toList();
+    CatalogSnapshot source = before.with(old);
+    PlannedStatement query =
+        statements
+            .plans()
+            .under(
+                source,
+                "SELECT %s FROM %s"
+                    .formatted(String.join(", ", values), Names.qualified(old, source)));
+    List<@Nullable SqlType> types = new ArrayList<>();
+    SchemaRunner.storable(query.types()).forEach(type -> types.add(type.withoutModifiers()));
+    CatalogSnapshot target = after.with(table.withForeignKeys(List.of()));
+    String sql =
+        "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE VALUES (%s)"
+            .formatted(
+                Names.qualified(table, target),
+                String.join(", ", names),
+                String.join(", ", parameters));
+    PhysicalPlan insert = statements.plans().under(target, sql, types).plan();
+    try (TableLoad load = new TableLoad(statements, (PhysicalPlan.Insert) insert);
+        ResultCursor rows =
+            statements.open(query, statements.evaluation(List.of()), /* guards= */ true)) {
+      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+        load.add(batch);
+      }
+      var _ = load.finish();
+    }
   }
 
   /** The columns that both have and that are not computed. */

@@ -9,6 +9,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.server.catalog.SchemaJob;
 import io.massifdb.server.schema.ChangedTables;
+import io.massifdb.server.schema.IndexIds;
 import io.massifdb.server.schema.Names;
 import io.massifdb.server.schema.SchemaChange;
 import io.massifdb.server.schema.SchemaContext;
@@ -152,6 +153,9 @@ final class SchemaRunner {
       return;
     }
     RowRewrite.requireAlone(change);
+    change = IndexIds.madeUnique(before, change, context.newId());
+    // Rows that are updated first leave entries in the new indexes.
+    boolean indexesEmpty = change.newValues().isEmpty() && change.newDefaults().isEmpty();
     Set<Long> knownEmpty = new TreeSet<>();
     Set<Long> own = ownTables(before, change, knownEmpty, isAlone(statement));
     CatalogSnapshot after = publicWhereOwn(change, own);
@@ -165,22 +169,19 @@ final class SchemaRunner {
       // A unique index that is still maintained would refuse the transaction's next rows.
       dropped.forEach(it -> fence(Set.of(it.index().tableId())));
     }
-    List<RowRewrite> rewrites =
-        change.rewrites().stream()
-            .map(it -> new RowRewrite(ownStatements, it, services.catalog().newId()))
-            .toList();
-    rewrites.forEach(rewrite -> rewrite.keep(before));
     transaction.change(before, after, work);
     if (statement instanceof Statement.CreateTable || statement instanceof Statement.Alter) {
       StoredExpressions.check(before, context(after), ownStatements::planOnly);
     }
-    rewrites.forEach(rewrite -> rewrite.write(transaction.catalog()));
+    change
+        .rewrites()
+        .forEach(it -> new RowRewrite(statements, it).run(before, transaction.catalog()));
     new ColumnRewrite(ownStatements, transaction.catalog()).fill(change.newValues());
     change.newDefaults().forEach(this::fillDefault);
     change.newIndexes().stream()
         .filter(index -> own.contains(index.tableId()))
         .filter(index -> !knownEmpty.contains(index.tableId()))
-        .forEach(this::fillInside);
+        .forEach(index -> fillInside(index, indexesEmpty));
     change.checks().forEach(this::check);
     if (statement instanceof Statement.CreateTableAs create && create.withData()) {
       insertRows(create, before);
@@ -467,14 +468,21 @@ final class SchemaRunner {
         table.withIndex(descriptor.withState(state)).withVersion(table.version() + 1));
   }
 
-  private void fillInside(SchemaChange.NewIndex index) {
+  private void fillInside(SchemaChange.NewIndex index, boolean isEmpty) {
     TableDescriptor table = transaction.catalog().table(index.tableId()).orElseThrow();
+    IndexDescriptor descriptor = table.findIndex(index.indexId()).orElseThrow();
     transaction.open().beginStatement();
+    if (isEmpty
+        && statements
+            .bulk()
+            .buildIndex(table, descriptor, statements.memoryBudget(), ownStatements.evaluation())) {
+      return;
+    }
     var _ =
         IndexBackfill.runAll(
             new TransactionAccess(transaction.open(), false, true, null),
             table,
-            table.findIndex(index.indexId()).orElseThrow(),
+            descriptor,
             ownStatements.evaluation());
   }
 
@@ -541,6 +549,7 @@ final class SchemaRunner {
         after = Truncation.restarted(table.id(), after, context.newId());
       }
     }
+    after = IndexIds.madeUnique(before, SchemaChange.of(after), context.newId()).catalog();
     transaction.change(before, after, List.of());
   }
 
@@ -604,7 +613,9 @@ final class SchemaRunner {
                 .catalog()
                 .jobs()
                 .start(
-                    services.catalog().newId(), kind, index.tableId(), index.indexId(), statement));
+                    services.catalog().newId(), kind, index.tableId(), index.indexId(), statement),
+            statements.memoryBudget(),
+            session.progress());
   }
 
   private IndexSteps steps() {

@@ -786,9 +786,16 @@ public final class Session implements SessionPort {
     }
   }
 
+  private void closeCopy() {
+    if (copy != null) {
+      copy.close();
+      copy = null;
+    }
+  }
+
   private void endCopy() {
     copyTimeout.cancel();
-    copy = null;
+    closeCopy();
     interruption.end();
     activity.rests(transaction.protocolStatus());
   }
@@ -849,7 +856,7 @@ public final class Session implements SessionPort {
   @Override
   public void close() {
     interruption.close();
-    copy = null;
+    closeCopy();
     portals.closeAll();
     transaction.rollback();
     locks.unlockAll();

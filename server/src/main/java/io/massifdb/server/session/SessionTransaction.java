@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.planner.layout.TableLayout;
 import io.massifdb.server.catalog.CatalogLease;
 import io.massifdb.server.catalog.CatalogStore;
 import io.massifdb.server.catalog.TableFence;
@@ -19,6 +20,7 @@ import io.massifdb.txnlayer.TransactionCoordinator;
 import io.massifdb.txnlayer.TransactionToken;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -51,6 +53,9 @@ final class SessionTransaction {
 
   /** Around tables that it changes. */
   private List<TableFence> fences = new ArrayList<>();
+
+  /** Tables that statements have used since the first DDL, each with its primary index's id. */
+  private final Set<List<Long>> usedTables = new HashSet<>();
 
   private List<SchemaWork> schemaWork = new ArrayList<>();
   private IsolationLevel isolation = IsolationLevel.SERIALIZABLE;
@@ -341,6 +346,32 @@ final class SessionTransaction {
     schemaWork.addAll(work);
   }
 
+  /** A statement may write these tables, or keep a cursor on them. */
+  void noteUse(Set<Long> tables) {
+    CatalogSnapshot own = changedCatalog;
+    if (own != null) {
+      for (long id : tables) {
+        own.table(id).ifPresent(table -> usedTables.add(List.of(id, (long) table.primary().id())));
+      }
+    }
+  }
+
+  /**
+   * Whether this transaction created or truncated the table, no statement has used it since, and
+   * whatever undoes the next statement undoes that too.
+   */
+  boolean isPrivateAndUnused(TableLayout table) {
+    CatalogSnapshot base = savepoints.isEmpty() ? null : savepoints.getLast().catalog();
+    if (base == null) {
+      base = catalogBefore;
+    }
+    int primary = table.primary().indexId();
+    return base != null
+        && base.table(table.tableId()).flatMap(it -> it.findIndex(primary)).isEmpty()
+        && table.indexes().stream().allMatch(index -> index.state().isPublic())
+        && !usedTables.contains(List.of(table.tableId(), (long) primary));
+  }
+
   DeferredReferences deferredReferences() {
     return deferredReferences;
   }
@@ -506,6 +537,7 @@ final class SessionTransaction {
     catalogBefore = null;
     pastCatalog = null;
     schemaWork.clear();
+    usedTables.clear();
     savepoints.clear();
     deferredReferences.clear();
     notifications.clear();

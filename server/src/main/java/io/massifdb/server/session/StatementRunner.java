@@ -8,6 +8,7 @@ import io.massifdb.execution.PointWrite;
 import io.massifdb.execution.ReferenceEvents;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.TransactionAccess;
+import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.BatchCodec;
 import io.massifdb.expression.EvaluationContext;
@@ -30,7 +31,6 @@ import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
@@ -49,6 +49,7 @@ final class StatementRunner {
   private final SessionTransaction transaction;
   private final SessionPlans plans;
   private final OwnStatements own;
+  private final BulkLoads bulk;
   private final DeferredChecks deferred;
   private final SchemaRunner schema;
   private final TemporaryTables temporary;
@@ -62,6 +63,7 @@ final class StatementRunner {
     this.transaction = transaction;
     this.plans = new SessionPlans(session, services, transaction);
     this.own = new OwnStatements(this, plans, transaction);
+    this.bulk = new BulkLoads(session, services, transaction);
     this.deferred = new DeferredChecks(own, transaction, session.databaseId());
     this.schema = new SchemaRunner(session, services, writer, transaction, this);
     this.temporary = new TemporaryTables(session, services, transaction, own);
@@ -74,6 +76,10 @@ final class StatementRunner {
 
   OwnStatements own() {
     return own;
+  }
+
+  BulkLoads bulk() {
+    return bulk;
   }
 
   DeferredChecks deferred() {
@@ -369,8 +375,12 @@ final class StatementRunner {
 
   private void noteChanges(PhysicalPlan plan, @Nullable ResultCursor ended) {
     if (plan instanceof PhysicalPlan.Mutation mutation && ended != null) {
-      services.statistics().noteChanges(mutation.table().tableId(), ended.rowCount());
+      noteChanges(mutation.table().tableId(), ended.rowCount());
     }
+  }
+
+  void noteChanges(long tableId, long rows) {
+    services.statistics().noteChanges(tableId, rows);
   }
 
   private void requireWritable(PlannedStatement plan) {
@@ -478,11 +488,31 @@ final class StatementRunner {
    * @param guards what is read is validated at commit at every isolation level
    */
   ResultCursor open(PlannedStatement plan, EvaluationContext evaluation, boolean guards) {
+    if (plan.plan() instanceof PhysicalPlan.Insert insert
+        && !(insert.input() instanceof PhysicalPlan.Values)) {
+      return Executor.execute(insert, beginInsert(insert, plan.tables(), evaluation, guards));
+    }
     beginStatement(plan.tables());
     return Executor.execute(plan.plan(), context(evaluation, null, guards));
   }
 
+  /** Begins a statement that inserts; its data access is a {@link BulkLoad} where that may be. */
+  ExecutionContext beginInsert(PhysicalPlan.Insert insert, Set<Long> tables) {
+    return beginInsert(insert, tables, evaluation(List.of()), false);
+  }
+
+  private ExecutionContext beginInsert(
+      PhysicalPlan.Insert insert, Set<Long> tables, EvaluationContext evaluation, boolean guards) {
+    boolean ingests = bulk.mayIngest(insert);
+    beginStatement(tables);
+    ExecutionContext context = context(evaluation, null, guards);
+    return ingests
+        ? context.withData(bulk.load(insert, context.data(), context.memory(), evaluation))
+        : context;
+  }
+
   private Transaction beginStatement(Set<Long> tables) {
+    transaction.noteUse(tables);
     transaction.touch(tables, session::checkCancelled);
     Transaction open = transaction.open();
     open.beginStatement();
@@ -505,7 +535,7 @@ final class StatementRunner {
         new ReferenceEvents());
   }
 
-  private MemoryBudget memoryBudget() {
+  MemoryBudget memoryBudget() {
     SessionSettings settings = session.settings();
     long query = Long.parseLong(settings.get("query_memory_limit")) << 10;
     long operator = Long.parseLong(settings.get("work_mem")) << 10;
@@ -531,20 +561,6 @@ final class StatementRunner {
 
   CopyIn copyIn(Statement.Copy copy) {
     return new CopyRunner(session, writer, transaction, this).begin(copy);
-  }
-
-  /** Runs a plan that gives no rows; the rows that it wrote. */
-  long runBatch(PhysicalPlan.Insert plan) {
-    Set<Long> tables = new TreeSet<>();
-    tables.add(plan.table().tableId());
-    plan.references().forEach(reference -> tables.add(reference.parent().tableId()));
-    beginStatement(tables);
-    try (ResultCursor cursor =
-        Executor.execute(plan, context(evaluation(List.of()), null, false))) {
-      cursor.drain();
-      consequences(cursor.references());
-      return cursor.rowCount();
-    }
   }
 
   void forEachBatch(PlannedStatement plan, Consumer<Batch> sink) {

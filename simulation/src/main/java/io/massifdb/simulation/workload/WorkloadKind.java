@@ -35,7 +35,9 @@ public enum WorkloadKind {
   /** Rows that refer to others, which change and go. */
   REFERENCES,
   /** Transactions that outgrow the write buffer, with savepoints, rollbacks and readers. */
-  LARGE;
+  LARGE,
+  /** A table that is truncated and loaded again by ingestion. */
+  INGESTION;
 
   /** A workload with the details drawn. */
   public Workload draw(SeededRandom random) {
@@ -61,6 +63,7 @@ public enum WorkloadKind {
       case QUEUE -> new QueueWorkload(isolation);
       case REFERENCES -> new ReferenceWorkload(isolation);
       case LARGE -> new LargeTransactionWorkload(random);
+      case INGESTION -> new IngestionWorkload();
       case SETS -> new SetWorkload(SetWorkload.Changes.NONE);
       case DDL -> new SetWorkload(SetWorkload.Changes.INDEXES);
       case DDL_COLUMNS -> new SetWorkload(SetWorkload.Changes.COLUMNS);

@@ -48,6 +48,7 @@ final class Pieces {
           Request.Merge _,
           Request.TransferLease _,
           Request.Upkeep.CloseTimestamps _,
+          Request.Upkeep.Ingest _,
           Request.Upkeep.ReleaseBorder _,
           Request.Upkeep.ChangeVoters _,
           Request.Upkeep.Merging _ ->

@@ -1,0 +1,188 @@
+package io.massifdb.execution.bulk;
+
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.DuplicateKeys;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.planner.layout.IndexLayout;
+import io.massifdb.planner.layout.TableLayout;
+import io.massifdb.planner.plan.Locking;
+import io.massifdb.txnlayer.ingest.Ingester;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Takes the first rows of a table that only this transaction can see, and ingests them. Entries
+/// that come in key order leave at once; the others are sorted and leave in [#finish]. A small load
+/// becomes ordinary writes. Reads go to the transaction and must not touch the table.
+public final class BulkLoad implements DataAccess, AutoCloseable {
+  private final DataAccess transaction;
+  private final TableLayout table;
+  private final PrivateSpans spans;
+  private final BulkServices services;
+
+  /// The entries so far, while the load may still turn out small.
+  private final List<KeyValue> puts = new ArrayList<>();
+
+  private final List<KeyValue> inserts = new ArrayList<>();
+  private long smallBytes;
+
+  /// Empty until the load is large.
+  private final List<IndexLoad> indexes = new ArrayList<>();
+
+  public BulkLoad(
+      DataAccess transaction, TableLayout table, PrivateSpans spans, BulkServices services) {
+    this.transaction = transaction;
+    this.table = table;
+    this.spans = spans;
+    this.services = services;
+  }
+
+  @Override
+  public void put(Key key, byte[] value) {
+    add(new KeyValue(key, value), puts);
+  }
+
+  /// A key that is taken is reported by an exception, here or in [#finish].
+  @Override
+  public @Nullable Key insert(List<KeyValue> entries) {
+    entries.forEach(entry -> add(entry, inserts));
+    return null;
+  }
+
+  private void add(KeyValue entry, List<KeyValue> small) {
+    if (!indexes.isEmpty()) {
+      ingest(entry);
+      return;
+    }
+    small.add(entry);
+    smallBytes += entry.key().length() + valueOf(entry).length;
+    if (smallBytes >= services.transactions().ingestBytesMin()) {
+      Timestamp begin = spans.beginIngestion(table.indexes());
+      table.indexes().forEach(index -> indexes.add(new IndexLoad(index, begin)));
+      puts.forEach(this::ingest);
+      inserts.forEach(this::ingest);
+      puts.clear();
+      inserts.clear();
+    }
+  }
+
+  private void ingest(KeyValue entry) {
+    for (IndexLoad index : indexes) {
+      if (index.span.contains(entry.key())) {
+        index.add(entry.key(), valueOf(entry));
+        return;
+      }
+    }
+    throw new AssertionError("key " + entry.key() + " is of no index of " + table.name());
+  }
+
+  private static byte[] valueOf(KeyValue entry) {
+    return Objects.requireNonNull(entry.value());
+  }
+
+  /// Returns when the transaction can read all rows.
+  ///
+  /// @throws io.massifdb.expression.SqlException 23505
+  public void finish() {
+    if (!indexes.isEmpty()) {
+      indexes.forEach(IndexLoad::finish);
+      spans.endIngestion();
+      return;
+    }
+    puts.forEach(entry -> transaction.put(entry.key(), valueOf(entry)));
+    Key taken = inserts.isEmpty() ? null : transaction.insert(inserts);
+    if (taken != null) {
+      duplicate(taken);
+    }
+  }
+
+  private void duplicate(Key key) {
+    throw DuplicateKeys.error(table, key, services.evaluation());
+  }
+
+  @Override
+  public void close() {
+    indexes.forEach(IndexLoad::close);
+  }
+
+  /// The entries of one index.
+  private final class IndexLoad {
+    private final KeySpan span;
+    private final Timestamp begin;
+    private final Ingester ascending;
+    private final EntrySorter others = services.sorter(table.indexes().size());
+    private Key highest = Key.MIN;
+
+    IndexLoad(IndexLayout index, Timestamp begin) {
+      this.span = index.span();
+      this.begin = begin;
+      this.ascending = ingester(1);
+    }
+
+    private Ingester ingester(int pass) {
+      return services.ingester(
+          begin, BulkServices.beneath(begin, pass), entry -> duplicate(entry.key()));
+    }
+
+    void add(Key key, byte[] value) {
+      if (key.compareTo(highest) > 0) {
+        highest = key;
+        ascending.add(key, value);
+      } else {
+        others.add(key, value);
+      }
+    }
+
+    void finish() {
+      ascending.finish();
+      try (Ingester rest = ingester(2)) {
+        BulkServices.ingestSorted(others, rest, BulkLoad.this::duplicate, () -> {});
+      }
+    }
+
+    void close() {
+      ascending.close();
+      others.close();
+    }
+  }
+
+  @Override
+  public void delete(Key key) {
+    throw new AssertionError("a bulk load only inserts");
+  }
+
+  @Override
+  public byte @Nullable [] get(Key key, Locking locking) {
+    return transaction.get(key, locking);
+  }
+
+  @Override
+  public List<byte @Nullable []> getAll(List<Key> keys, Locking locking) {
+    return transaction.getAll(keys, locking);
+  }
+
+  @Override
+  public List<byte @Nullable []> check(List<Key> keys, Locking locking) {
+    return transaction.check(keys, locking);
+  }
+
+  @Override
+  public List<Boolean> arePresent(List<Key> keys) {
+    return transaction.arePresent(keys);
+  }
+
+  @Override
+  public Chunks scan(
+      KeySpans scanned,
+      boolean reverse,
+      byte @Nullable [] program,
+      long rowLimit,
+      Locking locking) {
+    return transaction.scan(scanned, reverse, program, rowLimit, locking);
+  }
+}

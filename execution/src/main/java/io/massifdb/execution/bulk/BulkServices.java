@@ -1,0 +1,57 @@
+package io.massifdb.execution.bulk;
+
+import io.massifdb.execution.MemoryBudget;
+import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.expression.EvaluationContext;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.ingest.Ingester;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// What a bulk load or an index build works with.
+///
+/// @param cancelled asked often; throws to give up
+public record BulkServices(
+    TransactionCoordinator transactions,
+    MemoryBudget memory,
+    SpillSpace spill,
+    EvaluationContext evaluation,
+    Runnable cancelled) {
+
+  /// Longer runs sort more slowly than they save in merging.
+  private static final long SORT_BYTES_MAX = 32 << 20;
+
+  /// One of `sharers` sorters.
+  EntrySorter sorter(int sharers) {
+    long bytes = Math.min(SORT_BYTES_MAX, memory.operatorBytes() / 2) / sharers;
+    return new EntrySorter(memory, bytes, spill);
+  }
+
+  Ingester ingester(Timestamp snapshot, @Nullable Timestamp at, Consumer<KeyValue> collisions) {
+    return transactions.ingester(new Ingester.Target(snapshot, at, collisions, cancelled));
+  }
+
+  /// A timestamp that a transaction which began at `begin` can read and that the oracle never
+  /// issues. Each pass over an index has its own, so a range can tell a retry from a duplicate.
+  static Timestamp beneath(Timestamp begin, int pass) {
+    return Timestamp.endOfMillis(begin.millis() - pass);
+  }
+
+  /// Ingests all that the sorter holds. `duplicate` throws for a key that it holds twice.
+  static void ingestSorted(
+      EntrySorter sorter, Ingester ingester, Consumer<Key> duplicate, Runnable eachEntry) {
+    Key[] last = {Key.MIN};
+    sorter.drain((key, value) -> {
+      if (key.equals(last[0])) {
+        duplicate.accept(key);
+      }
+      last[0] = key;
+      ingester.add(key, value);
+      eachEntry.run();
+    });
+    ingester.finish();
+  }
+}

@@ -1,0 +1,160 @@
+package io.massifdb.execution.bulk;
+
+import io.massifdb.execution.MemoryBudget;
+import io.massifdb.execution.spill.SpillFile;
+import io.massifdb.execution.spill.SpillReader;
+import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.expression.Batch;
+import io.massifdb.expression.SqlType;
+import io.massifdb.expression.Vector;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.SortedEntries;
+import io.massifdb.kvapi.admission.Work;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.function.Consumer;
+
+/// Sorts any number of entries by key in bounded memory: full buffers become runs on disk, which
+/// are merged. Confined to one thread.
+final class EntrySorter implements AutoCloseable {
+  private static final List<SqlType> BLOCKS = List.of(SqlType.BYTEA);
+  private static final int BLOCK_BYTES = 32 << 10;
+  private static final int FAN_IN_MAX = 64;
+
+  /// The objects around the bytes of an entry.
+  private static final int ENTRY_BYTES = 72;
+
+  private final MemoryBudget memory;
+  private final long bytesMax;
+  private final SpillSpace spill;
+  private final List<SpillFile> runs = new ArrayList<>();
+  private List<Entry> held = new ArrayList<>();
+  private long heldBytes;
+  private int mergedRuns;
+
+  private record Entry(Key key, byte[] value) {}
+
+  EntrySorter(MemoryBudget memory, long bytesMax, SpillSpace spill) {
+    this.memory = memory;
+    this.bytesMax = bytesMax;
+    this.spill = spill;
+  }
+
+  void add(Key key, byte[] value) {
+    long bytes = (long) key.length() + value.length + ENTRY_BYTES;
+    memory.reserve(bytes);
+    heldBytes += bytes;
+    held.add(new Entry(key, value));
+    if (heldBytes > bytesMax) {
+      writeRun(runs.size(), this::drainHeld);
+      if (runs.size() - mergedRuns == FAN_IN_MAX) {
+        mergeNewRuns();
+      }
+    }
+  }
+
+  /// Visits all entries in key order; equal keys follow each other.
+  void drain(SortedEntries.Visitor visitor) {
+    if (runs.isEmpty()) {
+      drainHeld(visitor);
+      return;
+    }
+    writeRun(runs.size(), this::drainHeld);
+    merge(runs, visitor);
+  }
+
+  private void drainHeld(SortedEntries.Visitor visitor) {
+    held.sort((left, right) -> {
+      Work.checkpoint();
+      return left.key().compareTo(right.key());
+    });
+    for (Entry entry : held) {
+      Work.checkpoint();
+      visitor.visit(entry.key(), entry.value());
+    }
+    release();
+  }
+
+  /// Keeps the number of open files low.
+  private void mergeNewRuns() {
+    List<SpillFile> merged = List.copyOf(runs.subList(mergedRuns, runs.size()));
+    writeRun(mergedRuns++, visitor -> merge(merged, visitor));
+    runs.removeAll(merged);
+    merged.forEach(SpillFile::close);
+  }
+
+  private void writeRun(int position, Consumer<SortedEntries.Visitor> source) {
+    SpillFile run = spill.create(BLOCKS);
+    runs.add(position, run);
+    SortedEntries.Builder block = new SortedEntries.Builder();
+    source.accept((key, value) -> {
+      block.add(key, value);
+      if (block.bytes() >= BLOCK_BYTES) {
+        append(run, block);
+      }
+    });
+    if (block.count() > 0) {
+      append(run, block);
+    }
+    run.finish();
+  }
+
+  private static void append(SpillFile run, SortedEntries.Builder block) {
+    Vector vector = Vector.create(SqlType.BYTEA, 1);
+    vector.append(block.take().packed());
+    run.append(new Batch(1, vector));
+  }
+
+  private static void merge(List<SpillFile> files, SortedEntries.Visitor visitor) {
+    PriorityQueue<Run> queue = new PriorityQueue<>(Comparator.comparing(Run::key));
+    for (SpillFile file : files) {
+      Run run = new Run(file.reader(), new ArrayDeque<>());
+      if (run.fill()) {
+        queue.add(run);
+      }
+    }
+    for (Run run = queue.poll(); run != null; run = queue.poll()) {
+      Work.checkpoint();
+      Entry entry = run.block().removeFirst();
+      visitor.visit(entry.key(), entry.value());
+      if (run.fill()) {
+        queue.add(run);
+      }
+    }
+  }
+
+  /// A run that is being read, with the rest of its current block.
+  private record Run(SpillReader reader, Deque<Entry> block) {
+    Key key() {
+      return block.getFirst().key();
+    }
+
+    /// False at the end of the run.
+    boolean fill() {
+      Batch next = block.isEmpty() ? reader.next() : null;
+      if (next != null) {
+        byte[] packed = (byte[]) Objects.requireNonNull(next.get(0, 0));
+        SortedEntries.forEach(packed, (key, value) -> block.add(new Entry(key, value)));
+      }
+      return !block.isEmpty();
+    }
+  }
+
+  private void release() {
+    held = new ArrayList<>();
+    memory.release(heldBytes);
+    heldBytes = 0;
+  }
+
+  @Override
+  public void close() {
+    release();
+    runs.forEach(SpillFile::close);
+    runs.clear();
+  }
+}

@@ -1,0 +1,119 @@
+package io.massifdb.execution.bulk;
+
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.DuplicateKeys;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.planner.layout.IndexLayout;
+import io.massifdb.planner.layout.TableLayout;
+import io.massifdb.planner.plan.Locking;
+import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
+import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.txnlayer.ingest.Ingester;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Builds an index from one snapshot of its table: scans, sorts, ingests.
+public final class IndexBuild implements AutoCloseable {
+  private static final int REPORT_ENTRIES = 1024;
+
+  private final TableLayout table;
+  private final IndexLayout index;
+  private final BulkServices services;
+  private final Listener listener;
+  private final EntrySorter sorter;
+  private long entries;
+  private int unreported;
+
+  /// Hears how far the build is.
+  public interface Listener {
+    void scanned(long rows);
+
+    void loadingBegins(long entries);
+
+    void loaded(long entries);
+  }
+
+  public IndexBuild(
+      TableDescriptor table, IndexDescriptor index, BulkServices services, Listener listener) {
+    this.table = TableLayout.of(table.withIndex(index), "");
+    this.index = this.table.index(index.id());
+    this.services = services;
+    this.listener = listener;
+    this.sorter = services.sorter(1);
+  }
+
+  /// Reads the whole table. False if it is too small for ingestion to pay.
+  public boolean scan(DataAccess data) {
+    long bytes = 0;
+    KeySpans rows = KeySpans.of(table.primary().span());
+    try (DataAccess.Chunks chunks = data.scan(rows, false, null, 0, Locking.NONE)) {
+      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+        for (KeyValue pair : chunk.pairs()) {
+          Work.checkpoint();
+          byte[] value = Objects.requireNonNull(pair.value());
+          bytes += pair.key().length() + value.length;
+          @Nullable Object[] row = decode(table.primary(), pair);
+          if (index.includes(row)) {
+            sorter.add(index.key(row), index.value(row));
+            entries++;
+          }
+        }
+        listener.scanned(chunk.pairs().size());
+        services.cancelled().run();
+      }
+    }
+    return bytes >= services.transactions().ingestBytesMin();
+  }
+
+  private @Nullable Object[] decode(IndexLayout layout, KeyValue entry) {
+    @Nullable Object[] row = new @Nullable Object[table.columns().size()];
+    layout.decode(entry.key().bytes(), Objects.requireNonNull(entry.value()), row);
+    return row;
+  }
+
+  /// Ingests into an index that nobody else can see.
+  public void load(PrivateSpans spans) {
+    Timestamp begin = spans.beginIngestion(List.of(index));
+    load(begin, BulkServices.beneath(begin, 1), entry -> duplicate(entry.key()));
+    spans.endIngestion();
+  }
+
+  /// Ingests into an index that writers have maintained since before the snapshot.
+  ///
+  /// @param changedRows is given the primary key of each row whose entry is left out because a
+  ///   writer has touched its key; it must read the row again and write its entry
+  public void loadBesideWriters(Timestamp snapshot, Consumer<Key> changedRows) {
+    load(snapshot, null, entry -> changedRows.accept(table.primary().key(decode(index, entry))));
+  }
+
+  private void load(Timestamp snapshot, @Nullable Timestamp at, Consumer<KeyValue> collisions) {
+    listener.loadingBegins(entries);
+    try (Ingester ingester = services.ingester(snapshot, at, collisions)) {
+      BulkServices.ingestSorted(sorter, ingester, this::duplicate, this::count);
+    }
+    listener.loaded(unreported);
+  }
+
+  private void count() {
+    if (++unreported == REPORT_ENTRIES) {
+      listener.loaded(unreported);
+      unreported = 0;
+      services.cancelled().run();
+    }
+  }
+
+  private void duplicate(Key key) {
+    throw DuplicateKeys.ofNewIndex(table, index, key, services.evaluation());
+  }
+
+  @Override
+  public void close() {
+    sorter.close();
+  }
+}

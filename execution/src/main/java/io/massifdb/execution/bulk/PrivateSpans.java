@@ -1,0 +1,17 @@
+package io.massifdb.execution.bulk;
+
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.planner.layout.IndexLayout;
+import java.util.List;
+
+/// The transaction that has created indexes, which are still empty and which nobody else can see.
+public interface PrivateSpans {
+  /// To be called before anything is ingested: makes sure that the entries are removed if the
+  /// transaction does not commit.
+  ///
+  /// @return the transaction's begin timestamp
+  Timestamp beginIngestion(List<IndexLayout> indexes);
+
+  /// To be called when everything is ingested.
+  void endIngestion();
+}

@@ -1,0 +1,97 @@
+package io.massifdb.rangestore.engine;
+
+import io.massifdb.kvapi.seam.Engine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
+import org.rocksdb.EnvOptions;
+import org.rocksdb.IngestExternalFileOptions;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileWriter;
+
+/** Builds SST files and hands them to RocksDB, through a folder of temporary files. Thread-safe. */
+final class SstFiles implements AutoCloseable {
+  private final Path folder;
+  private final AtomicLong names = new AtomicLong();
+  private final EnvOptions environment = new EnvOptions();
+  private final IngestExternalFileOptions ingestion = new IngestExternalFileOptions();
+  private final Options options;
+
+  /** Removes the files that a crash left in the folder. */
+  SstFiles(Path folder, DBOptions database, ColumnFamilyOptions family) {
+    this.folder = folder;
+    // The writer would take the bottommost compression, which costs a load several times as much.
+    this.options =
+        new Options(database, family)
+            .setBottommostCompressionType(CompressionType.DISABLE_COMPRESSION_OPTION);
+    ingestion.setMoveFiles(true);
+    try (Stream<Path> left = Files.list(Files.createDirectories(folder))) {
+      left.forEach(SstFiles::delete);
+    } catch (IOException e) {
+      throw new EngineFailure("cannot use the folder " + folder, e);
+    }
+  }
+
+  private Path newPath() {
+    return folder.resolve(names.incrementAndGet() + ".sst");
+  }
+
+  byte[] build(Engine.FileContent content) {
+    Path path = newPath();
+    try (SstFileWriter writer = new SstFileWriter(environment, options)) {
+      writer.open(path.toString());
+      content.writeTo((key, value) -> put(writer, key, value));
+      writer.finish();
+      return Files.readAllBytes(path);
+    } catch (RocksDBException | IOException e) {
+      throw new EngineFailure("writing an SST file failed: " + e.getMessage(), e);
+    } finally {
+      delete(path);
+    }
+  }
+
+  private static void put(SstFileWriter writer, byte[] key, byte[] value) {
+    try {
+      writer.put(key, value);
+    } catch (RocksDBException e) {
+      throw new EngineFailure("writing an SST file failed: " + e.getMessage(), e);
+    }
+  }
+
+  /** RocksDB syncs a file that it takes over. */
+  void ingest(RocksDB database, ColumnFamilyHandle family, byte[] file) {
+    Path path = newPath();
+    try {
+      Files.write(path, file);
+      database.ingestExternalFile(family, List.of(path.toString()), ingestion);
+    } catch (RocksDBException | IOException e) {
+      throw new EngineFailure("ingesting an SST file failed: " + e.getMessage(), e);
+    } finally {
+      delete(path);
+    }
+  }
+
+  private static void delete(Path path) {
+    try {
+      Files.deleteIfExists(path);
+    } catch (IOException e) {
+      throw new EngineFailure("cannot delete " + path, e);
+    }
+  }
+
+  @Override
+  public void close() {
+    options.close();
+    ingestion.close();
+    environment.close();
+  }
+}

@@ -1,0 +1,115 @@
+package io.massifdb.rangestore.replica;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
+import io.massifdb.rangestore.concurrency.LatchSpan;
+import io.massifdb.rangestore.loop.ProposalOutcome;
+import io.massifdb.rangestore.mvcc.Ingestion;
+import io.massifdb.rangestore.mvcc.MvccWriter;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves a {@link Request.Upkeep.Ingest} at the leaseholder, under a write latch on its span that
+ * is held until the command is applied. Confined to the request's thread.
+ */
+final class IngestExecution {
+  private final Replica replica;
+  private final BatchRequest batch;
+  private final Request.Upkeep.Ingest request;
+  private final Deadline deadline;
+  private @Nullable CompletableFuture<ProposalOutcome> proposal;
+
+  IngestExecution(
+      Replica replica, BatchRequest batch, Request.Upkeep.Ingest request, Deadline deadline) {
+    this.replica = replica;
+    this.batch = batch;
+    this.request = request;
+    this.deadline = deadline;
+  }
+
+  BatchResult run() throws InterruptedException {
+    replica.size().applyBackpressure(batch, deadline);
+    Work.giveWay();
+    Tenure tenure = replica.tenures().current(deadline.remaining());
+    if (tenure == null) {
+      return replica.notLeaseholder();
+    }
+    Guard guard =
+        replica
+            .concurrency()
+            .acquire(List.of(LatchSpan.write(request.span())), deadline.remaining());
+    if (guard == null) {
+      return answer(
+          new Answer.Refused(Answer.Reason.DEADLINE, "the deadline passed before the latch"));
+    }
+    BatchResult result;
+    // No timestamp is closed between the draw and the proposal.
+    ClosingTracker.Hold closing = tenure.closing().enter(Timestamp.ZERO);
+    try (Work.Scope _ = Work.critical()) {
+      result = evaluate(tenure, closing);
+    } finally {
+      closing.end();
+      if (proposal == null) {
+        guard.release();
+      } else {
+        var _ = proposal.whenComplete((_, _) -> guard.release());
+      }
+    }
+    if (proposal == null) {
+      return result;
+    }
+    BatchResult outcome = AdministrativeOutcome.await(replica, proposal, deadline);
+    return outcome instanceof BatchResult.Answers ? result : outcome;
+  }
+
+  /** Returns the result that holds if the proposal, should there be one, is applied. */
+  private BatchResult evaluate(Tenure tenure, ClosingTracker.Hold closing) {
+    BatchResult mismatch = replica.mismatch(batch);
+    if (mismatch != null) {
+      return mismatch;
+    }
+    if (replica.state().isFrozen()) {
+      return new BatchResult.Unavailable("the range is being merged");
+    }
+    Ingestion ingestion =
+        new Ingestion(
+            replica.services().engine(), replica.reader(), request.entries(), request.at());
+    // Checked after the reads: garbage collection takes no latches, and may remove a deletion.
+    if (replica.state().gcThreshold().isAfter(request.snapshot())) {
+      return answer(new Answer.Refused(Answer.Reason.TOO_OLD, "the load's snapshot is too old"));
+    }
+    Timestamp at = request.at();
+    if (at == null) {
+      // Drawn under the latch, it lies above every read of these keys.
+      at = replica.services().timestamps().draw(replica.settings().freshTimestampBudget());
+    }
+    MvccWriter writer = new MvccWriter(replica.reader());
+    ingestion.writeTo(writer, at, request.asFile());
+    if (!replica.tenures().holds(tenure)) {
+      return replica.notLeaseholder();
+    }
+    // Also when there is nothing to write: the applied command confirms the leadership.
+    tenure.written().raiseAll(at);
+    proposal =
+        replica
+            .proposer()
+            .propose(
+                tenure,
+                replica.state().descriptor().epoch(),
+                writer,
+                Command.Effects.NONE,
+                closing);
+    return answer(new Answer.Pairs(ingestion.collisions(), null));
+  }
+
+  private static BatchResult answer(Answer answer) {
+    return new BatchResult.Answers(List.of(answer));
+  }
+}

@@ -1,0 +1,81 @@
+package io.massifdb.server.session;
+
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.MemoryBudget;
+import io.massifdb.execution.TransactionAccess;
+import io.massifdb.execution.bulk.BulkLoad;
+import io.massifdb.execution.bulk.BulkServices;
+import io.massifdb.execution.bulk.IndexBuild;
+import io.massifdb.execution.bulk.PrivateSpans;
+import io.massifdb.expression.EvaluationContext;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.planner.layout.IndexLayout;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.server.catalog.PendingLoads;
+import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
+import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import java.util.List;
+
+/** Ingestion into tables and indexes that the session's transaction has created (ADR 0043). */
+final class BulkLoads implements PrivateSpans {
+  private final Session session;
+  private final SqlServices services;
+  private final SessionTransaction transaction;
+  private final PendingLoads pending;
+
+  BulkLoads(Session session, SqlServices services, SessionTransaction transaction) {
+    this.session = session;
+    this.services = services;
+    this.transaction = transaction;
+    this.pending = new PendingLoads(services.catalog().entries(), services.transactions());
+  }
+
+  /** Whether the INSERT fills a table that is private and empty, and never reads what it wrote. */
+  boolean mayIngest(PhysicalPlan.Insert insert) {
+    long table = insert.table().tableId();
+    return transaction.isPrivateAndUnused(insert.table())
+        && insert.conflict() == null
+        && insert.returning() == null
+        && insert.references().stream().noneMatch(it -> it.parent().tableId() == table);
+  }
+
+  BulkLoad load(
+      PhysicalPlan.Insert insert,
+      DataAccess data,
+      MemoryBudget memory,
+      EvaluationContext evaluation) {
+    return new BulkLoad(data, insert.table(), this, services(memory, evaluation));
+  }
+
+  /** Builds an index that the running statement has created. False if the table is too small. */
+  boolean buildIndex(
+      TableDescriptor table,
+      IndexDescriptor index,
+      MemoryBudget memory,
+      EvaluationContext evaluation) {
+    IndexProgress progress = new IndexProgress(session.progress(), table, index);
+    try (IndexBuild build = new IndexBuild(table, index, services(memory, evaluation), progress)) {
+      boolean large = build.scan(new TransactionAccess(transaction.open(), false, true, null));
+      if (large) {
+        build.load(this);
+      }
+      return large;
+    }
+  }
+
+  private BulkServices services(MemoryBudget memory, EvaluationContext evaluation) {
+    return new BulkServices(
+        services.transactions(), memory, services.spill(), evaluation, session::checkCancelled);
+  }
+
+  @Override
+  public Timestamp beginIngestion(List<IndexLayout> indexes) {
+    indexes.forEach(index -> pending.begin(transaction.open(), index.tableId(), index.indexId()));
+    return transaction.open().id().begin();
+  }
+
+  @Override
+  public void endIngestion() {
+    pending.end();
+  }
+}

@@ -1,0 +1,58 @@
+package io.massifdb.server.session;
+
+import io.massifdb.execution.BatchInserter;
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.bulk.BulkLoad;
+import io.massifdb.expression.Batch;
+import io.massifdb.planner.plan.PhysicalPlan;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Inserts batches of rows that come from outside of a plan, as those of COPY do: by ingestion where
+ * the table allows it, else each batch as a statement.
+ */
+final class TableLoad implements AutoCloseable {
+  private final StatementRunner statements;
+  private final BatchInserter inserter;
+  private final Set<Long> tables = new TreeSet<>();
+  private final @Nullable ExecutionContext ingesting;
+  private long rows;
+
+  /**
+   * @param plan of {@code INSERT INTO table (columns) VALUES ($1, $2 ...)}
+   */
+  TableLoad(StatementRunner statements, PhysicalPlan.Insert plan) {
+    this.statements = statements;
+    this.inserter = new BatchInserter(plan);
+    tables.add(plan.table().tableId());
+    plan.references().forEach(reference -> tables.add(reference.parent().tableId()));
+    ingesting = statements.bulk().mayIngest(plan) ? statements.beginInsert(plan, tables) : null;
+  }
+
+  /** The columns of the batch are the plan's parameters. */
+  void add(Batch batch) {
+    ExecutionContext context =
+        ingesting == null ? statements.beginInsert(inserter.plan(), tables) : ingesting;
+    inserter.insert(batch, context);
+    statements.consequences(context.references());
+    rows += batch.size();
+  }
+
+  /** Returns the number of rows. */
+  long finish() {
+    if (ingesting != null && ingesting.data() instanceof BulkLoad load) {
+      load.finish();
+    }
+    statements.noteChanges(inserter.plan().table().tableId(), rows);
+    return rows;
+  }
+
+  @Override
+  public void close() {
+    if (ingesting != null && ingesting.data() instanceof BulkLoad load) {
+      load.close();
+    }
+  }
+}

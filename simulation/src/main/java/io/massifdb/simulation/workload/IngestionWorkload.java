@@ -1,0 +1,91 @@
+package io.massifdb.simulation.workload;
+
+import io.massifdb.testkit.SeededRandom;
+import io.massifdb.testkit.history.Attempt;
+import io.massifdb.testkit.history.Fate;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A table that is truncated and loaded again in one transaction, which ingests its rows. Every read
+ * must find the whole of one load, by either index, and none of a load that was rolled back.
+ */
+final class IngestionWorkload implements Workload {
+  private static final int ROWS = 22;
+
+  private final Histories histories = new Histories();
+  private long lastGeneration;
+
+  @Override
+  public List<String> setup() {
+    return List.of(
+        "CREATE TABLE IF NOT EXISTS loaded (id INT PRIMARY KEY, n INT UNIQUE, gen BIGINT)");
+  }
+
+  @Override
+  public String split(SeededRandom random) {
+    return "ALTER TABLE loaded SPLIT AT VALUES (%d)".formatted(random.nextInt(ROWS));
+  }
+
+  @Override
+  public void act(Actor actor) {
+    boolean loads = actor.random().chance(0.15);
+    histories.record(
+        actor,
+        "BEGIN",
+        attempt -> {
+          attempt.readRegister(0, generation(actor));
+          return !loads || load(actor, attempt);
+        });
+  }
+
+  /** False to roll back. */
+  private boolean load(Actor actor, Attempt attempt) {
+    long generation = ++lastGeneration;
+    attempt.write(0, generation);
+    var _ = actor.query("TRUNCATE loaded");
+    // Multiples modulo the prime ROWS + 1 put the keys in no order.
+    actor.expectTag(
+        "INSERT 0 " + ROWS,
+        "INSERT INTO loaded SELECT g * %d %% %d, g, %d FROM generate_series(1, %d) g"
+            .formatted(1 + actor.random().nextInt(ROWS), ROWS + 1, generation, ROWS));
+    Long found = generation(actor);
+    if (found == null || found != generation) {
+      throw new InvariantViolation("load %d reads generation %s".formatted(generation, found));
+    }
+    return actor.random().chance(0.7);
+  }
+
+  /** Null for an empty table. */
+  private static @Nullable Long generation(Actor actor) {
+    String column = actor.random().chance(0.5) ? "id" : "n";
+    List<Long> generations =
+        actor.column("SELECT gen FROM loaded WHERE %s BETWEEN 0 AND 99".formatted(column));
+    if (generations.isEmpty()) {
+      return null;
+    }
+    if (generations.size() != ROWS || Set.copyOf(generations).size() != 1) {
+      throw new InvariantViolation("not the rows of one load: " + generations);
+    }
+    return generations.getFirst();
+  }
+
+  @Override
+  public boolean finish(Actor actor) {
+    Fate fate =
+        histories.record(
+            actor,
+            "BEGIN",
+            attempt -> {
+              attempt.readRegister(0, generation(actor));
+              return true;
+            });
+    return fate == Fate.COMMITTED;
+  }
+
+  @Override
+  public void judge() {
+    histories.judge(Isolation.SERIALIZABLE.model());
+  }
+}

@@ -1,0 +1,177 @@
+package io.massifdb.txnlayer.ingest;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.SortedEntries;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.txnlayer.SnapshotTooOldException;
+import io.massifdb.txnlayer.TransactionLimits;
+import io.massifdb.txnlayer.TransactionUnavailableException;
+import io.massifdb.txnlayer.WriteBufferFullException;
+import io.massifdb.txnlayer.routing.Cancellation;
+import io.massifdb.txnlayer.routing.Deadline;
+import io.massifdb.txnlayer.routing.RangeSender;
+import io.massifdb.txnlayer.routing.RoutingUnavailableException;
+import io.massifdb.txnlayer.routing.SendOutcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ingests one ascending sequence of entries in batches; one batch travels while the caller fills
+ * the next. Confined to the caller's thread.
+ */
+public final class Ingester implements AutoCloseable {
+  /** Bounds how long a range holds the latch of a batch of small entries. */
+  private static final int ENTRIES_MAX = 40_000;
+
+  private static final Duration POLL = Duration.ofMillis(20);
+
+  private final RangeSender sender;
+  private final Clock clock;
+  private final Scheduler scheduler;
+  private final TransactionLimits limits;
+  private final Target target;
+  private final SortedEntries.Builder batch = new SortedEntries.Builder();
+  private final Cancellation cancellation = new Cancellation();
+  private @Nullable CompletableFuture<List<KeyValue>> inFlight;
+
+  /**
+   * @param snapshot of a live transaction, and {@code at}: see {@link Request.Upkeep.Ingest}
+   * @param collisions is given each entry whose key holds something else
+   * @param cancelled is asked while the caller waits; throws to give up
+   */
+  public record Target(
+      Timestamp snapshot,
+      @Nullable Timestamp at,
+      Consumer<KeyValue> collisions,
+      Runnable cancelled) {}
+
+  public Ingester(
+      RangeSender sender,
+      Clock clock,
+      Scheduler scheduler,
+      TransactionLimits limits,
+      Target target) {
+    this.sender = sender;
+    this.clock = clock;
+    this.scheduler = scheduler;
+    this.limits = limits;
+    this.target = target;
+  }
+
+  /** Fewer bytes than this are not worth an SST file. */
+  public static long fileBytesMin(TransactionLimits limits) {
+    return limits.bufferBytesMax() / 32;
+  }
+
+  /** The key must lie above all that were added before. */
+  public void add(Key key, byte[] value) {
+    long size = (long) key.length() + value.length;
+    if (size > limits.onePhaseBytesMax()) {
+      throw new WriteBufferFullException(
+          "row is too big: size " + value.length + ", maximum size " + limits.onePhaseBytesMax());
+    }
+    if (batch.count() == ENTRIES_MAX || batch.bytes() + size > limits.bufferBytesMax() / 3) {
+      send();
+    }
+    batch.add(key, value);
+  }
+
+  /** Returns when the ranges have applied all entries. */
+  public void finish() {
+    send();
+    await();
+  }
+
+  /** Gives up the batch that is on its way, which may still be applied. */
+  @Override
+  public void close() {
+    cancellation.cancel();
+  }
+
+  private void send() {
+    if (batch.count() == 0) {
+      return;
+    }
+    SortedEntries entries = batch.take();
+    await();
+    CompletableFuture<List<KeyValue>> result = new CompletableFuture<>();
+    inFlight = result;
+    scheduler.spawn(
+        "ingest",
+        Work.inherit(() -> {
+          try {
+            result.complete(ingest(entries));
+          } catch (RuntimeException | Error e) {
+            result.completeExceptionally(e);
+          }
+        }));
+  }
+
+  private void await() {
+    CompletableFuture<List<KeyValue>> result = inFlight;
+    if (result == null) {
+      return;
+    }
+    List<KeyValue> collisions;
+    try {
+      while (!clock.await(result, POLL)) {
+        target.cancelled().run();
+      }
+      collisions = result.join();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new TransactionUnavailableException("the node is stopping");
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+    inFlight = null;
+    collisions.forEach(target.collisions());
+  }
+
+  private List<KeyValue> ingest(SortedEntries entries) {
+    Deadline deadline = Deadline.in(clock, limits.requestBudget());
+    boolean asFile = entries.packed().length >= fileBytesMin(limits);
+    Request request = new Request.Upkeep.Ingest(entries, target.snapshot(), target.at(), asFile);
+    return switch (sender.sendToOneRange(null, List.of(request), deadline, cancellation)) {
+      case SendOutcome.Answered answered -> collisions(answered.answers().getFirst());
+      case SendOutcome.Split _ -> ingestInParts(entries, deadline);
+      case SendOutcome.Lost(String message) -> throw new TransactionUnavailableException(message);
+      case SendOutcome.NotDone(var _, String message) ->
+          throw new TransactionUnavailableException(message);
+    };
+  }
+
+  private List<KeyValue> ingestInParts(SortedEntries entries, Deadline deadline) {
+    Key border;
+    try {
+      border =
+          sender.locate(entries.span().start(), deadline, cancellation).descriptor().span().end();
+    } catch (RoutingUnavailableException e) {
+      throw new TransactionUnavailableException(String.valueOf(e.getMessage()));
+    }
+    List<KeyValue> collisions = new ArrayList<>();
+    entries.splitAt(border).forEach(part -> collisions.addAll(ingest(part)));
+    return collisions;
+  }
+
+  private static List<KeyValue> collisions(Answer answer) {
+    return switch (answer) {
+      case Answer.Pairs pairs -> pairs.pairs();
+      case Answer.Refused refused when refused.reason() == Answer.Reason.TOO_OLD ->
+          throw new SnapshotTooOldException("snapshot too old");
+      case Answer.Refused refused -> throw new TransactionUnavailableException(refused.message());
+      default -> throw new AssertionError("an ingestion was answered " + answer);
+    };
+  }
+}
