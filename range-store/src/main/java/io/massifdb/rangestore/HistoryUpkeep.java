@@ -107,6 +107,9 @@ final class HistoryUpkeep {
       tombstones = 0;
       roundsSinceFlush = 0;
       services.engine().startFlush();
+    } else if (roundsSinceFlush == ROUNDS_BETWEEN_FLUSHES / 2) {
+      // RocksDB compacts tombstones that reached its last level only when a snapshot ends.
+      services.engine().snapshot().close();
     }
   }
 }
