@@ -414,7 +414,9 @@ public final class Session implements SessionPort {
       return step.get();
     } catch (RuntimeException e) {
       SqlException reason = interruption.reason();
-      throw reason == null ? e : reason;
+      throw reason == null
+          ? StatementErrors.sql(e, services.catalog().latest(), EvaluationContext.NONE)
+          : reason;
     } finally {
       timeout.cancel();
       interruption.end();
