@@ -5,6 +5,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.rangestore.ReplicaStatus;
+import io.massifdb.rangestore.replica.RangeSize;
 import io.massifdb.testkit.MemoryEngine;
 import java.util.Arrays;
 import java.util.Map;
@@ -31,7 +32,7 @@ final class ReplicaComparison {
             first
                 .computeIfAbsent(status.descriptor().id(), _ -> new TreeMap<>())
                 .putIfAbsent(status.appliedIndex(), found);
-        String difference = other == null ? null : difference(other, found);
+        String difference = other == null ? miscount(found) : difference(other, found);
         if (difference != null) {
           return difference;
         }
@@ -65,6 +66,12 @@ final class ReplicaComparison {
     }
     all.values().removeIf(found -> Set.copyOf(found.values()).size() == 1);
     return all.toString();
+  }
+
+  /** Statistics that are not an estimate must equal a recount. */
+  private static @Nullable String miscount(Found found) {
+    String wrong = RangeSize.miscount(found.engine, found.status.descriptor().id());
+    return wrong == null ? null : wrong + " on node " + found.machine;
   }
 
   private static @Nullable String difference(Found one, Found other) {

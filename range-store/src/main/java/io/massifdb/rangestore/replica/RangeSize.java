@@ -3,6 +3,7 @@ package io.massifdb.rangestore.replica;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.seam.Clock;
@@ -14,6 +15,7 @@ import io.massifdb.rangestore.mvcc.ScanPacer;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The size of a replica's range: its statistics, their repair when they are an estimate, and the
@@ -33,6 +35,18 @@ public final class RangeSize {
   RangeSize(Replica replica, Applier applier) {
     this.replica = replica;
     this.applier = applier;
+  }
+
+  /** How a range's exact statistics differ from a recount; null when they do not. For checkers. */
+  public static @Nullable String miscount(EngineReader engine, RangeId range) {
+    RangeState stored = RangeState.read(engine, range);
+    if (stored == null || stored.statistics().isEstimate()) {
+      return null;
+    }
+    RangeStatistics counted = StatisticsScan.count(engine, stored.span());
+    return counted.equals(stored.statistics())
+        ? null
+        : range + " has " + stored.statistics() + " but holds " + counted;
   }
 
   /** As of the last applied command. */
