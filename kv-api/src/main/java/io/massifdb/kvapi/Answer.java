@@ -76,6 +76,9 @@ public sealed interface Answer {
    */
   record Partial(Key resume) implements Answer {}
 
+  /** Of MeasureSpan: the uncompressed bytes of all versions and intents. */
+  record Size(long bytes) implements Answer {}
+
   /** Of MetaPut: refused, this is the present value. */
   record MetaConflict(byte @Nullable [] present) implements Answer {}
 

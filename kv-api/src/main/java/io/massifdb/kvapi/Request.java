@@ -349,6 +349,9 @@ public sealed interface Request {
       }
     }
 
+    /** Asks for the {@link Answer.Size} of the span. */
+    record MeasureSpan(KeySpan span) implements Upkeep {}
+
     /** A border at {@code at} that was made by hand may go from now on, like any other. */
     record ReleaseBorder(Key at) implements Upkeep {
       @Override

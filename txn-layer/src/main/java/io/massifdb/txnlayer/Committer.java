@@ -344,6 +344,7 @@ final class Committer {
               Answer.InPlace _,
               Answer.Done _,
               Answer.Partial _,
+              Answer.Size _,
               Answer.MetaConflict _ ->
               throw new AssertionError("a commit was answered " + answer);
         }

@@ -70,6 +70,7 @@ sealed interface Verdict {
             Answer.State _,
             Answer.InPlace _,
             Answer.Partial _,
+            Answer.Size _,
             Answer.MetaConflict _ ->
             throw new AssertionError("a write was answered " + answer);
       }

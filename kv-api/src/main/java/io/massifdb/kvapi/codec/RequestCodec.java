@@ -226,6 +226,8 @@ final class RequestCodec {
       case CLOSE_TIMESTAMPS -> UpkeepCodec.of(request.getCloseTimestamps());
       case INGEST -> UpkeepCodec.of(request.getIngest());
       case CLEAR_SPAN -> UpkeepCodec.of(request.getClearSpan());
+      case MEASURE_SPAN ->
+          new Request.Upkeep.MeasureSpan(PartsCodec.span(request.getMeasureSpan()));
       case MERGING -> UpkeepCodec.of(request.getMerging());
       case CHANGE_VOTERS -> UpkeepCodec.of(request.getChangeVoters());
       case RELEASE_BORDER ->

@@ -114,7 +114,7 @@ final class Samples {
         new RangeEpoch(random.nextLong(99), random.nextLong(99)));
   }
 
-  static final int REQUEST_CASES = 27;
+  static final int REQUEST_CASES = 28;
 
   Request request(int which) {
     LockStrength lock = oneOf(List.of(LockStrength.values()));
@@ -177,6 +177,7 @@ final class Samples {
             entries.take(), timestamp(), maybeTimestamp(), random.nextBoolean());
       }
       case 24 -> new Request.Upkeep.ReleaseBorder(key());
+      case 27 -> new Request.Upkeep.MeasureSpan(span());
       case 25 ->
           new Request.Upkeep.ChangeVoters(
               key(),
@@ -196,7 +197,7 @@ final class Samples {
     };
   }
 
-  static final int ANSWER_CASES = 17;
+  static final int ANSWER_CASES = 18;
 
   Answer answer(int which) {
     @Nullable Key resume = random.nextBoolean() ? key() : null;
@@ -220,6 +221,7 @@ final class Samples {
       case 14 -> new Answer.InPlace(random.nextBoolean());
       case 15 -> random.nextBoolean() ? new Answer.Done() : new Answer.Partial(key());
       case 16 -> new Answer.MetaConflict(maybeBytes());
+      case 17 -> new Answer.Size(random.nextLong(1L << 40));
       default -> throw new AssertionError(which);
     };
   }

@@ -137,7 +137,7 @@ public final class RangeSize {
           && !(end.form() instanceof CommitForm.OnePhase)) {
         return false;
       }
-      writes |= WriteEvaluation.isWrite(request);
+      writes |= WriteEvaluation.isWrite(request) || request instanceof Request.Upkeep.Ingest;
     }
     return writes;
   }

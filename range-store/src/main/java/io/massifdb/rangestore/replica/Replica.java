@@ -322,6 +322,8 @@ public final class Replica {
           new BatchResult.Answers(List.of(garbage.clear(clear.span(), clear.droppedAt())));
       case Request.Upkeep.Merging asked -> new MergeRightSide(this, applier, asked, deadline).run();
       case Request.Upkeep.Ingest ingest -> new IngestExecution(this, batch, ingest, deadline).run();
+      case Request.Upkeep.MeasureSpan measure ->
+          new BatchResult.Answers(List.of(new Answer.Size(size.of(measure.span()).totalBytes())));
       case Request.Upkeep.ReleaseBorder release -> releaseBorder(release, deadline);
       case Request.Upkeep.ChangeVoters change -> changeVoters(change, deadline);
     };

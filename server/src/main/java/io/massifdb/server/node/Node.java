@@ -320,7 +320,7 @@ public final class Node implements ClusterService, AutoCloseable {
             transactions, seams.clock(), seams.scheduler(), this::tellOfNotifications),
         backends,
         new RangeBorders(sender),
-        new NodeSystemState(this, seams.clock().wallMillis() * 1000),
+        new NodeSystemState(this, new RelationSizes(sender), seams.clock().wallMillis() * 1000),
         metrics,
         memory,
         spill,

@@ -10,6 +10,7 @@ import io.massifdb.server.cluster.ClusterReply.StatusReport;
 import io.massifdb.server.cluster.NodeStates;
 import io.massifdb.server.session.ShownSettings;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
+import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
 import io.massifdb.sqlfrontend.catalog.Relation;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.system.SystemState;
@@ -20,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 /** What system tables show of the running node. */
 final class NodeSystemState implements SystemState {
   private final Node node;
+  private final RelationSizes sizes;
   private final long startedMicros;
 
-  NodeSystemState(Node node, long startedMicros) {
+  NodeSystemState(Node node, RelationSizes sizes, long startedMicros) {
     this.node = node;
+    this.sizes = sizes;
     this.startedMicros = startedMicros;
   }
 
@@ -51,6 +54,11 @@ final class NodeSystemState implements SystemState {
   @Override
   public @Nullable Long lastSequenceValue(long sequenceId) {
     return node.services().sequences().last(sequenceId);
+  }
+
+  @Override
+  public long sizeBytes(TableDescriptor table, IndexDescriptor index) {
+    return sizes.bytes(table, index);
   }
 
   @Override

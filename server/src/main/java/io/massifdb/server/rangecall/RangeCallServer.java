@@ -141,7 +141,8 @@ public final class RangeCallServer {
       if (request instanceof Request.Split
           || request instanceof Request.Merge
           || request instanceof Request.TransferLease
-          || request instanceof Request.Upkeep) {
+          || (request instanceof Request.Upkeep
+              && !(request instanceof Request.Upkeep.MeasureSpan))) {
         return true;
       }
     }

@@ -1,5 +1,7 @@
 package io.massifdb.server.session;
 
+import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
+import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.system.SystemState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -122,7 +124,7 @@ final class SessionState implements SystemState {
   }
 
   @Override
-  public long sizeBytes(long relationId) {
-    return node.sizeBytes(relationId);
+  public long sizeBytes(TableDescriptor table, IndexDescriptor index) {
+    return node.sizeBytes(table, index);
   }
 }

@@ -13,7 +13,6 @@ import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The functions about the catalog, for one statement of one session: `reg*` names, definitions as
@@ -29,12 +28,14 @@ public final class CatalogFunctionLibrary implements CatalogFunctions {
   private final ObjectDefinitions definitions;
   private final RegisteredNames names;
   private final PrivilegeFunctions privileges;
+  private final SizeFunctions sizes;
 
   public CatalogFunctionLibrary(SystemContext context) {
     this.database = new DatabaseView(context);
     this.definitions = new ObjectDefinitions(database);
     this.names = new RegisteredNames(database);
     this.privileges = new PrivilegeFunctions(database, names);
+    this.sizes = new SizeFunctions(database, privileges);
   }
 
   @Override
@@ -107,14 +108,14 @@ public final class CatalogFunctionLibrary implements CatalogFunctions {
       case "shobj_description" -> null;
       case "acldefault" -> AclItems.defaults(text(arguments, 0), oid(arguments, 1), database);
       case "pg_relation_size" ->
-          arguments.size() > 1 && !text(arguments, 1).equals("main")
-              ? (Object) 0L
-              : database.state().sizeBytes(oid(arguments, 0));
-      case "pg_table_size" -> database.state().sizeBytes(oid(arguments, 0));
-      case "pg_indexes_size" -> indexBytes(oid(arguments, 0));
-      case "pg_total_relation_size" ->
-          database.state().sizeBytes(oid(arguments, 0)) + indexBytes(oid(arguments, 0));
-      case "pg_database_size" -> databaseBytes(arguments.getFirst());
+          sizes.fork(oid(arguments, 0), arguments.size() > 1 ? text(arguments, 1) : "main");
+      case "pg_table_size" -> sizes.relation(oid(arguments, 0));
+      case "pg_indexes_size" -> sizes.indexes(oid(arguments, 0));
+      case "pg_total_relation_size" -> sizes.total(oid(arguments, 0));
+      case "pg_database_size" ->
+          arguments.getFirst() instanceof String name
+              ? sizes.database(name)
+              : sizes.database(oid(arguments, 0));
       case "pg_indexam_has_property" -> IndexProperties.ofMethod(text(arguments, 1));
       case "pg_index_has_property" ->
           database
@@ -282,38 +283,6 @@ public final class CatalogFunctionLibrary implements CatalogFunctions {
 
   private static Optional<FunctionCatalog.Entry> function(List<@Nullable Object> arguments) {
     return Optional.ofNullable(FunctionCatalog.function(oid(arguments, 0)));
-  }
-
-  private long indexBytes(long tableOid) {
-    return database
-        .table(tableOid)
-        .map(table ->
-            DatabaseView.indexes(table).stream()
-                .filter(index -> !index.isPrimary())
-                .mapToLong(index -> database.state().sizeBytes(index.index().oid()))
-                .sum())
-        .orElse(0L);
-  }
-
-  private long databaseBytes(@Nullable Object nameOrOid) {
-    Optional<Long> id =
-        nameOrOid instanceof String name
-            ? database.catalog().database(name).map(it -> it.id())
-            : Optional.of(number(nameOrOid))
-                .flatMap(oid -> database.catalog().database(oid).map(it -> it.id()));
-    if (id.isEmpty()) {
-      throw nameOrOid instanceof String name
-          ? new SqlException(
-              SqlState.INVALID_CATALOG_NAME, "database \"" + name + "\" does not exist")
-          : new SqlException(
-              SqlState.UNDEFINED_OBJECT, "database with OID " + nameOrOid + " does not exist");
-    }
-    return database.catalog().tables(id.get()).stream()
-        .flatMap(table ->
-            Stream.concat(
-                Stream.of(table.id()), table.indexes().stream().map(index -> index.oid())))
-        .mapToLong(database.state()::sizeBytes)
-        .sum();
   }
 
   private static long number(@Nullable Object value) {

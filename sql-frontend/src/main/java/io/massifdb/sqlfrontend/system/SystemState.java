@@ -1,6 +1,8 @@
 package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.expression.SqlType;
+import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
+import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +36,8 @@ public interface SystemState {
     return List.of();
   }
 
-  /// Bytes that a table or an index occupies, by its oid; 0 if unknown.
-  default long sizeBytes(long relationId) {
+  /// The uncompressed bytes of an index; those of the primary index are the table's rows.
+  default long sizeBytes(TableDescriptor table, IndexDescriptor index) {
     return 0;
   }
 

@@ -30,6 +30,7 @@ final class Pieces {
       case Request.ReleaseLocks _ -> new Request.ReleaseLocks(part);
       case Request.Scan scan -> clipScan(scan, part);
       case Request.MetaScan scan -> new Request.MetaScan(part, scan.reverse(), scan.limit());
+      case Request.Upkeep.MeasureSpan _ -> new Request.Upkeep.MeasureSpan(part);
       case Request.Upkeep.ClearSpan clear -> new Request.Upkeep.ClearSpan(part, clear.droppedAt());
       case Request.Get _,
           Request.Put _,
