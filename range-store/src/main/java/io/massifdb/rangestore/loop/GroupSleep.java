@@ -151,9 +151,10 @@ final class GroupSleep {
         return;
       }
       NodeLink link = loop.links().to(address);
-      if (link.isSilent()) {
+      // A silent voter campaigns when it is back. A learner only answers, so we stay awake.
+      if (link.isSilent() && members.voters().contains(id)) {
         silent.put(id, link);
-      } else if (member.getValue().match() == node.lastIndex()) {
+      } else if (!link.isSilent() && member.getValue().match() == node.lastIndex()) {
         wanted.put(id, link);
       } else {
         return;

@@ -20,6 +20,7 @@ import java.util.function.BooleanSupplier;
 final class SnapshotTransfer {
   private static final int UNANSWERED_MAX = 2;
   private static final int FRUITLESS_ATTEMPTS_MAX = 5;
+  private static final int BEGIN_TIMEOUT_DIVISOR = 10;
   private static final Duration PAUSE = Duration.ofMillis(300);
   private static final Duration LOOK = Duration.ofMillis(200);
 
@@ -75,7 +76,7 @@ final class SnapshotTransfer {
     while (true) {
       int before = confirmed;
       try {
-        attempt(snapshot);
+        attempt(snapshot, beginTimeout(fruitless));
         return;
       } catch (TransportException | Broken e) {
         fruitless = confirmed > before ? 0 : fruitless + 1;
@@ -87,8 +88,18 @@ final class SnapshotTransfer {
     }
   }
 
-  private void attempt(Engine.Snapshot snapshot) throws InterruptedException {
-    switch (answer(call(begin))) {
+  /**
+   * The opening call carries no data and may be repeated, so a lost one is not awaited for long.
+   * The last attempt has the whole timeout, in case the receiver is only slow.
+   */
+  private Duration beginTimeout(int fruitless) {
+    Duration whole = loop.settings().snapshotTimeout();
+    return fruitless < FRUITLESS_ATTEMPTS_MAX - 1 ? whole.dividedBy(BEGIN_TIMEOUT_DIVISOR) : whole;
+  }
+
+  private void attempt(Engine.Snapshot snapshot, Duration beginTimeout)
+      throws InterruptedException {
+    switch (answer(call(begin, beginTimeout))) {
       case SnapshotAnswer.Complete _ -> {}
       case SnapshotAnswer.Staged staged -> stream(snapshot, staged.chunks());
       case SnapshotAnswer.Unknown _ -> throw new Broken("the transfer is not known there");
@@ -135,12 +146,15 @@ final class SnapshotTransfer {
   }
 
   private CompletableFuture<byte[]> call(SnapshotPart part) {
+    return call(part, loop.settings().snapshotTimeout());
+  }
+
+  private CompletableFuture<byte[]> call(SnapshotPart part, Duration timeout) {
     if (!wanted.getAsBoolean()) {
       throw new GivenUp("it is not wanted any more");
     }
     byte[] payload = SnapshotCodec.encode(new SnapshotCodec.Call(number, part));
-    return transport.call(
-        to, Transport.Channel.SNAPSHOT, payload, loop.settings().snapshotTimeout());
+    return transport.call(to, Transport.Channel.SNAPSHOT, payload, timeout);
   }
 
   /** Waits in small steps, so that a store that closes does not wait for the network. */
