@@ -23,6 +23,9 @@ final class FamilyOptions {
       case DATA ->
           options(compactingTombstones(), cache, DATA_BLOCK_BYTES)
               .setWriteBufferSize(writeBufferBytes / 2)
+              .setTargetFileSizeBase(8 << 20)
+              .setLevel0SlowdownWritesTrigger(500)
+              .setLevel0StopWritesTrigger(1000)
               .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);
       case HISTORY ->
           options(new ColumnFamilyOptions(), cache, DATA_BLOCK_BYTES)
