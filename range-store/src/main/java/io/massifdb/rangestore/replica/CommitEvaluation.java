@@ -112,7 +112,7 @@ final class CommitEvaluation {
     // Spans that a split has taken away since they were collected are elsewhere now.
     boolean readsElsewhere =
         form.readsElsewhere() || !form.reads().stream().allMatch(turn.state().span()::contains);
-    if (readsElsewhere) {
+    if (readsElsewhere || !fitOnePage(form.reads())) {
       return push(fresh);
     }
     for (KeySpan span : form.reads()) {
@@ -123,6 +123,11 @@ final class CommitEvaluation {
     }
     form.reads().forEach(span -> turn.tenure.cache().add(span, fresh, turn.own()));
     return commitInPlace(fresh);
+  }
+
+  /** Larger reads are left to the gateway, which refreshes them page by page. */
+  private boolean fitOnePage(List<KeySpan> reads) {
+    return reads.stream().allMatch(span -> span.equals(turn.page.spendOnRefresh(turn.reader, span)));
   }
 
   private Answer commitInPlace(Timestamp at) {

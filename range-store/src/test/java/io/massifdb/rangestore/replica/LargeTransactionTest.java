@@ -148,6 +148,21 @@ class LargeTransactionTest {
         .isBetween(2, ROWS / PAGE);
   }
 
+  @Test
+  void aOnePhaseCommitRefreshesAPageAndLeavesMoreToTheGateway() {
+    Client loader = harness.begin();
+    loader.onePhase(forAllRows(i -> loader.put(row(i), "old")));
+    assertThat(commitAboveAReader(new KeySpan(SPAN.start(), key(row(PAGE)))))
+        .isInstanceOf(Answer.Committed.class);
+    assertThat(commitAboveAReader(SPAN)).isInstanceOf(Answer.Pushed.class);
+  }
+
+  private Answer commitAboveAReader(KeySpan read) {
+    Client writer = harness.begin();
+    harness.begin().read("a");
+    return writer.onePhase(List.of(read), false, writer.put("a", "1"));
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void manyReadersShareOneWorkerWhenTheGatewayIsGone(boolean committed) throws Exception {
