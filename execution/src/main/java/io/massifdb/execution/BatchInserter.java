@@ -53,7 +53,8 @@ public final class BatchInserter {
             values.evaluate(parameters, context.evaluation()),
             parameters.selection(),
             parameters.size());
-    try (Operator insert = new InsertOperator(plan, new OneBatch(rows), null, context)) {
+    try (Operator insert =
+        new InsertOperator(plan, new OneBatch(rows), null, new ChangedRows(context), context)) {
       insert.open();
       var _ = insert.next();
     }

@@ -9,17 +9,20 @@ import io.massifdb.planner.layout.TableLayout;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// INSERT ... ON CONFLICT, row by row. Rows that this statement wrote are remembered here, since
-/// its reads do not show them.
+/// INSERT ... ON CONFLICT. It looks up the conflicts of many rows at once, with the statement's own
+/// writes in view, and then decides row by row.
 final class ConflictResolver {
   private final TableLayout table;
-
   private final ExecutionContext context;
   private final RowWriter writer;
   private final RowConstraints constraints;
@@ -27,18 +30,23 @@ final class ConflictResolver {
   private final @Nullable ConflictUpdate update;
   private final ReferenceWatch references;
   private final GeneratedColumns generated;
-  private final Map<Key, @Nullable Object[]> written = new TreeMap<>();
+  private final ChangedRows changed;
+
+  /// For the rows at hand, the table row that holds each arbiter key. DO NOTHING reads only the
+  /// columns of the index entry.
+  private final Map<Key, @Nullable Object[]> holders = new HashMap<>();
 
   ConflictResolver(
       Insert plan,
       Conflict conflict,
       @Nullable ConflictUpdate update,
       ReferenceWatch references,
+      ChangedRows changed,
       ExecutionContext context) {
     this.references = references;
+    this.changed = changed;
     this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
     this.table = plan.table();
-
     this.context = context;
     this.writer = new RowWriter(table, context.data(), context.evaluation());
     this.constraints = new RowConstraints(table, plan.checks(), context.evaluation());
@@ -51,81 +59,108 @@ final class ConflictResolver {
     this.update = update;
   }
 
-  /// Writes the row or handles its conflict.
+  /// Inserts each row or handles its conflict.
   ///
-  /// @return the row that stands in the table now, null when nothing was written
-  @Nullable Object @Nullable [] write(@Nullable Object[] row) {
-    for (IndexLayout index : arbiters) {
-      if (index.mayConflict(row)) {
-        @Nullable Object[] present = present(index, row);
-        if (present != null) {
-          return update == null ? null : update(update, present, row);
+  /// @param written gets each row that was inserted or updated, as it is now
+  void write(Batch batch, Consumer<@Nullable Object[]> written) {
+    RowWrites source = new RowWrites(batch);
+    for (int from = 0; from < batch.size(); from += Batch.CAPACITY) {
+      context.evaluation().checkCancelled();
+      List<@Nullable Object[]> rows = new ArrayList<>();
+      for (int i = from; i < Math.min(batch.size(), from + Batch.CAPACITY); i++) {
+        rows.add(source.row(i));
+      }
+      holders.clear();
+      arbiters.forEach(index -> findHolders(index, rows));
+      for (@Nullable Object[] row : rows) {
+        @Nullable Object[] result = write(row);
+        if (result != null) {
+          changed.add(table, result);
+          arbiterKeys(result).forEach(key -> holders.put(key, result));
+          written.accept(result);
+        }
+      }
+      writer.flush();
+    }
+  }
+
+  private void findHolders(IndexLayout index, List<@Nullable Object[]> rows) {
+    Map<Key, byte[]> entries = lock(rows.stream().filter(index::mayConflict).map(index::key));
+    Map<Key, @Nullable Object[]> byPrimaryKey = new TreeMap<>();
+    entries.forEach((key, value) -> {
+      @Nullable Object[] holder = new @Nullable Object[table.columns().size()];
+      index.decode(key.bytes(), value, holder);
+      holders.put(key, holder);
+      if (update != null && !index.primary()) {
+        byPrimaryKey.put(table.primary().key(holder), holder);
+      }
+    });
+    Map<Key, byte[]> stored = lock(byPrimaryKey.keySet().stream());
+    byPrimaryKey.forEach((key, holder) -> {
+      byte[] value = stored.get(key);
+      if (value == null) {
+        throw new AssertionError("index " + index.name() + " has an entry without a row");
+      }
+      table.primary().decode(key.bytes(), value, holder);
+    });
+  }
+
+  /// Locks all keys and returns the entries that exist.
+  private Map<Key, byte[]> lock(Stream<Key> wanted) {
+    List<Key> keys = wanted.distinct().sorted().toList();
+    Map<Key, byte[]> found = new TreeMap<>();
+    if (!keys.isEmpty()) {
+      List<byte @Nullable []> values = context.data().check(keys, Locking.EXCLUSIVE);
+      for (int i = 0; i < keys.size(); i++) {
+        byte[] value = values.get(i);
+        if (value != null) {
+          found.put(keys.get(i), value);
         }
       }
     }
-    writer.insert(row);
-    writer.flush();
-    remember(row);
-    return row;
-  }
-
-  private void remember(@Nullable Object[] row) {
-    for (IndexLayout index : arbiters) {
-      if (index.mayConflict(row)) {
-        written.put(index.key(row), row);
-      }
-    }
-  }
-
-  /// The table row that holds the row's key in this index.
-  private @Nullable Object @Nullable [] present(IndexLayout index, @Nullable Object[] row) {
-    Key key = index.key(row);
-    @Nullable Object[] own = written.get(key);
-    if (own != null) {
-      if (update != null) {
-        throw new SqlException(
-                SqlState.CARDINALITY_VIOLATION,
-                "ON CONFLICT DO UPDATE command cannot affect row a second time")
-            .withHint(
-                "Ensure that no rows proposed for insertion within the same command have duplicate"
-                    + " constrained values.");
-      }
-      return own;
-    }
-    byte[] value = context.data().get(key, Locking.EXCLUSIVE);
-    if (value == null) {
-      return null;
-    }
-    @Nullable Object[] found = new @Nullable Object[table.columns().size()];
-    index.decode(key.bytes(), value, found);
-    if (index.primary()) {
-      return found;
-    }
-    Key primaryKey = table.primary().key(found);
-    byte[] base = context.data().get(primaryKey, Locking.EXCLUSIVE);
-    if (base == null) {
-      throw new AssertionError("index " + index.name() + " has an entry without a row");
-    }
-    table.primary().decode(primaryKey.bytes(), base, found);
     return found;
+  }
+
+  private List<Key> arbiterKeys(@Nullable Object[] row) {
+    return arbiters.stream().filter(it -> it.mayConflict(row)).map(it -> it.key(row)).toList();
+  }
+
+  /// Returns the row that was written, null when there is none.
+  private @Nullable Object @Nullable [] write(@Nullable Object[] row) {
+    for (Key key : arbiterKeys(row)) {
+      @Nullable Object[] holder = holders.get(key);
+      if (holder != null) {
+        return update == null ? null : update(update, holder, row);
+      }
+    }
+    writer.insert(row);
+    return row;
   }
 
   private @Nullable Object @Nullable [] update(
       ConflictUpdate action, @Nullable Object[] present, @Nullable Object[] excluded) {
+    if (changed.contains(table, present)) {
+      throw new SqlException(
+              SqlState.CARDINALITY_VIOLATION,
+              "ON CONFLICT DO UPDATE command cannot affect row a second time")
+          .withHint(
+              "Ensure that no rows proposed for insertion within the same command have duplicate"
+                  + " constrained values.");
+    }
     @Nullable Object[] pair = Arrays.copyOf(present, present.length + excluded.length);
     System.arraycopy(excluded, 0, pair, present.length, excluded.length);
     Batch assigned = action.newRow(pair);
     if (assigned == null) {
       return null;
     }
-    Batch changed = generated.fill(assigned);
-    constraints.test(changed);
-    @Nullable Object[] row = new RowWrites(changed).row(0);
+    Batch filled = generated.fill(assigned);
+    constraints.test(filled);
+    @Nullable Object[] row = new RowWrites(filled).row(0);
     writer.removeOld(present, row);
     writer.addNew(present, row);
-    writer.flush();
     references.removed(present, row);
-    remember(row);
+    changed.add(table, present);
+    arbiterKeys(present).forEach(holders::remove);
     return row;
   }
 }

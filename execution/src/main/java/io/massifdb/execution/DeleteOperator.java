@@ -8,16 +8,18 @@ import org.jspecify.annotations.Nullable;
 final class DeleteOperator extends WritingOperator {
   private final RowWriter writer;
   private final ReferenceWatch references;
+  private final TargetRows targets;
 
-  DeleteOperator(Delete plan, Operator input, ExecutionContext context) {
+  DeleteOperator(Delete plan, Operator input, TargetRows targets, ExecutionContext context) {
     super(plan.table(), input, plan.input().types(), plan.returning(), context);
+    this.targets = targets;
     this.writer = new RowWriter(table, context.data(), context.evaluation());
     this.references = new ReferenceWatch(table, java.util.List.of(), plan.referenced(), context);
   }
 
   @Override
   void write(RowSpool rows) {
-    new TargetRows(table, context).forEach(rows, this::delete);
+    targets.forEach(rows, this::delete);
   }
 
   private void delete(Batch batch) {

@@ -8,6 +8,19 @@ public final class Executor {
 
   /// Makes the plan ready; the work starts with the first batch that is asked for.
   public static ResultCursor execute(PhysicalPlan plan, ExecutionContext context) {
-    return new ResultCursor(plan, new OperatorFactory(context).create(plan), context);
+    return execute(plan, new OperatorFactory(context), context);
+  }
+
+  /// Runs a plan that reads the keys as stored rows of that name. The caller still holds them.
+  public static ResultCursor execute(
+      PhysicalPlan plan, ExecutionContext context, String name, KeyEvents keys) {
+    OperatorFactory factory = new OperatorFactory(context);
+    factory.stored(name).set(keys.spooled());
+    return execute(plan, factory, context);
+  }
+
+  private static ResultCursor execute(
+      PhysicalPlan plan, OperatorFactory factory, ExecutionContext context) {
+    return new ResultCursor(plan, factory.create(plan), factory.changedRows(), context);
   }
 }

@@ -16,12 +16,18 @@ final class InsertOperator extends WritingOperator {
   private final RowWriter writer;
   private final ReferenceWatch references;
   private final @Nullable ConflictUpdate update;
+  private final ChangedRows changed;
 
   InsertOperator(
-      Insert plan, Operator input, @Nullable ConflictUpdate update, ExecutionContext context) {
+      Insert plan,
+      Operator input,
+      @Nullable ConflictUpdate update,
+      ChangedRows changed,
+      ExecutionContext context) {
     super(plan.table(), input, plan.input().types(), plan.returning(), context);
     this.plan = plan;
     this.update = update;
+    this.changed = changed;
     this.row = new Expressions(plan.row());
     this.constraints = new RowConstraints(table, plan.checks(), context.evaluation());
     this.writer = new RowWriter(table, context.data(), context.evaluation());
@@ -32,7 +38,9 @@ final class InsertOperator extends WritingOperator {
   void write(RowSpool rows) {
     Conflict conflict = plan.conflict();
     ConflictResolver resolver =
-        conflict == null ? null : new ConflictResolver(plan, conflict, update, references, context);
+        conflict == null
+            ? null
+            : new ConflictResolver(plan, conflict, update, references, changed, context);
     if (!rows.isOnDisk() || !references.hasChecks()) {
       rows.forEach(batch -> references.check(write(batch, resolver)));
       return;
@@ -56,7 +64,9 @@ final class InsertOperator extends WritingOperator {
   private Batch insert(Batch batch) {
     RowWrites rows = new RowWrites(batch);
     for (int i = 0; i < batch.size(); i++) {
-      writer.insert(rows.row(i));
+      @Nullable Object[] inserted = rows.row(i);
+      writer.insert(inserted);
+      changed.add(table, inserted);
     }
     writer.flush();
     count(batch.size());
@@ -64,17 +74,15 @@ final class InsertOperator extends WritingOperator {
   }
 
   private Batch resolve(Batch batch, ConflictResolver resolver) {
-    RowWrites rows = new RowWrites(batch);
     BatchBuilder results = new BatchBuilder(tableTypes());
-    for (int i = 0; i < batch.size(); i++) {
-      @Nullable Object[] result = resolver.write(rows.row(i));
-      if (result != null) {
-        count(1);
-        if (returnsRows() || !references.isIdle()) {
-          results.appendDatums(result);
-        }
-      }
-    }
+    resolver.write(
+        batch,
+        written -> {
+          count(1);
+          if (returnsRows() || references.hasChecks()) {
+            results.appendDatums(written);
+          }
+        });
     return results.take();
   }
 

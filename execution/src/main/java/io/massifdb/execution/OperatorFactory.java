@@ -33,10 +33,12 @@ import io.massifdb.planner.plan.PhysicalPlan.Window;
 import io.massifdb.planner.plan.PhysicalPlan.WithSteps;
 import io.massifdb.planner.plan.PhysicalPlan.WorkingTable;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,14 @@ final class OperatorFactory {
   private final Map<Integer, CteRows> ctes = new TreeMap<>();
 
   private final IdentityHashMap<PhysicalPlan, Operator> given = new IdentityHashMap<>(1);
+  private final Map<String, StepRows> stored = new TreeMap<>();
+  private final ChangedRows changed;
+
+  /// The rows of steps that the part under construction reads.
+  private Set<StepRows> read = new HashSet<>();
+
+  /// The innermost statement in steps around the node under construction.
+  private @Nullable WithSteps enclosing;
 
   OperatorFactory(ExecutionContext session) {
     this.evaluation = new ScopedEvaluation(session.evaluation());
@@ -63,6 +73,12 @@ final class OperatorFactory {
             session.system(),
             session.profile(),
             session.references());
+    this.changed = new ChangedRows(context);
+  }
+
+  /// Whoever runs a plan that writes closes them.
+  ChangedRows changedRows() {
+    return changed;
   }
 
   Operator create(PhysicalPlan plan) {
@@ -119,13 +135,42 @@ final class OperatorFactory {
       case WithSteps steps -> steps(steps);
       case PhysicalPlan.WithCtes with -> withCtes(with);
       case PhysicalPlan.CteScan scan -> Objects.requireNonNull(ctes.get(scan.id())).reader();
-      case StoredScan scan -> new WorkingTableOperator(working(stored(scan.name())));
+      case StoredScan scan -> {
+        read.add(stored(scan.name()));
+        yield stored(scan.name()).reader();
+      }
       case WorkingTable working -> new WorkingTableOperator(working(working.name()));
-      case Insert insert ->
-          new InsertOperator(insert, create(insert.input()), onConflict(insert), context);
-      case Update update -> new UpdateOperator(update, create(update.input()), context);
-      case Delete delete -> new DeleteOperator(delete, create(delete.input()), context);
+      case Insert insert -> insert(insert);
+      case Update update ->
+          new UpdateOperator(update, create(update.input()), targets(update), context);
+      case Delete delete ->
+          new DeleteOperator(delete, create(delete.input()), targets(delete), context);
     };
+  }
+
+  private Operator insert(Insert plan) {
+    addWriter(plan);
+    ConflictUpdate update = onConflict(plan);
+    if (update != null) {
+      changed.track(plan.table());
+    }
+    return new InsertOperator(plan, create(plan.input()), update, changed, context);
+  }
+
+  private TargetRows targets(PhysicalPlan.Mutation plan) {
+    addWriter(plan);
+    return new TargetRows(plan.table(), changed, isInMerge(), context);
+  }
+
+  private void addWriter(PhysicalPlan.Mutation plan) {
+    if (enclosing != null) {
+      changed.addWriter(plan.table(), isInMerge() ? enclosing : plan);
+      context.references().expectRowsOf(plan.table().tableId());
+    }
+  }
+
+  private boolean isInMerge() {
+    return enclosing != null && enclosing.outcome() == PhysicalPlan.Outcome.MERGE;
   }
 
   /// The node is to have this operator.
@@ -192,16 +237,28 @@ final class OperatorFactory {
   }
 
   private Operator steps(WithSteps plan) {
+    WithSteps outer = enclosing;
+    Set<StepRows> readByAll = read;
+    enclosing = plan;
     List<StepsOperator.Part> parts = new ArrayList<>();
     for (Step step : plan.steps()) {
-      parts.add(new StepsOperator.Part(step, create(step.plan()), working(stored(step.name()))));
+      read = new HashSet<>();
+      Operator operator = create(step.plan());
+      parts.add(new StepsOperator.Part(step, operator, stored(step.name()), read));
+      readByAll.addAll(read);
     }
-    return new StepsOperator(plan.outcome(), parts, create(plan.body()), context);
+    read = new HashSet<>();
+    Operator body = create(plan.body());
+    Operator steps = new StepsOperator(plan, parts, body, read, context);
+    readByAll.addAll(read);
+    read = readByAll;
+    enclosing = outer;
+    return steps;
   }
 
-  /// Apart from the names of recursions.
-  private static String stored(String name) {
-    return "?stored?" + name;
+  /// The rows that a [StoredScan] of the name reads.
+  StepRows stored(String name) {
+    return stored.computeIfAbsent(name, _ -> new StepRows());
   }
 
   private RecursionOperator.WorkingRows working(String name) {

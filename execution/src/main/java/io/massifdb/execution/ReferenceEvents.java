@@ -1,44 +1,93 @@
 package io.massifdb.execution;
 
-import io.massifdb.planner.plan.ReferenceCheck;
-import io.massifdb.planner.plan.ReferencedKey;
+import io.massifdb.execution.KeyEvents.Kind;
+import io.massifdb.expression.SqlType;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// What a statement did to keys that foreign keys speak of and that only its caller can judge:
-/// referenced keys that went, and references that a deferrable constraint misses.
-public final class ReferenceEvents {
-  private final List<RemovedKey> removed = new ArrayList<>();
-  private final List<MissingKey> missing = new ArrayList<>();
+/// The changes to foreign keys that only a statement's caller can judge: referenced keys that went,
+/// and references whose row may still come. Large numbers of them are on disk until [#close].
+public final class ReferenceEvents implements AutoCloseable {
+  private static final Comparator<KeyEvents> ORDER =
+      Comparator.comparing((KeyEvents events) -> events.kind() != Kind.MISSING)
+          .thenComparingLong(KeyEvents::keyOid)
+          .thenComparing(KeyEvents::kind);
 
-  /// A referenced key that a row no longer has.
-  ///
-  /// @param before its values, none of them NULL
-  /// @param after what the row has now; null when the row is gone
-  public record RemovedKey(
-      ReferencedKey key, List<Object> before, @Nullable List<@Nullable Object> after) {}
+  private final List<KeyEvents> groups = new ArrayList<>();
+  private final Set<Long> growingTables = new TreeSet<>();
 
-  /// A new key of a referencing row that the referenced table lacks.
-  public record MissingKey(ReferenceCheck check, List<Object> values) {}
-
-  void add(RemovedKey event) {
-    removed.add(event);
+  /// The statement may add rows to the table after it wrote rows that refer to them.
+  public void expectRowsOf(long tableId) {
+    growingTables.add(tableId);
   }
 
-  void add(MissingKey event) {
-    missing.add(event);
+  boolean expectsRowsOf(long tableId) {
+    return growingTables.contains(tableId);
   }
 
-  public List<RemovedKey> removed() {
-    return removed;
+  /// The group to which such events are added.
+  KeyEvents group(long keyOid, Kind kind, List<SqlType> types, ExecutionContext context) {
+    KeyEvents group = find(keyOid, kind, types);
+    if (group == null) {
+      group = new KeyEvents(keyOid, kind, types, context);
+      groups.add(group);
+    }
+    return group;
   }
 
-  public List<MissingKey> missing() {
-    return missing;
+  private @Nullable KeyEvents find(long keyOid, Kind kind, List<SqlType> types) {
+    for (KeyEvents group : groups) {
+      if (group.keyOid() == keyOid && group.kind() == kind && group.types().equals(types)) {
+        return group;
+      }
+    }
+    return null;
+  }
+
+  /// Takes the events over from their holder.
+  public void add(KeyEvents events) {
+    KeyEvents group = find(events.keyOid(), events.kind(), events.types());
+    if (group == null) {
+      groups.add(events);
+      return;
+    }
+    try (events) {
+      group.addAll(events);
+    }
+  }
+
+  /// Moves all events here.
+  public void takeFrom(ReferenceEvents other) {
+    while (!other.isEmpty()) {
+      KeyEvents events = other.groups.getFirst();
+      other.remove(events);
+      add(events);
+    }
+  }
+
+  /// The groups, missing keys first. They stay here.
+  public List<KeyEvents> groups() {
+    return groups.stream().sorted(ORDER).toList();
+  }
+
+  /// Hands a group over to the caller.
+  public void remove(KeyEvents events) {
+    groups.remove(events);
   }
 
   public boolean isEmpty() {
-    return removed.isEmpty() && missing.isEmpty();
+    return groups.isEmpty();
+  }
+
+  /// Forgets all events. The object can be used again.
+  @Override
+  public void close() {
+    while (!groups.isEmpty()) {
+      groups.removeLast().close();
+    }
   }
 }

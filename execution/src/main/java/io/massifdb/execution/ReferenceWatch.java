@@ -1,5 +1,6 @@
 package io.massifdb.execution;
 
+import io.massifdb.execution.KeyEvents.Kind;
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlException;
@@ -40,10 +41,6 @@ final class ReferenceWatch {
     this.context = context;
   }
 
-  boolean isIdle() {
-    return checks.isEmpty() && referenced.isEmpty();
-  }
-
   boolean hasChecks() {
     return !checks.isEmpty();
   }
@@ -51,21 +48,28 @@ final class ReferenceWatch {
   /// Notes what goes; keys with a NULL are nobody's reference.
   void removed(@Nullable Object[] before, @Nullable Object @Nullable [] after) {
     for (ReferencedKey key : referenced) {
-      List<Object> old = new ArrayList<>();
-      List<@Nullable Object> now = new ArrayList<>();
-      for (int ordinal : key.columns()) {
-        Object value = before[ordinal];
-        if (value != null) {
-          old.add(value);
-        }
-        now.add(after == null ? null : after[ordinal]);
+      if (key.columns().stream().anyMatch(ordinal -> before[ordinal] == null)) {
+        continue;
       }
-      if (old.size() == key.columns().size() && (after == null || !same(key, before, after))) {
-        context
-            .references()
-            .add(new ReferenceEvents.RemovedKey(key, old, after == null ? null : now));
+      if (after == null) {
+        note(key.keyOid(), Kind.DELETED, key.columns(), before);
+      } else if (!same(key, before, after)) {
+        note(key.keyOid(), Kind.UPDATED, key.columns(), before, after);
       }
     }
+  }
+
+  /// Adds an event with the values that each of the table rows has in the columns.
+  private void note(long keyOid, Kind kind, List<Integer> columns, @Nullable Object[]... rows) {
+    List<SqlType> types = new ArrayList<>();
+    List<@Nullable Object> values = new ArrayList<>();
+    for (@Nullable Object[] row : rows) {
+      for (int ordinal : columns) {
+        types.add(table.columns().get(ordinal).type());
+        values.add(row[ordinal]);
+      }
+    }
+    context.references().group(keyOid, kind, types, context).add(values.toArray());
   }
 
   private boolean same(ReferencedKey key, @Nullable Object[] before, @Nullable Object[] after) {
@@ -111,15 +115,15 @@ final class ReferenceWatch {
   }
 
   private void missing(ReferenceCheck check, Batch rows, int row) {
+    if (check.deferrable() || context.references().expectsRowsOf(check.parent().tableId())) {
+      note(check.keyOid(), Kind.MISSING, check.columns(), new RowWrites(rows).row(row));
+      return;
+    }
     List<Object> values = new ArrayList<>();
     for (int ordinal : check.columns()) {
       values.add(Objects.requireNonNull(rows.get(row, ordinal)));
     }
-    if (check.deferrable()) {
-      context.references().add(new ReferenceEvents.MissingKey(check, values));
-    } else {
-      throw violation(table, check, values, context.evaluation());
-    }
+    throw violation(table, check, values, context.evaluation());
   }
 
   static SqlException violation(

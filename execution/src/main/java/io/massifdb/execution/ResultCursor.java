@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 public final class ResultCursor implements AutoCloseable {
   private final PhysicalPlan plan;
   private final Operator root;
+  private final ChangedRows changed;
   private final ExecutionContext context;
   private boolean open;
   private boolean exhausted;
   private long rows;
 
-  ResultCursor(PhysicalPlan plan, Operator root, ExecutionContext context) {
+  ResultCursor(PhysicalPlan plan, Operator root, ChangedRows changed, ExecutionContext context) {
+    this.changed = changed;
     this.plan = plan;
     this.root = root;
     this.context = context;
@@ -64,7 +66,7 @@ public final class ResultCursor implements AutoCloseable {
     return operator instanceof MutationOperator mutation ? mutation.affectedRows() : rows;
   }
 
-  /// What the statement did to keys of foreign keys so far.
+  /// What the statement did to keys of foreign keys so far. [#close] discards it.
   public ReferenceEvents references() {
     return context.references();
   }
@@ -92,9 +94,12 @@ public final class ResultCursor implements AutoCloseable {
   @Override
   public void close() {
     exhausted = true;
-    if (open) {
-      open = false;
-      root.close();
+    try (changed;
+        var _ = context.references()) {
+      if (open) {
+        open = false;
+        root.close();
+      }
     }
     if (context.data() instanceof BulkLoad load) {
       load.close();

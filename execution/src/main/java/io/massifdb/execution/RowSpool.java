@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class RowSpool implements AutoCloseable {
   private static final long MEMORY_BYTES_MAX = 8 << 20;
 
+  /// Rows in memory come as one batch, for which a reader builds objects per row.
+  private static final int MEMORY_ROWS_MAX = 32 << 10;
+
   private final ExecutionContext context;
   private final RowStore held;
   private @Nullable SpillFile file;
@@ -21,6 +24,11 @@ final class RowSpool implements AutoCloseable {
   RowSpool(List<SqlType> types, ExecutionContext context) {
     this.context = context;
     held = new RowStore(types, context.memory());
+  }
+
+  /// What a statement that writes keeps in memory for one purpose.
+  static long bytesMax(ExecutionContext context) {
+    return Math.min(MEMORY_BYTES_MAX, context.memory().operatorBytes());
   }
 
   /// Takes all rows of the input; opens and closes it.
@@ -40,7 +48,7 @@ final class RowSpool implements AutoCloseable {
       return;
     }
     held.append(batch);
-    if (held.heldBytes() > Math.min(MEMORY_BYTES_MAX, context.memory().operatorBytes())) {
+    if (held.heldBytes() > bytesMax(context) || held.size() > MEMORY_ROWS_MAX) {
       Supplier<@Nullable Batch> rows = reader();
       SpillFile created = context.spill().create(held.types());
       file = created;

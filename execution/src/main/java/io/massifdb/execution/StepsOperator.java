@@ -1,89 +1,120 @@
 package io.massifdb.execution;
 
-import io.massifdb.execution.RecursionOperator.WorkingRows;
 import io.massifdb.expression.Batch;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
+import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Once;
 import io.massifdb.planner.plan.PhysicalPlan.Outcome;
 import io.massifdb.planner.plan.PhysicalPlan.Step;
-import java.util.ArrayList;
-import java.util.HashSet;
+import io.massifdb.planner.plan.PhysicalPlan.WithSteps;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the steps of a statement to their ends, one after the other, keeping their rows; then the
-/// body. All belong to one statement of the transaction, so that none of them sees what another
-/// writes.
+/// Runs the steps of a statement to their ends, keeping their rows, and its body. No part reads
+/// what another writes, but of two that change one row the first wins ([ChangedRows]). So the order
+/// is PostgreSQL's: the CTEs that the body reads, the body, then the other CTEs from last to first.
+/// Plain INSERTs go last, so that they may take keys that other parts free.
 final class StepsOperator implements MutationOperator {
-  private final Outcome outcome;
+  private final WithSteps plan;
   private final List<Part> parts;
   private final Operator body;
+  private final Set<StepRows> readByBody;
   private final ExecutionContext context;
-  private boolean done;
-  private boolean bodyOpen;
+
+  /// The result of a body that ran before some steps.
+  private final StepRows earlyResult = new StepRows();
+
+  private @Nullable Operator result;
   private long bodyRows;
 
-  /// A step with its operator and where its rows go.
-  record Part(Step step, Operator operator, WorkingRows rows) {}
+  /// A step with its operator, where its rows go, and the rows of other steps that it reads.
+  record Part(Step step, Operator operator, StepRows rows, Set<StepRows> reads) {}
 
-  StepsOperator(Outcome outcome, List<Part> parts, Operator body, ExecutionContext context) {
-    this.outcome = outcome;
+  StepsOperator(
+      WithSteps plan,
+      List<Part> parts,
+      Operator body,
+      Set<StepRows> readByBody,
+      ExecutionContext context) {
+    this.plan = plan;
     this.parts = parts;
     this.body = body;
+    this.readByBody = readByBody;
     this.context = context;
   }
 
   @Override
   public void open() {
-    done = false;
     bodyRows = 0;
   }
 
   @Override
   public @Nullable Batch next() {
-    if (!done) {
-      done = true;
-      for (Part part : parts) {
-        RowStore rows = RowStore.drain(part.operator(), part.step().plan().types(), context);
-        part.rows().set(rows);
-        Once once = part.step().once();
-        if (once != null) {
-          check(rows, once);
-        }
+    if (result == null) {
+      if (plan.outcome() == Outcome.BODY) {
+        runCtes();
       }
-      bodyOpen = true;
-      body.open();
+      parts.forEach(this::run);
+      result = earlyResult.isSet() ? earlyResult.reader() : body;
+      result.open();
     }
-    Batch batch = body.next();
+    Batch batch = result.next();
     bodyRows += batch == null ? 0 : batch.size();
     return batch;
   }
 
-  private static void check(RowStore rows, Once once) {
-    Set<List<@Nullable Object>> seen = new HashSet<>();
-    for (int row = 0; row < rows.size(); row++) {
-      Object action = rows.columns()[once.actionColumn()].get(row);
-      if (action instanceof Long number && number > 0) {
-        List<@Nullable Object> key = new ArrayList<>();
-        for (int column : once.keyColumns()) {
-          key.add(rows.columns()[column].get(row));
-        }
-        if (!seen.add(key)) {
-          throw new SqlException(
-              SqlState.CARDINALITY_VIOLATION,
-              "MERGE command cannot affect row a second time",
-              null,
-              "Ensure that not more than one source row matches any one target row.");
-        }
+  /// Runs all but the plain INSERTs that nobody reads.
+  private void runCtes() {
+    runSources(readByBody);
+    if (changesOldRows(plan.body()) && parts.stream().anyMatch(part -> !part.rows().isSet())) {
+      drain(body, plan.body(), earlyResult);
+    }
+    for (Part part : parts.reversed()) {
+      if (changesOldRows(part.step().plan())) {
+        run(part);
       }
     }
   }
 
+  private static boolean changesOldRows(PhysicalPlan part) {
+    return switch (part) {
+      case PhysicalPlan.Insert insert -> insert.conflict() != null;
+      case PhysicalPlan.Update _, PhysicalPlan.Delete _ -> true;
+      case WithSteps steps -> steps.children().stream().anyMatch(StepsOperator::changesOldRows);
+      default -> false;
+    };
+  }
+
+  private void runSources(Set<StepRows> read) {
+    for (Part part : parts) {
+      if (read.contains(part.rows())) {
+        run(part);
+      }
+    }
+  }
+
+  private void run(Part part) {
+    if (part.rows().isSet()) {
+      return;
+    }
+    runSources(part.reads());
+    RowSpool rows = drain(part.operator(), part.step().plan(), part.rows());
+    Once once = part.step().once();
+    if (once != null) {
+      MergeTargets.requireDistinct(rows, once, context);
+    }
+  }
+
+  private RowSpool drain(Operator operator, PhysicalPlan source, StepRows into) {
+    RowSpool rows = new RowSpool(source.types(), context);
+    into.set(rows);
+    rows.drain(operator);
+    return rows;
+  }
+
   @Override
   public long affectedRows() {
-    return switch (outcome) {
+    return switch (plan.outcome()) {
       case BODY -> rows(body, bodyRows);
       case FIRST_STEP -> rows(parts.getFirst().operator(), 0);
       case MERGE -> {
@@ -103,16 +134,14 @@ final class StepsOperator implements MutationOperator {
 
   @Override
   public void close() {
-    if (bodyOpen) {
-      bodyOpen = false;
-      body.close();
-    }
-    for (Part part : parts) {
-      RowStore rows = part.rows().rows();
-      if (rows != null) {
-        rows.close();
-        part.rows().set(null);
+    try {
+      if (result != null) {
+        result.close();
       }
+    } finally {
+      result = null;
+      earlyResult.discard();
+      parts.forEach(part -> part.rows().discard());
     }
   }
 }

@@ -11,13 +11,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The rows that an UPDATE or DELETE changes. A join may name a table row several times; the first
-/// input row for it counts. Each input row starts with the table row.
+/// input row for it counts. Each input row starts with the table row. A row that another part of
+/// the statement has changed is left out, or is an error in a MERGE.
 final class TargetRows {
   private final TableLayout table;
   private final ExecutionContext context;
   private final RowOrder byKey;
+  private final ChangedRows changed;
+  private final boolean inMerge;
 
-  TargetRows(TableLayout table, ExecutionContext context) {
+  TargetRows(TableLayout table, ChangedRows changed, boolean inMerge, ExecutionContext context) {
+    this.changed = changed;
+    this.inMerge = inMerge;
     this.table = table;
     this.context = context;
     byKey =
@@ -29,6 +34,32 @@ final class TargetRows {
 
   /// Rows in memory come as one batch in their order. Rows on disk come in the order of the key.
   void forEach(RowSpool input, Consumer<Batch> action) {
+    forEachOnce(input, changed.tracks(table) ? batch -> action.accept(claim(batch)) : action);
+  }
+
+  /// Records the new form of an updated row.
+  void noteChanged(@Nullable Object[] row) {
+    changed.add(table, row);
+  }
+
+  /// Returns the rows that the statement has not changed yet, and records them as changed.
+  private Batch claim(Batch batch) {
+    int[] selection = new int[batch.size()];
+    int count = 0;
+    RowWrites rows = new RowWrites(batch);
+    for (int i = 0; i < batch.size(); i++) {
+      @Nullable Object[] row = rows.row(i, 0, table.columns().size());
+      if (!changed.contains(table, row)) {
+        changed.add(table, row);
+        selection[count++] = batch.row(i);
+      } else if (inMerge) {
+        throw MergeTargets.affectedTwice();
+      }
+    }
+    return batch.select(selection, count);
+  }
+
+  private void forEachOnce(RowSpool input, Consumer<Batch> action) {
     if (!input.isOnDisk()) {
       input.forEach(batch -> action.accept(firstOfEach(batch)));
     } else if (isStrictlyAscending(input)) {

@@ -15,9 +15,11 @@ final class UpdateOperator extends WritingOperator {
   private final RowWriter writer;
   private final GeneratedColumns generated;
   private final ReferenceWatch references;
+  private final TargetRows targets;
 
-  UpdateOperator(Update plan, Operator input, ExecutionContext context) {
+  UpdateOperator(Update plan, Operator input, TargetRows targets, ExecutionContext context) {
     super(plan.table(), input, plan.input().types(), plan.returning(), context);
+    this.targets = targets;
     this.row = new Expressions(plan.row());
     this.constraints = new RowConstraints(table, plan.checks(), context.evaluation());
     this.writer = new RowWriter(table, context.data(), context.evaluation());
@@ -27,7 +29,6 @@ final class UpdateOperator extends WritingOperator {
 
   @Override
   void write(RowSpool rows) {
-    TargetRows targets = new TargetRows(table, context);
     if (!rows.isOnDisk()) {
       targets.forEach(
           rows,
@@ -72,6 +73,7 @@ final class UpdateOperator extends WritingOperator {
       @Nullable Object[] newRow = rows.row(i, 0, width);
       @Nullable Object[] oldRow = rows.row(i, width, 2 * width);
       writer.addNew(oldRow, newRow);
+      targets.noteChanged(newRow);
       references.removed(oldRow, newRow);
     }
     writer.flush();

@@ -96,6 +96,16 @@ public final class SpillFile implements AutoCloseable {
     return new SpillReader(file, written, types);
   }
 
+  /// The batch that was appended when the file had so many [#bytes]. After [#finish].
+  Batch read(long position) {
+    try {
+      int length = ByteBuffer.wrap(file.read(position, 4)).getInt();
+      return BatchCodec.decode(file.read(position + 4, length), types);
+    } catch (IOException e) {
+      throw SpillSpace.failed(e);
+    }
+  }
+
   /// Removes the file.
   @Override
   public void close() {

@@ -127,7 +127,8 @@ final class CommitEvaluation {
 
   /** Larger reads are left to the gateway, which refreshes them page by page. */
   private boolean fitOnePage(List<KeySpan> reads) {
-    return reads.stream().allMatch(span -> span.equals(turn.page.spendOnRefresh(turn.reader, span)));
+    return reads.stream()
+        .allMatch(span -> span.equals(turn.page.spendOnRefresh(turn.reader, span)));
   }
 
   private Answer commitInPlace(Timestamp at) {

@@ -1,5 +1,6 @@
 package io.massifdb.server.session;
 
+import io.massifdb.execution.KeyEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.catalog.ForeignKey;
@@ -20,12 +21,16 @@ final class DeferredChecks {
 
   /** Checks all that the transaction has put off. */
   void run() {
-    transaction.deferredReferences().keyOids().forEach(this::check);
+    transaction.deferredReferences().keys().groups().forEach(this::check);
   }
 
-  private void check(long keyOid) {
-    new ReferentialActions(statements, transaction)
-        .checkDeferred(keyOid, transaction.deferredReferences().take(keyOid));
+  private void check(KeyEvents keys) {
+    new ReferentialActions(statements, transaction).check(keys);
+    // A rollback to a savepoint may take back the rows that made the check pass.
+    if (!transaction.hasSavepoints()) {
+      transaction.deferredReferences().keys().remove(keys);
+      keys.close();
+    }
   }
 
   /** SET CONSTRAINTS; no names mean all. */
@@ -42,7 +47,7 @@ final class DeferredChecks {
       long keyOid = foreignKey(name).oid();
       deferred.set(keyOid, toDeferred);
       if (!toDeferred) {
-        check(keyOid);
+        deferred.keys().groups().stream().filter(it -> it.keyOid() == keyOid).forEach(this::check);
       }
     }
   }

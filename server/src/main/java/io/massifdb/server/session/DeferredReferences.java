@@ -1,12 +1,8 @@
 package io.massifdb.server.session;
 
-import io.massifdb.planner.plan.ReferencedKey;
+import io.massifdb.execution.ReferenceEvents;
 import io.massifdb.sqlfrontend.catalog.ForeignKey;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * savepoint took back does no harm here: what counts is what is there in the end.
  */
 final class DeferredReferences {
-  private final Map<Long, List<List<Object>>> keys = new TreeMap<>();
+  private final ReferenceEvents keys = new ReferenceEvents();
   private final Set<Long> deferred = new TreeSet<>();
   private final Set<Long> immediate = new TreeSet<>();
   private @Nullable Boolean all;
@@ -51,28 +47,15 @@ final class DeferredReferences {
     (toDeferred ? deferred : immediate).add(keyOid);
   }
 
-  void add(long keyOid, List<Object> key) {
-    keys.computeIfAbsent(keyOid, _ -> new ArrayList<>()).add(key);
-  }
-
-  /** What there is to check of one constraint; it is forgotten here. */
-  List<List<Object>> take(long keyOid) {
-    List<List<Object>> taken = keys.remove(keyOid);
-    return taken == null ? List.of() : taken;
-  }
-
-  List<Long> keyOids() {
-    return List.copyOf(keys.keySet());
+  /** The keys to be checked. */
+  ReferenceEvents keys() {
+    return keys;
   }
 
   void clear() {
-    keys.clear();
+    keys.close();
     deferred.clear();
     immediate.clear();
     all = null;
-  }
-
-  static ReferencedKey unknown(long keyOid) {
-    return new ReferencedKey(keyOid, 0, List.of());
   }
 }

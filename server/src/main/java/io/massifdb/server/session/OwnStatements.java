@@ -1,11 +1,11 @@
 package io.massifdb.server.session;
 
-import io.massifdb.execution.ReferenceEvents;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
+import io.massifdb.sqlfrontend.validate.StoredRows;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -84,25 +84,15 @@ final class OwnStatements {
   }
 
   /** A statement that keeps a constraint: what it reads is validated at commit in any case. */
-  ReferenceEvents runGuarding(
-      String sql, List<@Nullable SqlType> types, List<@Nullable Object> parameters) {
-    try (ResultCursor cursor = openGuarding(sql, types, parameters)) {
-      cursor.drain();
-      return cursor.references();
+  ResultCursor openGuarding(String sql, KeyMatch match) {
+    StoredRows stored = match.stored();
+    if (stored != null) {
+      return statements.openOver(plans.over(stored, sql), stored.name(), match.keys());
     }
-  }
-
-  long countGuarding(String sql, List<@Nullable SqlType> types, List<@Nullable Object> parameters) {
-    try (ResultCursor cursor = openGuarding(sql, types, parameters)) {
-      cursor.drain();
-      return cursor.rowCount();
-    }
-  }
-
-  private ResultCursor openGuarding(
-      String sql, List<@Nullable SqlType> types, List<@Nullable Object> parameters) {
     return statements.open(
-        plans.of(sql, types), statements.evaluation(parameters), /* guards= */ true);
+        plans.of(sql, match.parameterTypes()),
+        statements.evaluation(match.parameters()),
+        /* guards= */ true);
   }
 
   /** For the errors that a statement would meet before it runs. */

@@ -1,8 +1,9 @@
 package io.massifdb.server.session;
 
+import io.massifdb.execution.KeyEvents;
 import io.massifdb.execution.ReferenceEvents;
-import io.massifdb.execution.ReferenceEvents.MissingKey;
-import io.massifdb.execution.ReferenceEvents.RemovedKey;
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.expression.Batch;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
@@ -11,11 +12,12 @@ import io.massifdb.server.schema.Names;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.ForeignKey;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +29,12 @@ import org.jspecify.annotations.Nullable;
 final class ReferentialActions {
   private final OwnStatements statements;
   private final SessionTransaction transaction;
-  private final List<RemovedKey> unchecked = new ArrayList<>();
+
+  /** The events of each statement whose actions are still to run, oldest first. */
+  private final Deque<ReferenceEvents> queue = new ArrayDeque<>();
+
+  /** The keys to check when all actions have run. */
+  private final ReferenceEvents unchecked = new ReferenceEvents();
 
   ReferentialActions(OwnStatements statements, SessionTransaction transaction) {
     this.statements = statements;
@@ -35,238 +42,168 @@ final class ReferentialActions {
   }
 
   /** A foreign key with both of its tables. */
-  private record Reference(ForeignKey key, TableDescriptor child, TableDescriptor parent) {}
+  private record Reference(ForeignKey key, TableDescriptor child, TableDescriptor parent) {
+    List<String> childColumns() {
+      return quoted(child, key.columnIds());
+    }
 
-  /** Does what the events of a finished statement ask for, to the end. */
+    List<String> parentColumns() {
+      return quoted(parent, key.referencedColumnIds());
+    }
+  }
+
+  private static List<String> quoted(TableDescriptor table, List<Integer> columnIds) {
+    return columnIds.stream().map(id -> Names.quoted(table.column(id).name())).toList();
+  }
+
+  /** Does what the events of a finished statement ask for, to the end, and uses them up. */
   void run(ReferenceEvents events) {
-    act(events);
-    Map<Long, List<RemovedKey>> byKey = new TreeMap<>();
-    for (RemovedKey removed : unchecked) {
-      byKey.computeIfAbsent(removed.key().keyOid(), _ -> new ArrayList<>()).add(removed);
+    queue.add(events);
+    try (unchecked) {
+      while (!queue.isEmpty()) {
+        try (ReferenceEvents next = queue.removeFirst()) {
+          next.groups().forEach(keys -> act(keys, next));
+        }
+      }
+      unchecked.groups().forEach(this::check);
+    } finally {
+      queue.forEach(ReferenceEvents::close);
     }
-    unchecked.clear();
-    byKey.values().forEach(this::check);
   }
 
-  private void act(ReferenceEvents events) {
-    events.missing().forEach(this::missing);
-    Map<Long, List<RemovedKey>> byKey = new TreeMap<>();
-    for (RemovedKey removed : events.removed()) {
-      byKey.computeIfAbsent(removed.key().keyOid(), _ -> new ArrayList<>()).add(removed);
-    }
-    byKey.values().forEach(this::act);
-  }
-
-  private void missing(MissingKey event) {
-    Reference reference = find(event.check().keyOid());
+  private void act(KeyEvents keys, ReferenceEvents holder) {
+    Reference reference = find(keys.keyOid());
     if (reference == null) {
       return;
     }
-    if (transaction.deferredReferences().isDeferred(reference.key())) {
-      transaction.deferredReferences().add(reference.key().oid(), event.values());
-    } else {
-      throw absent(reference, event.values());
-    }
-  }
-
-  private void act(List<RemovedKey> removed) {
-    Reference reference = find(removed.getFirst().key().keyOid());
-    if (reference == null) {
-      return;
-    }
-    List<RemovedKey> deleted = removed.stream().filter(it -> it.after() == null).toList();
-    List<RemovedKey> updated = removed.stream().filter(it -> it.after() != null).toList();
-    if (!deleted.isEmpty()) {
-      act(reference, reference.key().onDelete(), deleted);
-    }
-    if (!updated.isEmpty()) {
-      act(reference, reference.key().onUpdate(), updated);
-    }
-  }
-
-  private void act(Reference reference, ForeignKey.Action action, List<RemovedKey> removed) {
+    ForeignKey.Action action =
+        switch (keys.kind()) {
+          case MISSING -> ForeignKey.Action.NO_ACTION;
+          case DELETED -> reference.key().onDelete();
+          case UPDATED -> reference.key().onUpdate();
+        };
     switch (action) {
       case NO_ACTION -> {
-        if (transaction.deferredReferences().isDeferred(reference.key())) {
-          removed.forEach(
-              it -> transaction.deferredReferences().add(reference.key().oid(), it.before()));
-        } else {
-          unchecked.addAll(removed);
-        }
+        DeferredReferences deferred = transaction.deferredReferences();
+        holder.remove(keys);
+        (deferred.isDeferred(reference.key()) ? deferred.keys() : unchecked).add(keys);
       }
       case RESTRICT -> {
-        if (refers(reference, removed, false)) {
-          throw stillReferenced(reference, removed);
+        List<Object> key = referenced(reference, keys, false);
+        if (key != null) {
+          throw stillReferenced(reference, key);
         }
       }
-      case CASCADE -> {
-        if (removed.getFirst().after() == null) {
-          change("DELETE FROM " + child(reference), reference, removed);
-        } else {
-          rename(reference, removed);
-        }
-      }
-      case SET_NULL -> assign(reference, "NULL", removed);
+      case CASCADE -> cascade(reference, keys);
+      case SET_NULL -> assign(reference, "NULL", keys);
       case SET_DEFAULT -> {
-        assign(reference, "DEFAULT", removed);
+        assign(reference, "DEFAULT", keys);
         // The default must be a key too, which the assignment has checked; a row that keeps the
         // removed key because it is the default is found here.
-        unchecked.addAll(removed);
+        holder.remove(keys);
+        unchecked.add(keys);
       }
     }
   }
 
-  private void assign(Reference reference, String value, List<RemovedKey> removed) {
+  private void cascade(Reference reference, KeyEvents keys) {
+    List<String> columns = reference.childColumns();
+    if (keys.kind() == KeyEvents.Kind.DELETED) {
+      KeyMatch match = KeyMatch.ofOldKeys(keys, columns);
+      change("DELETE FROM " + child(reference) + " AS child_row" + match.clauses(" USING "), match);
+      return;
+    }
+    // In one statement: a key may become one that another row leaves.
     List<String> set = new ArrayList<>();
+    for (int i = 0; i < columns.size(); i++) {
+      set.add(columns.get(i) + " = " + KeyMatch.column(columns.size() + i));
+    }
+    update(reference, set, KeyMatch.joining(keys, columns));
+  }
+
+  private void assign(Reference reference, String value, KeyEvents keys) {
     ForeignKey key = reference.key();
-    boolean some = removed.getFirst().after() == null && !key.setOnDelete().isEmpty();
-    for (int id : some ? key.setOnDelete() : key.columnIds()) {
-      set.add(Names.quoted(reference.child().column(id).name()) + " = " + value);
-    }
-    change("UPDATE " + child(reference) + " SET " + String.join(", ", set), reference, removed);
+    boolean some = keys.kind() == KeyEvents.Kind.DELETED && !key.setOnDelete().isEmpty();
+    List<String> columns = quoted(reference.child(), some ? key.setOnDelete() : key.columnIds());
+    update(
+        reference,
+        columns.stream().map(column -> column + " = " + value).toList(),
+        KeyMatch.ofOldKeys(keys, reference.childColumns()));
   }
 
-  private void change(String verb, Reference reference, List<RemovedKey> removed) {
-    Parameters parameters = new Parameters();
-    String condition = condition(reference, removed, parameters);
-    act(statements.runGuarding(verb + " WHERE " + condition, parameters.types, parameters.values));
+  private void update(Reference reference, List<String> set, KeyMatch match) {
+    change(
+        "UPDATE %s AS child_row SET %s%s"
+            .formatted(child(reference), String.join(", ", set), match.clauses(" FROM ")),
+        match);
   }
 
-  /** ON UPDATE CASCADE, in one statement: a key may become one that another row leaves. */
-  private void rename(Reference reference, List<RemovedKey> removed) {
-    Parameters parameters = new Parameters();
-    int width = reference.key().columnIds().size();
-    List<String> rows = new ArrayList<>();
-    for (RemovedKey each : removed) {
-      List<@Nullable Object> after = Objects.requireNonNull(each.after());
-      List<String> row = new ArrayList<>();
-      for (int i = 0; i < width; i++) {
-        row.add(parameters.add(each.before().get(i), parentType(reference, i)));
+  private void change(String sql, KeyMatch match) {
+    try (ResultCursor cursor = statements.openGuarding(sql, match)) {
+      cursor.drain();
+      ReferenceEvents caused = cursor.references();
+      // Deletions share a statement. Key changes do not: one may go on from where another ended.
+      if (queue.isEmpty()
+          || caused.groups().stream().anyMatch(keys -> keys.kind() == KeyEvents.Kind.UPDATED)) {
+        queue.add(new ReferenceEvents());
       }
-      for (int i = 0; i < width; i++) {
-        row.add(parameters.add(after.get(i), parentType(reference, i)));
-      }
-      rows.add("(" + String.join(", ", row) + ")");
-    }
-    List<String> names = new ArrayList<>();
-    List<String> set = new ArrayList<>();
-    List<String> match = new ArrayList<>();
-    for (int i = 0; i < width; i++) {
-      names.add("before" + i);
-      String column =
-          Names.quoted(reference.child().column(reference.key().columnIds().get(i)).name());
-      set.add(column + " = renamed.after" + i);
-      match.add("child_row." + column + " = renamed.before" + i);
-    }
-    for (int i = 0; i < width; i++) {
-      names.add("after" + i);
-    }
-    act(
-        statements.runGuarding(
-            "UPDATE %s AS child_row SET %s FROM (VALUES %s) AS renamed (%s) WHERE %s"
-                .formatted(
-                    child(reference),
-                    String.join(", ", set),
-                    String.join(", ", rows),
-                    String.join(", ", names),
-                    String.join(" AND ", match)),
-            parameters.types,
-            parameters.values));
-  }
-
-  private void check(List<RemovedKey> removed) {
-    Reference reference = find(removed.getFirst().key().keyOid());
-    if (reference != null
-        && refers(reference, removed, false)
-        && refers(reference, removed, true)) {
-      throw stillReferenced(reference, removed);
+      queue.getLast().takeFrom(caused);
     }
   }
 
-  /** At COMMIT, or SET CONSTRAINTS ... IMMEDIATE: keys that may be missing now. */
-  void checkDeferred(long keyOid, List<List<Object>> keys) {
-    Reference reference = find(keyOid);
+  /** Fails if a row refers to one of the keys and no row has it. */
+  void check(KeyEvents keys) {
+    Reference reference = find(keys.keyOid());
     if (reference == null) {
       return;
     }
-    for (List<Object> key : keys) {
-      RemovedKey removed = new RemovedKey(DeferredReferences.unknown(keyOid), key, null);
-      if (refers(reference, List.of(removed), true)) {
-        throw absent(reference, key);
+    if (keys.kind() == KeyEvents.Kind.MISSING) {
+      requirePresent(reference, keys);
+    } else if (referenced(reference, keys, false) != null) {
+      List<Object> key = referenced(reference, keys, true);
+      if (key != null) {
+        throw stillReferenced(reference, key);
       }
     }
   }
 
-  /** {@code missing}: only when no row has the key. */
-  private boolean refers(Reference reference, List<RemovedKey> removed, boolean missing) {
-    Parameters parameters = new Parameters();
-    String condition = condition(reference, removed, parameters);
+  private void requirePresent(Reference reference, KeyEvents keys) {
+    List<Object> key = referenced(reference, keys, true);
+    if (key != null) {
+      throw absent(reference, key);
+    }
+  }
+
+  /**
+   * One of the keys that a row refers to, in the types of that row; null when there is none.
+   *
+   * @param missing only a key that no row of the referenced table has
+   */
+  private @Nullable List<Object> referenced(Reference reference, KeyEvents keys, boolean missing) {
+    List<String> columns = reference.childColumns();
+    List<String> own = columns.stream().map(column -> "child_row." + column).toList();
+    KeyMatch match = KeyMatch.ofOldKeys(keys, columns);
     String absent = "";
     if (missing) {
       List<String> same = new ArrayList<>();
-      for (int i = 0; i < reference.key().columnIds().size(); i++) {
-        same.add(
-            "parent_row."
-                + Names.quoted(
-                    reference.parent().column(reference.key().referencedColumnIds().get(i)).name())
-                + " = child_row."
-                + Names.quoted(
-                    reference.child().column(reference.key().columnIds().get(i)).name()));
+      for (int i = 0; i < own.size(); i++) {
+        same.add("parent_row." + reference.parentColumns().get(i) + " = " + own.get(i));
       }
       absent =
           " AND NOT EXISTS (SELECT 1 FROM %s AS parent_row WHERE %s)"
               .formatted(qualified(reference.parent()), String.join(" AND ", same));
     }
     String sql =
-        "SELECT 1 FROM %s AS child_row WHERE (%s)%s LIMIT 1"
-            .formatted(child(reference), condition, absent);
-    return statements.countGuarding(sql, parameters.types, parameters.values) > 0;
-  }
-
-  /** The parameters of one statement. */
-  private static final class Parameters {
-    final List<@Nullable SqlType> types = new ArrayList<>();
-    final List<@Nullable Object> values = new ArrayList<>();
-
-    String add(@Nullable Object value, SqlType type) {
-      types.add(type);
-      values.add(value);
-      return "$" + values.size();
+        "SELECT %s FROM %s AS child_row%s%s LIMIT 1"
+            .formatted(String.join(", ", own), child(reference), match.clauses(", "), absent);
+    try (ResultCursor cursor = statements.openGuarding(sql, match)) {
+      Batch found = cursor.next();
+      return found == null
+          ? null
+          : IntStream.range(0, own.size())
+              .mapToObj(i -> Objects.requireNonNull(found.get(0, i)))
+              .toList();
     }
-  }
-
-  private String condition(Reference reference, List<RemovedKey> removed, Parameters parameters) {
-    int width = reference.key().columnIds().size();
-    List<String> all = new ArrayList<>();
-    // Filled up to a power of two, so that few texts are planned.
-    int count = Integer.highestOneBit(removed.size() * 2 - 1);
-    for (int row = 0; row < count; row++) {
-      List<Object> before = removed.get(Math.min(row, removed.size() - 1)).before();
-      List<String> parts = new ArrayList<>();
-      for (int i = 0; i < width; i++) {
-        String value = parameters.add(before.get(i), parentType(reference, i));
-        String column =
-            Names.quoted(reference.child().column(reference.key().columnIds().get(i)).name());
-        parts.add(width == 1 ? value : column + " = " + value);
-      }
-      all.add(width == 1 ? parts.getFirst() : "(" + String.join(" AND ", parts) + ")");
-    }
-    if (width == 1) {
-      int id = reference.key().columnIds().getFirst();
-      return Names.quoted(reference.child().column(id).name())
-          + " IN ("
-          + String.join(", ", all)
-          + ")";
-    }
-    return String.join(" OR ", all);
-  }
-
-  private static SqlType parentType(Reference reference, int i) {
-    return reference
-        .parent()
-        .column(reference.key().referencedColumnIds().get(i))
-        .type()
-        .withoutModifiers();
   }
 
   private String child(Reference reference) {
@@ -304,14 +241,14 @@ final class ReferentialActions {
         reference);
   }
 
-  private SqlException stillReferenced(Reference reference, List<RemovedKey> removed) {
+  private SqlException stillReferenced(Reference reference, List<Object> values) {
     return violation(
         "update or delete on table \"%s\" violates foreign key constraint \"%s\" on table \"%s\""
             .formatted(reference.parent().name(), reference.key().name(), reference.child().name()),
         "Key (%s)=(%s) is still referenced from table \"%s\"."
             .formatted(
                 names(reference.parent(), reference.key().referencedColumnIds()),
-                texts(reference, removed.getFirst().before()),
+                texts(reference, values),
                 reference.child().name()),
         reference);
   }
@@ -332,8 +269,8 @@ final class ReferentialActions {
   private String texts(Reference reference, List<Object> values) {
     List<String> texts = new ArrayList<>();
     for (int i = 0; i < values.size(); i++) {
-      texts.add(
-          TextFormat.format(values.get(i), parentType(reference, i), statements.evaluation()));
+      SqlType type = reference.child().column(reference.key().columnIds().get(i)).type();
+      texts.add(TextFormat.format(values.get(i), type, statements.evaluation()));
     }
     return String.join(", ", texts);
   }

@@ -8,6 +8,7 @@ import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.parser.Fingerprint;
 import io.massifdb.sqlfrontend.parser.ParsedStatement;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.validate.StoredRows;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -66,6 +67,11 @@ final class SessionPlans {
     return of(
         new ParsedStatement(SqlParser.parseOne(sql).statement(), sql, 0, types.size(), List.of()),
         types);
+  }
+
+  /** Of a statement of our own that reads the rows; such plans are not kept. */
+  PlannedStatement over(StoredRows rows, String sql) {
+    return planTree(SqlParser.parseOne(sql), key(sql, List.of()), transaction.catalog(), rows);
   }
 
   /** Under a catalog that need not be the transaction's; such plans are not kept. */
@@ -144,6 +150,14 @@ final class SessionPlans {
 
   private PlannedStatement planTree(
       ParsedStatement parsed, PlanCache.Key key, CatalogSnapshot catalog) {
+    return planTree(parsed, key, catalog, null);
+  }
+
+  private PlannedStatement planTree(
+      ParsedStatement parsed,
+      PlanCache.Key key,
+      CatalogSnapshot catalog,
+      @Nullable StoredRows given) {
     return services
         .planner()
         .plan(
@@ -152,6 +166,7 @@ final class SessionPlans {
             key.databaseId(),
             key.searchPath(),
             key.parameterTypes(),
-            key.settings());
+            key.settings(),
+            given);
   }
 }

@@ -24,6 +24,7 @@ import io.massifdb.sqlfrontend.validate.Binder;
 import io.massifdb.sqlfrontend.validate.BoundStatement;
 import io.massifdb.sqlfrontend.validate.RenamedColumn;
 import io.massifdb.sqlfrontend.validate.StarColumns;
+import io.massifdb.sqlfrontend.validate.StoredRows;
 import io.massifdb.sqlfrontend.validate.ValidatedQuery;
 import io.massifdb.sqlfrontend.validate.ValidationContext;
 import java.util.ArrayList;
@@ -58,7 +59,11 @@ public final class StatementPlanner {
     return systemTables;
   }
 
-  /** Parses nothing: the tree is used up by the validator. */
+  /**
+   * Parses nothing: the tree is used up by the validator.
+   *
+   * @param given rows that the caller will hand to the executor
+   */
   @SuppressWarnings("NullAway") // types that were left open are null in the validator's list too
   PlannedStatement plan(
       ParsedStatement parsed,
@@ -66,11 +71,13 @@ public final class StatementPlanner {
       long databaseId,
       List<String> searchPath,
       List<@Nullable SqlType> parameterTypes,
-      PlannerSettings settings) {
+      PlannerSettings settings,
+      @Nullable StoredRows given) {
     CatalogDependencies dependencies = new CatalogDependencies();
     CatalogSnapshot asked = catalog.noting(dependencies);
-    ValidationContext context =
+    ValidationContext plain =
         new ValidationContext(asked, databaseId, searchPath, systemTables, parameterTypes);
+    ValidationContext context = given == null ? plain : plain.withStored(given);
     try {
       return casts(asked, databaseId)
           .during(() -> plan(parsed, context, dependencies, new Planner(settings)));

@@ -2,6 +2,7 @@ package io.massifdb.server.session;
 
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.Executor;
+import io.massifdb.execution.KeyEvents;
 import io.massifdb.execution.MemoryBudget;
 import io.massifdb.execution.PlanProfile;
 import io.massifdb.execution.PointWrite;
@@ -466,8 +467,6 @@ final class StatementRunner {
   void consequences(ReferenceEvents events) {
     if (!events.isEmpty()) {
       new ReferentialActions(own, transaction).run(events);
-      events.removed().clear();
-      events.missing().clear();
     }
   }
 
@@ -494,6 +493,12 @@ final class StatementRunner {
     }
     beginStatement(plan.tables());
     return Executor.execute(plan.plan(), context(evaluation, null, guards));
+  }
+
+  /** Opens a statement that keeps a constraint and reads the keys as stored rows of that name. */
+  ResultCursor openOver(PlannedStatement plan, String name, KeyEvents keys) {
+    beginStatement(plan.tables());
+    return Executor.execute(plan.plan(), context(evaluation(List.of()), null, true), name, keys);
   }
 
   /** Begins a statement that inserts; its data access is a {@link BulkLoad} where that may be. */

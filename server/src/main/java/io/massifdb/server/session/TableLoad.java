@@ -2,6 +2,7 @@ package io.massifdb.server.session;
 
 import io.massifdb.execution.BatchInserter;
 import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.ReferenceEvents;
 import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.expression.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -18,6 +19,10 @@ final class TableLoad implements AutoCloseable {
   private final BatchInserter inserter;
   private final Set<Long> tables = new TreeSet<>();
   private final @Nullable ExecutionContext ingesting;
+
+  /** References that the batches left open: a row may refer to one of a later batch. */
+  private final ReferenceEvents unchecked = new ReferenceEvents();
+
   private long rows;
 
   /**
@@ -35,8 +40,11 @@ final class TableLoad implements AutoCloseable {
   void add(Batch batch) {
     ExecutionContext context =
         ingesting == null ? statements.beginInsert(inserter.plan(), tables) : ingesting;
-    inserter.insert(batch, context);
-    statements.consequences(context.references());
+    try (ReferenceEvents events = context.references()) {
+      events.expectRowsOf(inserter.plan().table().tableId());
+      inserter.insert(batch, context);
+      unchecked.takeFrom(events);
+    }
     rows += batch.size();
   }
 
@@ -45,12 +53,14 @@ final class TableLoad implements AutoCloseable {
     if (ingesting != null && ingesting.data() instanceof BulkLoad load) {
       load.finish();
     }
+    statements.consequences(unchecked);
     statements.noteChanges(inserter.plan().table().tableId(), rows);
     return rows;
   }
 
   @Override
   public void close() {
+    unchecked.close();
     if (ingesting != null && ingesting.data() instanceof BulkLoad load) {
       load.close();
     }

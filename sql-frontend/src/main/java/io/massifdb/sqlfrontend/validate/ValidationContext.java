@@ -70,7 +70,7 @@ public record ValidationContext(
         catalog, databaseId, searchPath, systemTables, types, stored, scope, cluster);
   }
 
-  ValidationContext withStored(StoredRows rows) {
+  public ValidationContext withStored(StoredRows rows) {
     List<StoredRows> all = new ArrayList<>(stored);
     all.add(rows);
     return new ValidationContext(
