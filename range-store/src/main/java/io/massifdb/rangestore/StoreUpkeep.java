@@ -128,10 +128,12 @@ final class StoreUpkeep {
     }
     // Drawn after the question: what begins later lies above it.
     Timestamp now = services.timestamps().draw(DRAW_BUDGET);
+    // Strictly below: a transaction that began at the threshold cannot commit.
+    Timestamp unneeded = new Timestamp(oldest.value() - 1);
     GarbageWishes wishes =
         new GarbageWishes(
-            Timestamp.min(oldest, now.minusMillis(settings.gcTtl().toMillis())),
-            Timestamp.min(oldest, now.minusMillis(settings.recordTtl().toMillis())),
+            Timestamp.min(unneeded, now.minusMillis(settings.gcTtl().toMillis())),
+            Timestamp.min(unneeded, now.minusMillis(settings.recordTtl().toMillis())),
             now.minusMillis(settings.abandonedAge().toMillis()),
             settings.gcTtl().toMillis() / STEPS_PER_TTL);
     for (Replica replica : own) {
