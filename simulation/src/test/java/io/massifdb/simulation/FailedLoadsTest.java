@@ -3,7 +3,6 @@ package io.massifdb.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.simulation.Focus.TinyLimit;
@@ -37,7 +36,9 @@ class FailedLoadsTest {
         client.query("ROLLBACK TO s");
         client.query("COMMIT");
         assertThatThrownBy(() ->
-                client.query("ALTER TABLE kept ADD w text DEFAULT 'row of failure ' || random() CHECK (id < 9)"))
+                client.query(
+                    "ALTER TABLE kept ADD w text DEFAULT 'row of failure ' || random() CHECK (id <"
+                        + " 9)"))
             .hasMessageContaining("is violated by some row");
         List<String> failed = List.of("undone", "rewrite", "failure");
         failed.forEach(name -> assertThat(stored(name)).as(name).isGreaterThanOrEqualTo(ROWS));

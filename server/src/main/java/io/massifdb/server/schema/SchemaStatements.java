@@ -95,6 +95,10 @@ public final class SchemaStatements {
       Statement.RefreshMaterializedView statement, SchemaContext context) {
     TableDescriptor view = materializedView(statement, context);
     context.requireOwner(view);
+    // New indexes can be ingested, but the commit must then fence the view's readers.
+    if (!statement.concurrently() && Truncation.mayMove(view)) {
+      view = Truncation.emptied(view);
+    }
     return TableAlterations.store(
         view.withProperties(view.properties().withPopulated(statement.withData())), context);
   }

@@ -70,6 +70,11 @@ public final class Truncation {
     return emptied.withIndexes(indexes).withVersion(table.version() + 1);
   }
 
+  /** Whether the rows may move to another primary index: no job is changing an index. */
+  public static boolean mayMove(TableDescriptor table) {
+    return table.indexes().stream().allMatch(index -> index.state().isPublic());
+  }
+
   /** RESTART IDENTITY: the table's sequences begin anew, under new ids too. */
   public static CatalogSnapshot restarted(
       long tableId, CatalogSnapshot catalog, LongSupplier newId) {

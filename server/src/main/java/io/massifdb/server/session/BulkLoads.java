@@ -8,13 +8,18 @@ import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.bulk.IndexBuild;
 import io.massifdb.execution.bulk.PrivateSpans;
 import io.massifdb.expression.EvaluationContext;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.planner.layout.IndexLayout;
+import io.massifdb.planner.layout.TableLayout;
+import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.server.catalog.PendingLoads;
 import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import java.util.List;
+import java.util.Objects;
 
 /** Ingestion into tables and indexes that the session's transaction has created (ADR 0043). */
 final class BulkLoads implements PrivateSpans {
@@ -45,6 +50,25 @@ final class BulkLoads implements PrivateSpans {
       MemoryBudget memory,
       EvaluationContext evaluation) {
     return new BulkLoad(data, insert.table(), this, services(memory, evaluation));
+  }
+
+  /** Whether the table holds enough for ingestion to pay. Reads no more than that much. */
+  boolean isLarge(TableDescriptor table) {
+    transaction.open().beginStatement();
+    DataAccess data = new TransactionAccess(transaction.open(), false, true, null);
+    KeySpans rows = KeySpans.of(TableLayout.of(table, "").primary().span());
+    long bytes = 0;
+    try (DataAccess.Chunks chunks = data.scan(rows, false, null, 0, Locking.NONE)) {
+      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+        for (KeyValue row : chunk.pairs()) {
+          bytes += row.key().length() + Objects.requireNonNull(row.value()).length;
+        }
+        if (bytes >= services.transactions().ingestBytesMin()) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Builds an index that the running statement has created. False if the table is too small. */

@@ -1,7 +1,5 @@
 package io.massifdb.server.session;
 
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.server.schema.Names;
 import io.massifdb.server.schema.SchemaChange;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
@@ -29,6 +27,10 @@ record ColumnRewrite(OwnStatements statements, CatalogSnapshot catalog) {
             .withChecks(List.of())
             .withForeignKeys(List.of());
     for (ColumnDescriptor column : both.columns()) {
+      // A column that the same statement adds has no values yet.
+      if (!both.primary().columnIds().contains(column.id())) {
+        both = both.withColumn(column.id(), it -> it.withNullable(true));
+      }
       // Expressions of indexes mean the new columns; those that read one are computed afterwards.
       if (column.hidden() && column.isGenerated()) {
         both =
@@ -39,11 +41,6 @@ record ColumnRewrite(OwnStatements statements, CatalogSnapshot catalog) {
     }
     List<String> assignments = new ArrayList<>();
     for (SchemaChange.NewValue value : values) {
-      if (values.stream().anyMatch(other -> other.old().id() == value.columnId())) {
-        throw new SqlException(
-            SqlState.FEATURE_NOT_SUPPORTED,
-            "cannot alter type of column \"" + value.old().name() + "\" twice");
-      }
       String name = "?new?" + value.columnId();
       both =
           both.withColumn(

@@ -17,7 +17,6 @@ import io.massifdb.server.schema.SchemaStatements;
 import io.massifdb.server.schema.StoredExpressions;
 import io.massifdb.server.schema.Truncation;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
 import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.catalog.SchemaState;
@@ -154,8 +153,6 @@ final class SchemaRunner {
     }
     RowRewrite.requireAlone(change);
     change = IndexIds.madeUnique(before, change, context.newId());
-    // Rows that are updated first leave entries in the new indexes.
-    boolean indexesEmpty = change.newValues().isEmpty() && change.newDefaults().isEmpty();
     Set<Long> knownEmpty = new TreeSet<>();
     Set<Long> own = ownTables(before, change, knownEmpty, isAlone(statement));
     CatalogSnapshot after = publicWhereOwn(change, own);
@@ -176,18 +173,17 @@ final class SchemaRunner {
     change
         .rewrites()
         .forEach(it -> new RowRewrite(statements, it).run(before, transaction.catalog()));
-    new ColumnRewrite(ownStatements, transaction.catalog()).fill(change.newValues());
-    change.newDefaults().forEach(this::fillDefault);
+    Set<Long> updated = backfillColumns(change);
     change.newIndexes().stream()
         .filter(index -> own.contains(index.tableId()))
         .filter(index -> !knownEmpty.contains(index.tableId()))
-        .forEach(index -> fillInside(index, indexesEmpty));
+        .forEach(index -> fillInside(index, !updated.contains(index.tableId())));
     change.checks().forEach(this::check);
     if (statement instanceof Statement.CreateTableAs create && create.withData()) {
       insertRows(create, before);
     }
     if (statement instanceof Statement.RefreshMaterializedView refresh) {
-      refresh(refresh);
+      refresh(refresh, before);
     }
   }
 
@@ -314,10 +310,12 @@ final class SchemaRunner {
         : transaction.catalog();
   }
 
-  private void refresh(Statement.RefreshMaterializedView statement) {
+  private void refresh(Statement.RefreshMaterializedView statement, CatalogSnapshot before) {
     TableDescriptor view =
         SchemaStatements.materializedView(statement, context(transaction.catalog()));
-    ownStatements.runUnwatched("DELETE FROM " + qualified(view.id()), asTable(view));
+    if (before.table(view.id()).orElseThrow().primary().id() == view.primary().id()) {
+      ownStatements.runUnwatched("DELETE FROM " + qualified(view.id()), asTable(view));
+    }
     String sql = view.viewSql();
     if (statement.withData() && sql != null) {
       CatalogSnapshot catalog = transaction.catalog();
@@ -344,9 +342,7 @@ final class SchemaRunner {
   private Set<Long> ownTables(
       CatalogSnapshot before, SchemaChange change, Set<Long> knownEmpty, boolean alone) {
     Set<Long> own = createdHere(before, change.catalog());
-    Set<Long> filled = new TreeSet<>();
-    change.newValues().forEach(value -> filled.add(value.tableId()));
-    change.newDefaults().forEach(column -> filled.add(column.tableId()));
+    Set<Long> filled = ColumnBackfill.tables(change);
     change.rewrites().forEach(rewrite -> filled.add(rewrite.old().id()));
     if (!alone) {
       change.newIndexes().forEach(index -> filled.add(index.tableId()));
@@ -468,6 +464,18 @@ final class SchemaRunner {
         table.withIndex(descriptor.withState(state)).withVersion(table.version() + 1));
   }
 
+  /** Returns the tables that were updated in place, which leaves entries in their new indexes. */
+  private Set<Long> backfillColumns(SchemaChange change) {
+    Set<Long> updated = new TreeSet<>();
+    for (long table : ColumnBackfill.tables(change)) {
+      if (!new ColumnBackfill(statements, transaction, services.catalog()::newId, change, table)
+          .run()) {
+        updated.add(table);
+      }
+    }
+    return updated;
+  }
+
   private void fillInside(SchemaChange.NewIndex index, boolean isEmpty) {
     TableDescriptor table = transaction.catalog().table(index.tableId()).orElseThrow();
     IndexDescriptor descriptor = table.findIndex(index.indexId()).orElseThrow();
@@ -484,34 +492,6 @@ final class SchemaRunner {
             table,
             descriptor,
             ownStatements.evaluation());
-  }
-
-  private void fillDefault(SchemaChange.NewDefault column) {
-    TableDescriptor table = transaction.catalog().table(column.tableId()).orElse(null);
-    if (table == null || table.column(column.column()).isEmpty()) {
-      return;
-    }
-    String set = Names.quoted(column.column()) + " = DEFAULT";
-    if (table.column(column.column()).orElseThrow().hidden()) {
-      // No statement can name it, but every one that changes a row computes it.
-      String other = touched(table);
-      set = other + " = " + other;
-    }
-    var _ =
-        ownStatements.define(
-            "UPDATE " + qualified(column.tableId()) + " SET " + set, asTable(table));
-  }
-
-  private static String touched(TableDescriptor table) {
-    return Names.quoted(
-        table.visibleColumns().stream()
-            .filter(column -> column.filling() == ColumnDescriptor.Filling.DEFAULT)
-            .findFirst()
-            .orElseThrow(() ->
-                new SqlException(
-                    SqlState.FEATURE_NOT_SUPPORTED,
-                    "an index on an expression needs a table with a plain column"))
-            .name());
   }
 
   private boolean isViolated(SchemaChange.NewCheck check) {

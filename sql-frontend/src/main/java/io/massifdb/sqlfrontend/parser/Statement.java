@@ -324,7 +324,8 @@ public sealed interface Statement {
   /// CREATE, ALTER and DROP of types and domains.
   record DefineType(TypeChange change) implements Statement {}
 
-  record RefreshMaterializedView(SqlIdentifier name, boolean withData) implements Statement {}
+  record RefreshMaterializedView(SqlIdentifier name, boolean concurrently, boolean withData)
+      implements Statement {}
 
   record CreateSchema(@Nullable SqlIdentifier name, boolean ifNotExists, @Nullable String owner)
       implements Statement {}

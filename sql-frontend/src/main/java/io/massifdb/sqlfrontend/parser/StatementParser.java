@@ -114,14 +114,14 @@ final class StatementParser {
     in.next();
     in.expect("materialized");
     in.expect("view");
-    in.accept("concurrently");
+    boolean concurrently = in.accept("concurrently");
     SqlIdentifier name = name();
     boolean withData = true;
     if (in.accept(WITH)) {
       withData = !in.accept("no");
       in.expect("data");
     }
-    return new Statement.RefreshMaterializedView(name, withData);
+    return new Statement.RefreshMaterializedView(name, concurrently, withData);
   }
 
   /// `SELECT … INTO t` makes a table, as CREATE TABLE AS does.
