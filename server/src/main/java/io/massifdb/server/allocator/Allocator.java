@@ -139,7 +139,10 @@ public final class Allocator implements AutoCloseable {
   private ClusterView.Health health(NodeId node, StatusReport report) {
     boolean leaving = report.standings().get(node) == NodeStanding.DECOMMISSIONING;
     if (!report.unreachable().contains(node)) {
-      return leaving ? ClusterView.Health.LEAVING : ClusterView.Health.LIVE;
+      if (leaving) {
+        return ClusterView.Health.LEAVING;
+      }
+      return report.stalled().contains(node) ? ClusterView.Health.STALLED : ClusterView.Health.LIVE;
     }
     // Who was to leave anyway is not waited for.
     return leaving || silences.of(node).compareTo(settings.deadAfter()) > 0

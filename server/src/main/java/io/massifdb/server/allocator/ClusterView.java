@@ -20,6 +20,8 @@ record ClusterView(Map<NodeId, Health> nodes, List<Range> ranges, @Nullable Node
   enum Health {
     /** Answers, and may get replicas and leases. */
     LIVE,
+    /** Answers and keeps its replicas, but cannot serve: it gets nothing new. */
+    STALLED,
     /** Answers, and is to lose what it has. */
     LEAVING,
     /** Does not answer, not for long yet. */
@@ -28,7 +30,7 @@ record ClusterView(Map<NodeId, Health> nodes, List<Range> ranges, @Nullable Node
     DEAD;
 
     boolean answers() {
-      return this == LIVE || this == LEAVING;
+      return this == LIVE || this == STALLED || this == LEAVING;
     }
 
     boolean isToBeLeft() {

@@ -236,6 +236,7 @@ public final class ClusterMessageCodec {
     StatusReply.Builder reply =
         StatusReply.newBuilder()
             .addAllMembers(report.members().stream().map(ClusterMessageCodec::member).toList());
+    report.stalled().forEach(node -> reply.addStalled(node.value()));
     report.unreachable().forEach(node -> reply.addUnreachable(node.value()));
     report.standings().forEach((node, standing) -> reply.addStandings(standing(node, standing)));
     for (RangeReport range : report.ranges()) {
@@ -279,7 +280,8 @@ public final class ClusterMessageCodec {
         members(reply.getMembersList()),
         ranges,
         reply.getUnreachableList().stream().map(NodeId::new).toList(),
-        standings);
+        standings,
+        reply.getStalledList().stream().map(NodeId::new).toList());
   }
 
   private static Bootstrap bootstrap(String clusterId, List<NodeDescriptor> founders) {

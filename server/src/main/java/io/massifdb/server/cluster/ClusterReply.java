@@ -31,7 +31,8 @@ public sealed interface ClusterReply {
       List<NodeDescriptor> members,
       List<RangeReport> ranges,
       List<NodeId> unreachable,
-      Map<NodeId, NodeStanding> standings)
+      Map<NodeId, NodeStanding> standings,
+      List<NodeId> stalled)
       implements ClusterReply {
     /** Replicas of a node, as the ranges name them. */
     public long replicasOn(NodeId node) {

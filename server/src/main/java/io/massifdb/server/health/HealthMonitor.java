@@ -1,5 +1,7 @@
 package io.massifdb.server.health;
 
+import io.massifdb.kvapi.NodeDescriptor;
+import java.util.List;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.admission.Load;
 import io.massifdb.kvapi.seam.Clock;
@@ -34,7 +36,7 @@ public final class HealthMonitor implements AutoCloseable {
   private final Supplier<Map<NodeId, NodeStanding>> standings;
   private final Supplier<Load> load;
   private final Peers peers;
-  private final Replication replication = new Replication();
+  private final Replication replication;
   private final Episode unavailable = new Episode("this node can serve SQL again", Duration.ZERO);
   private final Episode overload = new Episode("this node is no longer overloaded", CALM);
   private final AtomicInteger failures = new AtomicInteger();
@@ -50,7 +52,9 @@ public final class HealthMonitor implements AutoCloseable {
       SqlProbe probe,
       NodeAddresses members,
       Supplier<Map<NodeId, NodeStanding>> standings,
-      Supplier<Load> load) {
+      Supplier<Load> load,
+ int replicas) {
+ this.replication = new Replication(replicas);
     this.clock = clock;
     this.store = store;
     this.probe = probe;
@@ -117,7 +121,13 @@ public final class HealthMonitor implements AutoCloseable {
 
   private void watch() {
     long now = clock.monotonicNanos();
-    replication.check(store.descriptors(), peers.check(members.all(), standings.get(), now), now);
+    List<NodeDescriptor> all = members.all();
+    Map<NodeId, NodeStanding> standing = standings.get();
+    long active =
+        all.stream()
+            .filter(it -> standing.getOrDefault(it.id(), NodeStanding.ACTIVE) == NodeStanding.ACTIVE)
+            .count();
+    replication.check(store.descriptors(), peers.check(all, standing, now), active, now);
     Load present = load.get();
     boolean refuses = present.overloaded() || present.refusals() > refusals;
     refusals = present.refusals();

@@ -1,5 +1,6 @@
 package io.massifdb.server.node;
 
+import java.util.function.BooleanSupplier;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -33,18 +34,21 @@ final class ClusterStatus {
   private final NodeAddresses addresses;
   private final Supplier<List<ReplicaStatus>> replicas;
   private final Supplier<Map<NodeId, NodeStanding>> standings;
+  private final BooleanSupplier isStalled;
 
   ClusterStatus(
       Transport transport,
       Clock clock,
       NodeAddresses addresses,
       Supplier<List<ReplicaStatus>> replicas,
-      Supplier<Map<NodeId, NodeStanding>> standings) {
+      Supplier<Map<NodeId, NodeStanding>> standings,
+ BooleanSupplier isStalled) {
     this.transport = transport;
     this.clock = clock;
     this.addresses = addresses;
     this.replicas = replicas;
     this.standings = standings;
+    this.isStalled = isStalled;
   }
 
   /** Serves channel STATUS: this node's replicas. */
@@ -71,7 +75,8 @@ final class ClusterStatus {
               status.appliedIndex(),
               status.wantedBy()));
     }
-    return new StatusReport(List.of(), ranges, List.of(), Map.of());
+    List<NodeId> stalled = isStalled.getAsBoolean() ? List.of(transport.self()) : List.of();
+    return new StatusReport(List.of(), ranges, List.of(), Map.of(), stalled);
   }
 
   /** Asks all members; blocks for a second at most. */
@@ -84,13 +89,16 @@ final class ClusterStatus {
       }
     }
     Map<Long, RangeReport> ranges = new TreeMap<>();
-    local().ranges().forEach(range -> ranges.merge(range.id(), range, ClusterStatus::newer));
+    StatusReport own = local();
+    List<NodeId> stalled = new ArrayList<>(own.stalled());
+    own.ranges().forEach(range -> ranges.merge(range.id(), range, ClusterStatus::newer));
     List<NodeId> unreachable = new ArrayList<>();
     calls.forEach((node, call) -> {
       StatusReport report = answer(call);
       if (report == null) {
         unreachable.add(node);
       } else {
+        stalled.addAll(report.stalled());
         report.ranges().forEach(range -> ranges.merge(range.id(), range, ClusterStatus::newer));
       }
     });
@@ -98,7 +106,8 @@ final class ClusterStatus {
         members,
         ranges.values().stream().sorted(Comparator.comparing(RangeReport::start)).toList(),
         unreachable,
-        standings.get());
+        standings.get(),
+ stalled);
   }
 
   /** Of two replicas of one range the leaseholder knows best, then who has applied more. */

@@ -222,7 +222,7 @@ public final class Node implements ClusterService, AutoCloseable {
             settings.catalogLease());
     this.status =
         new ClusterStatus(
-            transport, seams.clock(), addresses, store::replicas, registry::standings);
+            transport, seams.clock(), addresses, store::replicas, registry::standings, () -> store.stall().isPresent());
     this.version =
         new ClusterVersion(
             self.id(),
@@ -254,7 +254,8 @@ public final class Node implements ClusterService, AutoCloseable {
             new SqlProbe(sender, oracle),
             addresses,
             registry::standings,
-            admission::load);
+            admission::load,
+ settings.allocator().replicas());
     Supplier<@Nullable NodeId> systemLeader =
         () -> store.leaderOf(RangeId.SYSTEM).orElseGet(this::systemLeaderElsewhere);
     AdmissionMetrics.register(metrics, admission);

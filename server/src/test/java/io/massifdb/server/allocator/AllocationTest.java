@@ -316,4 +316,20 @@ class AllocationTest {
       }
     });
   }
+
+  @Test
+  void aStalledNodeGetsNoLeaseUntilItRecovers() {
+    nodes(Health.LIVE, 1, 2);
+    nodes(Health.STALLED, 3);
+    wantedBy = new NodeId(3);
+    drawsMost = new NodeId(3);
+    for (int id = 1; id <= 20; id++) {
+      range(id, 1 + id % 2, 2 - id % 2, 3);
+    }
+    assertThat(decide()).isEmpty();
+    nodes(Health.LIVE, 3);
+    assertThat(decide())
+        .isNotEmpty()
+        .allMatch(move -> move instanceof Move.Transfer it && it.to().equals(new NodeId(3)));
+  }
 }
