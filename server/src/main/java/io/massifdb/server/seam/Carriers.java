@@ -12,20 +12,35 @@ import org.slf4j.LoggerFactory;
 final class Carriers {
   private static final Logger LOG = LoggerFactory.getLogger(Carriers.class);
 
-  private static boolean unavailable;
+  /** Carriers that callers have asked for, and how many of them the scheduler has granted. */
+  private static int wanted;
+
+  private static int granted;
+  private static boolean warned;
 
   private Carriers() {}
 
+  /** A negative count gives carriers back. A refusal leaves later calls to try again. */
   static synchronized void add(int count) {
-    if (unavailable) {
-      return;
-    }
+    wanted += count;
     try {
-      var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
-      scheduler.setParallelism(Math.max(1, scheduler.getParallelism() + count));
-    } catch (LinkageError | IllegalArgumentException | UnsupportedOperationException e) {
-      unavailable = true;
-      LOG.warn("cannot add carrier threads, so long statements may delay short ones", e);
+      resize();
+    } catch (NoClassDefFoundError | UnsupportedOperationException | IllegalArgumentException e) {
+      // In this order: a runtime without the module jdk.management, a scheduler of fixed size, and
+      // more carriers than the scheduler allows.
+      if (!warned) {
+        warned = true;
+        LOG.warn("cannot add carrier threads, so long statements may delay short ones", e);
+      }
     }
+  }
+
+  private static void resize() {
+    var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+    if (scheduler == null) {
+      throw new UnsupportedOperationException("this JVM does not expose its scheduler");
+    }
+    scheduler.setParallelism(Math.max(1, scheduler.getParallelism() + wanted - granted));
+    granted = wanted;
   }
 }
