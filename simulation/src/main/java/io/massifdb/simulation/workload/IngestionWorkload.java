@@ -4,7 +4,6 @@ import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.Attempt;
 import io.massifdb.testkit.history.Fate;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,13 +61,7 @@ final class IngestionWorkload implements Workload {
     String column = actor.random().chance(0.5) ? "id" : "n";
     List<Long> generations =
         actor.column("SELECT gen FROM loaded WHERE %s BETWEEN 0 AND 99".formatted(column));
-    if (generations.isEmpty()) {
-      return null;
-    }
-    if (generations.size() != ROWS || Set.copyOf(generations).size() != 1) {
-      throw new InvariantViolation("not the rows of one load: " + generations);
-    }
-    return generations.getFirst();
+    return Generations.whole("the loaded table", ROWS, generations);
   }
 
   @Override

@@ -5,7 +5,6 @@ import io.massifdb.testkit.history.Attempt;
 import io.massifdb.testkit.history.Fate;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,14 +103,7 @@ final class LargeTransactionWorkload implements Workload {
     String order = List.of("id", "id DESC", "id FOR SHARE").get(actor.random().nextInt(3));
     List<Long> generations =
         actor.column("SELECT gen FROM bulk WHERE grp = $1 ORDER BY " + order, group);
-    if (generations.isEmpty()) {
-      return null;
-    }
-    if (generations.size() != rows || Set.copyOf(generations).size() != 1) {
-      throw new InvariantViolation(
-          "group %d is not %d rows of one generation: %s".formatted(group, rows, generations));
-    }
-    return generations.getFirst();
+    return Generations.whole("group " + group, rows, generations);
   }
 
   @Override
