@@ -3,11 +3,11 @@
 #
 #   scale.sh [--full] [STEP...]
 #
-# Steps: init rollback queue busy planning wide mixed snapshot health. Without names all of these run, at small sizes.
+# Steps: init rollback queue busy planning wide mixed gateway snapshot health. Without names all of these run, at small sizes.
 # --full takes the sizes of real use and adds the step endurance, which ENDURANCE_SECONDS shortens (600).
 set -euo pipefail
 here=$(dirname "${BASH_SOURCE[0]}")
-all=(init rollback queue busy planning wide mixed snapshot health)
+all=(init rollback queue busy planning wide mixed gateway snapshot health)
 full=
 if [ "${1:-}" = --full ]; then
   full=1

@@ -1,6 +1,34 @@
 # shellcheck shell=bash
 # Steps that kill nodes.
 
+step_gateway() {
+  local rows client started counted deadline=$((SECONDS + limit))
+  rows=$(sized 100000 1000000) # more than the write buffer holds, so the rows become intents
+  expect 1 'CREATE TABLE orphaned (id int PRIMARY KEY, n int); INSERT INTO orphaned VALUES (0, 0)' ''
+  # The client keeps the transaction open until the pipe is closed.
+  mkfifo "$work/orphaned.in"
+  psql -XAtq -v ON_ERROR_STOP=1 -p "$(port_of 3)" <"$work/orphaned.in" >"$work/orphaned.out" 2>&1 &
+  client=$!
+  exec 5>"$work/orphaned.in"
+  echo "BEGIN; INSERT INTO orphaned SELECT g, 1 FROM generate_series(1, $rows) g; SELECT count(*) FROM orphaned;" >&5
+  until grep -qx $((rows + 1)) "$work/orphaned.out"; do
+    [ "$SECONDS" -lt "$deadline" ] && kill -0 "$client" 2>/dev/null || fail "no open transaction: $(cat "$work/orphaned.out")"
+    sleep 0.1
+  done
+  kill_node 3
+  exec 5>&-
+  wait "$client" || true
+  started=$(millis)
+  limit=$(sized 20 60) expect 1 'SELECT count(*) FROM orphaned' 1
+  counted=$(millis)
+  limit=$(sized 20 60) expect 2 "INSERT INTO orphaned SELECT g, 2 FROM generate_series(1, $rows, 100) g" ''
+  local figures="counted in $((counted - started)) ms, every 100th key written in $(($(millis) - counted)) ms"
+  expect 1 'SELECT count(*), sum(n) FROM orphaned' "$((rows / 100 + 1))|$((rows / 50))"
+  start_node 3
+  wait_ready 3
+  passed "$rows rows of a killed gateway: $figures"
+}
+
 step_snapshot() {
   local rows i
   rows=$(sized 400 6000)
