@@ -19,6 +19,8 @@ import org.slf4j.LoggerFactory;
 final class Flow {
   private static final Logger LOG = LoggerFactory.getLogger(Flow.class);
 
+  private static final int PART_BYTES = 4 << 20;
+
   final FlowOutbox outbox;
 
   /// When the gateway last said something.
@@ -76,9 +78,24 @@ final class Flow {
     try (rows) {
       rows.open();
       for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
-        outbox.add(BatchCodec.encode(batch));
+        send(batch);
         evaluation.checkCancelled();
       }
+    }
+  }
+
+  /// A wide batch travels in parts, so that a frame fits into a message.
+  private void send(Batch batch) {
+    byte[] encoded = BatchCodec.encode(batch);
+    int parts = Math.min(batch.size(), Math.ceilDiv(encoded.length, PART_BYTES));
+    if (parts <= 1) {
+      outbox.add(encoded);
+      return;
+    }
+    int rows = batch.size() / parts;
+    for (int from = 0; from < batch.size(); from += rows) {
+      send(batch.part(from, Math.min(batch.size(), from + rows)));
+      evaluation.checkCancelled();
     }
   }
 

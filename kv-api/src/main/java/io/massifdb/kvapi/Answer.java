@@ -37,7 +37,10 @@ public sealed interface Answer {
   /** Of a write or commit that was sent before: this attempt is committed at {@code at} (R9). */
   record AlreadyCommitted(Timestamp at) implements Answer {}
 
-  /** Of ConditionalPut: a live value exists, read at S (or at the fresh F when pushed). */
+  /**
+   * Of ConditionalPut: a live value exists, read at S (or at the fresh F when pushed). {@code
+   * existing} is empty if an earlier request of the batch has failed too.
+   */
   record ConditionFailed(byte[] existing) implements Answer {}
 
   /** Definite: not done and never will be by this request. */
@@ -105,6 +108,8 @@ public sealed interface Answer {
     /** The deadline passed while waiting; nothing was done. */
     DEADLINE,
     CANCELLED,
+    /** The batch, its answer or its command exceeds a message; a smaller batch may succeed. */
+    TOO_LARGE,
     INVALID
   }
 }

@@ -1,5 +1,6 @@
 package io.massifdb.kvapi;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * it has written nothing; its record lives there (R10). {@code gateway} can be asked whether the
  * transaction is alive. {@code readSequence}: of the transaction's own intents, reads see the
  * newest value at or below it (a statement does not see what it wrote itself).
+ *
+ * <p>{@code liveSequences}, ascending: where the transaction may still read or roll back to. A write
+ * drops the older values of its intent that none of them sees. Empty: all values are kept.
  *
  * <p>A {@link #beginning} header has no B yet: the batch is the first read of a transaction, by
  * key, and the leaseholder draws B for it. It waits for nobody: with another transaction in the way
@@ -18,7 +22,20 @@ public record TransactionHeader(
     @Nullable Key anchor,
     NodeId gateway,
     Timestamp readTimestamp,
-    int readSequence) {
+    int readSequence,
+    List<Integer> liveSequences) {
+  public TransactionHeader {
+    liveSequences = List.copyOf(liveSequences);
+  }
+
+  public TransactionHeader(
+      TransactionId id,
+      @Nullable Key anchor,
+      NodeId gateway,
+      Timestamp readTimestamp,
+      int readSequence) {
+    this(id, anchor, gateway, readTimestamp, readSequence, List.of());
+  }
   public TransactionHeader(
       TransactionId id, @Nullable Key anchor, NodeId gateway, Timestamp readTimestamp) {
     this(id, anchor, gateway, readTimestamp, Integer.MAX_VALUE);
@@ -40,6 +57,10 @@ public record TransactionHeader(
   }
 
   public TransactionHeader at(Timestamp timestamp) {
-    return new TransactionHeader(id, anchor, gateway, timestamp, readSequence);
+    return new TransactionHeader(id, anchor, gateway, timestamp, readSequence, liveSequences);
+  }
+
+  public TransactionHeader withLiveSequences(List<Integer> ascending) {
+    return new TransactionHeader(id, anchor, gateway, readTimestamp, readSequence, ascending);
   }
 }

@@ -17,7 +17,7 @@ public final class ConditionFailedException extends TransactionException {
     return key;
   }
 
-  /** The value that stands in the way. */
+  /** The value that stands in the way; empty if the range left it out to bound its answer. */
   public byte[] existing() {
     return existing;
   }

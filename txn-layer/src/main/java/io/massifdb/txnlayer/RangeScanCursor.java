@@ -27,6 +27,8 @@ final class RangeScanCursor implements ScanCursor {
   /** Own writes sent with one page; the page ends where the next ones begin. */
   private static final int OVERLAY_MAX = 2_000;
 
+  private static final int FITTING_ROWS_FIRST = 16;
+
   private final TransactionState state;
   private final SnapshotMover mover;
   private final ScanSpec spec;
@@ -38,6 +40,9 @@ final class RangeScanCursor implements ScanCursor {
 
   /** Limit of the page that is being read; 0 means none. */
   private long pageRows;
+
+  /** Bounds the rows of a page once a page was too large for a message; 0 until then. */
+  private long fittingRows;
 
   private boolean closed;
 
@@ -57,6 +62,9 @@ final class RangeScanCursor implements ScanCursor {
   public @Nullable ScanChunk next(long rowsMax) {
     pageRows = rowsMax == 0 || (rowsLeft > 0 && rowsLeft < rowsMax) ? rowsLeft : rowsMax;
     while (rest != null) {
+      if (fittingRows > 0 && (pageRows == 0 || pageRows > fittingRows)) {
+        pageRows = fittingRows;
+      }
       ScanChunk chunk = page(rest);
       if (chunk instanceof ScanChunk.Pairs(List<KeyValue> pairs) && pairs.isEmpty()) {
         continue;
@@ -233,6 +241,11 @@ final class RangeScanCursor implements ScanCursor {
       state.failIfCancelled();
       if (refused.reason() == Answer.Reason.NEWER_VERSION) {
         mover.move();
+        return null;
+      }
+      // A program computes many rows at once, and may make them much wider than they are stored.
+      if (refused.reason() == Answer.Reason.TOO_LARGE && pageRows != 1) {
+        fittingRows = pageRows == 0 || pageRows > FITTING_ROWS_FIRST ? FITTING_ROWS_FIRST : 1;
         return null;
       }
       throw Refusals.exception(refused);

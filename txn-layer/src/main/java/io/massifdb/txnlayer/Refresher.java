@@ -106,7 +106,7 @@ final class Refresher {
     }
     return switch (refused.reason()) {
       case CONFLICT, NEWER_VERSION, TOO_OLD, LOCK_TIMEOUT, LOCK_NOT_AVAILABLE -> false;
-      case DEADLOCK, ABORTED, DESCRIPTOR_EXPIRED, DEADLINE, CANCELLED, INVALID ->
+      case DEADLOCK, ABORTED, DESCRIPTOR_EXPIRED, DEADLINE, CANCELLED, TOO_LARGE, INVALID ->
           throw Refusals.exception(refused);
     };
   }

@@ -22,6 +22,7 @@ final class Refusals {
       case DEADLINE -> new TransactionUnavailableException(message);
       case CANCELLED ->
           new TransactionCancelledException("canceling statement due to user request");
+      case TOO_LARGE -> new MessageTooLargeException(message);
       case INVALID -> throw new AssertionError("a range found a request invalid: " + message);
     };
   }

@@ -17,6 +17,7 @@ public abstract sealed class TransactionException extends RuntimeException
         TransactionUnavailableException,
         SnapshotTooOldException,
         WriteBufferFullException,
+        MessageTooLargeException,
         ProgramFailedException {
   private final String sqlState;
 

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 final class WriteThrough {
   private static final Duration WAIT_ROUND = Duration.ofSeconds(10);
 
+  /** Every batch of a flush carries them; with more, intents keep all their values instead. */
+  private static final int LIVE_SEQUENCES_MAX = 1_000;
+
   private final TransactionState state;
   private final WrittenSpans written = new WrittenSpans();
   private @Nullable Key anchor;
@@ -114,7 +117,8 @@ final class WriteThrough {
     written.add(
         layers.getFirst(), state.buffer.firstSequence() - 1, state.buffer.position(), positions);
     state.buffer.forgetSent();
-    return new Flush(header, layers, creates);
+    List<Integer> live = positions.size() > LIVE_SEQUENCES_MAX ? List.of() : List.copyOf(positions);
+    return new Flush(header.withLiveSequences(live), layers, creates);
   }
 
   /** Returns when all writes that left the buffer are in place. */

@@ -53,7 +53,8 @@ final class AnswerCodec {
           builder.setRefused(
               KvProto.Refused.newBuilder()
                   .setReason(reason(refused.reason()))
-                  .setMessage(refused.message()));
+                  .setTooLarge(refused.reason() == Answer.Reason.TOO_LARGE)
+.setMessage(refused.message()));
       case Answer.Unknown unknown -> builder.setUnknown(unknown.message());
       case Answer.Committed committed -> builder.setCommitted(committed.at().value());
       case Answer.Staged() -> builder.setStaged(EMPTY);
@@ -110,7 +111,7 @@ final class AnswerCodec {
           new Answer.ConditionFailed(answer.getConditionFailed().toByteArray());
       case REFUSED ->
           new Answer.Refused(
-              reason(answer.getRefused().getReason()), answer.getRefused().getMessage());
+              answer.getRefused().getTooLarge() ? Answer.Reason.TOO_LARGE : reason(answer.getRefused().getReason()), answer.getRefused().getMessage());
       case UNKNOWN -> new Answer.Unknown(answer.getUnknown());
       case COMMITTED -> new Answer.Committed(new Timestamp(answer.getCommitted()));
       case STAGED -> new Answer.Staged();
@@ -192,7 +193,7 @@ final class AnswerCodec {
       case TOO_OLD -> KvProto.Reason.REASON_TOO_OLD;
       case DESCRIPTOR_EXPIRED -> KvProto.Reason.REASON_DESCRIPTOR_EXPIRED;
       case DEADLINE -> KvProto.Reason.REASON_DEADLINE;
-      case CANCELLED -> KvProto.Reason.REASON_CANCELLED;
+      case CANCELLED, TOO_LARGE -> KvProto.Reason.REASON_CANCELLED;
       case INVALID -> KvProto.Reason.REASON_INVALID;
     };
   }

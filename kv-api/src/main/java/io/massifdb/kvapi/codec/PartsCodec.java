@@ -88,7 +88,8 @@ final class PartsCodec {
         KvProto.Header.newBuilder()
             .setBegin(header.id().begin().value())
             .setGateway(header.gateway().value())
-            .setReadTimestamp(header.readTimestamp().value());
+            .setReadTimestamp(header.readTimestamp().value())
+.addAllLiveSequences(header.liveSequences());
     Key anchor = header.anchor();
     if (anchor != null) {
       builder.setAnchor(bytes(anchor));
@@ -105,7 +106,8 @@ final class PartsCodec {
         header.hasAnchor() ? key(header.getAnchor()) : null,
         new NodeId(header.getGateway()),
         new Timestamp(header.getReadTimestamp()),
-        header.hasReadSequence() ? header.getReadSequence() : Integer.MAX_VALUE);
+        header.hasReadSequence() ? header.getReadSequence() : Integer.MAX_VALUE,
+header.getLiveSequencesList());
   }
 
   static TransactionId transaction(long begin) {

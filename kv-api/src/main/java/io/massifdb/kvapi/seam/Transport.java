@@ -10,6 +10,15 @@ import java.util.concurrent.CompletableFuture;
  * and peer.
  */
 public interface Transport extends AutoCloseable {
+  /** No message or answer is larger: such a call fails at once, and such a send is dropped. */
+  int PAYLOAD_BYTES_MAX = (64 << 20) - 64;
+
+  /** The error for a payload above {@link #PAYLOAD_BYTES_MAX}. */
+  static String tooLarge(byte[] payload) {
+    return "a message between nodes is too big: size %d, maximum size %d"
+        .formatted(payload.length, PAYLOAD_BYTES_MAX);
+  }
+
   NodeId self();
 
   /** Must be called for all channels before traffic starts. */

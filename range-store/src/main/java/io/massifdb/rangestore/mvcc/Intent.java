@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.mvcc;
 
+import java.util.Collections;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
@@ -90,6 +91,34 @@ public record Intent(
     List<Provisional> more = new ArrayList<>(values);
     more.add(value);
     return new Intent(transaction, anchor, gateway, Timestamp.max(timestamp, at), floor, more);
+  }
+
+  /** Keeps the newest value and those that one of the ascending sequences sees; none keeps all. */
+  public Intent pruned(List<Integer> liveSequences) {
+    if (liveSequences.isEmpty()) {
+      return this;
+    }
+    List<Provisional> kept = new ArrayList<>();
+    for (int i = 0; i < values.size(); i++) {
+      int found = Collections.binarySearch(liveSequences, values.get(i).sequence());
+      int reader = found >= 0 ? found : -found - 1;
+      if (i == values.size() - 1
+          || (reader < liveSequences.size()
+              && liveSequences.get(reader) < values.get(i + 1).sequence())) {
+        kept.add(values.get(i));
+      }
+    }
+    return new Intent(transaction, anchor, gateway, timestamp, floor, kept);
+  }
+
+  /** The size of all its values together. */
+  public long valueBytes() {
+    long bytes = 0;
+    for (Provisional provisional : values) {
+      byte[] value = provisional.value();
+      bytes += value == null ? 0 : value.length;
+    }
+    return bytes;
   }
 
   byte[] encode() {

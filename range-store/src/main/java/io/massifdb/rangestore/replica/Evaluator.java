@@ -1,5 +1,7 @@
 package io.massifdb.rangestore.replica;
 
+import io.massifdb.rangestore.mvcc.Intent;
+import java.util.Collections;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -22,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class Evaluator {
   /** From this many requests on, a batch looks its versions up with one iterator. */
   private static final int PROBED_MIN = 8;
+
+  /** A command repeats the intents that it extends, and must fit into a message. */
+  private static final long REWRITTEN_BYTES_MAX = 32 << 20;
 
   private final ReadEvaluation reads;
   private final WriteEvaluation writes = new WriteEvaluation();
@@ -54,6 +59,7 @@ final class Evaluator {
     Request.EndTransaction end = null;
     int endIndex = -1;
     AnswerPage page = new AnswerPage();
+    long rewrittenBytes = 0;
     for (int i = 0; i < answers.length; i++) {
       Request request = requests.get(i);
       if (request instanceof Request.PointWrite write) {
@@ -70,6 +76,11 @@ final class Evaluator {
           return null;
         }
         planned.add(write);
+        Intent own = write.ownIntent();
+        rewrittenBytes += own == null ? 0 : own.valueBytes();
+        if (rewrittenBytes > REWRITTEN_BYTES_MAX) {
+          return Collections.nCopies(answers.length, tooLarge(turn));
+        }
       } else if (request instanceof Request.EndTransaction endTransaction) {
         end = endTransaction;
         endIndex = i;
@@ -99,6 +110,14 @@ final class Evaluator {
       WriteEvaluation.lay(turn, planned, anchor(turn), answers);
     }
     return List.copyOf(Arrays.asList(answers));
+  }
+
+  private static Answer tooLarge(Turn turn) {
+    return turn.refuse(
+        Answer.Reason.TOO_LARGE,
+        "the versions of a row that the transaction keeps for its savepoints and cursors exceed "
+            + REWRITTEN_BYTES_MAX
+            + " bytes");
   }
 
   private static Key anchor(Turn turn) {

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * may look different by then.
  */
 final class PointWriteEvaluation {
+  /** A larger row or output is left to the gateway, which enforces the limit on rows. */
+  private static final long RESULT_BYTES_MAX = 3_400_000;
+
   private final ScanEvaluator programs;
 
   PointWriteEvaluation(ScanEvaluator programs) {
@@ -78,8 +81,14 @@ final class PointWriteEvaluation {
   }
 
   private RowChange run(Request.PointWrite write, @Nullable Version over) {
-    return programs.change(
-        write.program(), write.key().bytes(), over == null ? null : over.value());
+    RowChange change =
+        programs.change(write.program(), write.key().bytes(), over == null ? null : over.value());
+    byte[] value = change.value();
+    long rowBytes = value == null ? 0 : (long) write.key().length() + value.length;
+    if (Math.max(rowBytes, change.output().length) > RESULT_BYTES_MAX) {
+      throw new ScanEvaluator.ProgramFailure(new byte[0], "the result is too large");
+    }
+    return change;
   }
 
   /** The answers that end it before the program runs; null: go on. */

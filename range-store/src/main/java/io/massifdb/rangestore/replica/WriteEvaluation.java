@@ -162,7 +162,8 @@ final class WriteEvaluation {
       return null;
     }
     turn.tenure.cache().add(KeySpan.of(key), turn.readTimestamp(), turn.own());
-    return turn.discard(new Answer.ConditionFailed(existing));
+    // One value at most: many small inserts may meet as many large rows.
+    return turn.discard(new Answer.ConditionFailed(turn.isDiscarded() ? new byte[0] : existing));
   }
 
   static Placement place(Turn turn, Key key, @Nullable Intent own, @Nullable Version newest) {
@@ -195,7 +196,7 @@ final class WriteEvaluation {
     Intent own = write.ownIntent();
     Intent intent =
         own != null
-            ? own.with(value, at)
+            ? own.with(value, at).pruned(turn.header().liveSequences())
             : new Intent(turn.own(), anchor, turn.header().gateway(), at, List.of(value));
     turn.writer.foundIntent(write.key(), own);
     turn.writer.intent(write.key(), intent);

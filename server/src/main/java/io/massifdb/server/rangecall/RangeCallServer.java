@@ -95,7 +95,7 @@ public final class RangeCallServer {
         earlier.cancel();
         var _ = earlier.ended.join();
       }
-      reply.ok(answer(call, payload));
+      reply.ok(fitting(answer(call, payload), payload));
     } catch (RuntimeException e) {
       if (!call.isCancelled()) {
         LOG.warn("batch from {} failed", new NodeId(batch.sender()), e);
@@ -105,6 +105,17 @@ public final class RangeCallServer {
       calls.remove(batch, call);
       call.ended.complete(true);
     }
+  }
+
+  /** Only a read can be refused afterwards; the answers to writes are bounded before they apply. */
+  private static byte[] fitting(byte[] answer, byte[] payload) {
+    if (answer.length <= Transport.PAYLOAD_BYTES_MAX) {
+      return answer;
+    }
+    BatchRequest batch = CallCodec.batch(payload);
+    return batch.isReadOnly()
+        ? CallCodec.answer(CallCodec.usedNanos(answer), TransportRangeClient.tooLarge(batch, answer))
+        : answer;
   }
 
   private byte[] answer(RunningCall call, byte[] payload) {

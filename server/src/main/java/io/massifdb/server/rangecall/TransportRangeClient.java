@@ -1,5 +1,7 @@
 package io.massifdb.server.rangecall;
 
+import io.massifdb.kvapi.Answer;
+import java.util.Collections;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.NodeId;
@@ -71,9 +73,11 @@ public final class TransportRangeClient implements RangeClient {
               ? new CallId(batchIds.incrementAndGet(), 0)
               : new CallId(last.batch(), last.attempt() + 1);
       last = id;
-      CompletableFuture<byte[]> answer =
-          transport.call(
-              node, Channel.KV, CallCodec.call(id, Work.priority(), request), CALL_TIMEOUT);
+      byte[] call = CallCodec.call(id, Work.priority(), request);
+      if (call.length > Transport.PAYLOAD_BYTES_MAX) {
+        return tooLarge(request, call);
+      }
+      CompletableFuture<byte[]> answer = transport.call(node, Channel.KV, call, CALL_TIMEOUT);
       try {
         if (!awaitWhileProgressing(node, id, answer, timeout)) {
           silent.add(node);
@@ -126,6 +130,12 @@ public final class TransportRangeClient implements RangeClient {
     answer.cancel(false);
     transport.send(node, Channel.KV_CONTROL, CallCodec.cancel(id));
     return new BatchResult.Ambiguous(why);
+  }
+
+  /** Refuses all requests of a batch because its call or its answer exceeds a message. */
+  static BatchResult tooLarge(BatchRequest batch, byte[] message) {
+    Answer refused = new Answer.Refused(Answer.Reason.TOO_LARGE, Transport.tooLarge(message));
+    return new BatchResult.Answers(Collections.nCopies(batch.requests().size(), refused));
   }
 
   private static BatchResult lost(Throwable failure) {

@@ -1,5 +1,6 @@
 package io.massifdb.server.rpc;
 
+import io.massifdb.kvapi.seam.Transport;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The handlers below the connections: TLS, then frames. */
 final class FramePipeline {
   /** No frame is larger; a greater announced length closes the connection before a byte is kept. */
-  static final int FRAME_BYTES_MAX = 64 << 20;
+  static final int FRAME_BYTES_MAX = Transport.PAYLOAD_BYTES_MAX + 64;
 
   private static final int FRAMES_PER_FLUSH_MAX = 256;
 

@@ -1,5 +1,6 @@
 package io.massifdb.server.rpc;
 
+import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Transport.Handler;
 import io.massifdb.kvapi.seam.Transport.Reply;
@@ -120,7 +121,10 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void ok(byte[] payload) {
-      write(new Frame.Reply(id, payload));
+      write(
+          payload.length > Transport.PAYLOAD_BYTES_MAX
+              ? new Frame.Failure(id, Transport.tooLarge(payload))
+              : new Frame.Reply(id, payload));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.massifdb.server.rpc;
 
+import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.seam.TransportException;
 import io.netty.bootstrap.Bootstrap;
@@ -78,6 +79,11 @@ final class Peer {
   }
 
   CompletableFuture<byte[]> call(Channel channel, byte[] payload, Duration timeout) {
+    // The peer would close the connection, and so fail all other calls on it.
+    if (payload.length > Transport.PAYLOAD_BYTES_MAX) {
+      return CompletableFuture.failedFuture(
+          new TransportException(Transport.tooLarge(payload), false));
+    }
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     long deadline = transport.clock().monotonicNanos() + timeout.toNanos();
     long id = lastId.incrementAndGet();
@@ -98,6 +104,10 @@ final class Peer {
   }
 
   void send(Channel channel, byte[] payload) {
+    if (payload.length > Transport.PAYLOAD_BYTES_MAX) {
+      transport.handshake().warnOnce("dropped on " + channel + ": " + Transport.tooLarge(payload));
+      return;
+    }
     Frame frame = new Frame.Send(channel, payload);
     Connection open = direct();
     if (open == null) {

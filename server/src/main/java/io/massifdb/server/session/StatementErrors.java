@@ -1,5 +1,6 @@
 package io.massifdb.server.session;
 
+import io.massifdb.txnlayer.MessageTooLargeException;
 import io.massifdb.execution.DuplicateKeys;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlException;
@@ -92,7 +93,7 @@ final class StatementErrors {
           new SqlException(SqlState.CANNOT_CONNECT_NOW, answer.text());
       case SnapshotTooOldException _ ->
           new SqlException(new SqlState("72000"), "snapshot too old", answer.text(), null);
-      case WriteBufferFullException _ ->
+      case WriteBufferFullException _, MessageTooLargeException _ ->
           new SqlException(SqlState.PROGRAM_LIMIT_EXCEEDED, answer.text());
       case ProgramFailedException program -> SqlFailures.decode(program.error());
     };

@@ -1,5 +1,6 @@
 package io.massifdb.server.rangecall;
 
+import io.massifdb.kvapi.Timestamp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Answer;
@@ -57,6 +58,7 @@ class RangeCallsTest {
   private final Admission gateway;
   private final RangeClient.Tries tries;
   private Runnable evaluation = () -> {};
+  private Answer answer = new Answer.Done();
   private int running;
   private int runningMax;
 
@@ -75,7 +77,7 @@ class RangeCallsTest {
     runningMax = Math.max(runningMax, ++running);
     try {
       evaluation.run();
-      return new BatchResult.Answers(List.of(new Answer.Done()));
+      return new BatchResult.Answers(List.of(answer));
     } finally {
       running--;
     }
@@ -184,5 +186,21 @@ class RangeCallsTest {
     run(3_600);
     assertThat(priorities).hasSize(2);
     assertThat(runningMax).isOne();
+  }
+
+  @Test
+  void anOversizedAnswerOrRequestIsRefused() {
+    byte[] oversized = new byte[Transport.PAYLOAD_BYTES_MAX];
+    answer = new Answer.Value(oversized, Timestamp.ZERO);
+    Request put = new Request.MetaPut(new Key(new byte[] {1}), oversized, null);
+    BatchRequest large = new BatchRequest(BATCH.range(), BATCH.epoch(), null, List.of(put), 3_000);
+    sender.spawn("large", () -> results.add(tries.send(N2, large, TIMEOUT)));
+    send(1);
+    run(100);
+    assertThat(results)
+        .hasSize(2)
+        .map(result -> (Answer.Refused) ((BatchResult.Answers) result).answers().getFirst())
+        .allMatch(refused -> refused.reason() == Answer.Reason.TOO_LARGE);
+    assertThat(priorities).as("only the read was executed").hasSize(1);
   }
 }

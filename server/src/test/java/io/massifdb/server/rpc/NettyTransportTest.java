@@ -1,5 +1,7 @@
 package io.massifdb.server.rpc;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.massifdb.kvapi.seam.Transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.NodeId;
@@ -197,5 +199,23 @@ class NettyTransportTest {
       keys.load(input, "secret".toCharArray());
     }
     return keys;
+  }
+
+  @Test
+  void anOversizedCallOrAnswerFailsAloneAndAtOnce() throws Exception {
+    byte[] oversized = new byte[Transport.PAYLOAD_BYTES_MAX + 1];
+    CompletableFuture<Transport.Reply> held = new CompletableFuture<>();
+    try (NettyTransport server = server(null);
+        NettyTransport client = client(server.port(), null)) {
+      server.register(Channel.KV, (_, _, reply) -> reply.ok(oversized));
+      server.register(Channel.STATUS, (_, _, reply) -> held.complete(reply));
+      CompletableFuture<byte[]> neighbour = client.call(SERVER, Channel.STATUS, new byte[0], LONG);
+      for (byte[] payload : List.of(oversized, new byte[0])) {
+        assertThatThrownBy(() -> client.call(SERVER, Channel.KV, payload, LONG).get())
+            .hasMessageContaining("too big");
+      }
+      held.get().ok(new byte[] {7});
+      assertThat(neighbour.get()).containsExactly(7);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.massifdb.txnlayer.routing;
 
+import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
@@ -110,6 +111,15 @@ final class AcrossRanges {
         continue;
       }
       List<Answer> answers = RangeSender.toAnswers(outcomes.get(i), batch.size());
+      int half = halfOfTooLarge(batch, answers.getFirst());
+      if (half > 0) {
+        if (outcomes.get(i) instanceof SendOutcome.Answered answered && answered.afterLoss()) {
+          batch.forEach(piece -> maybeDone.add(piece.index()));
+        }
+        again.addAll(sendAll(List.of(batch.subList(0, half))));
+        again.addAll(sendAll(List.of(batch.subList(half, batch.size()))));
+        continue;
+      }
       for (int j = 0; j < batch.size(); j++) {
         finish(batch.get(j), answers.get(j));
       }
@@ -118,6 +128,23 @@ final class AcrossRanges {
         Comparator.comparingInt(Piece::index)
             .thenComparing(piece -> piece.request().span().start()));
     return again;
+  }
+
+  /** Where to cut a batch that was refused as too large; 0 if it was not, or must stay whole. */
+  private static int halfOfTooLarge(List<Piece> batch, Answer answer) {
+    if (!(answer instanceof Answer.Refused refused)
+        || refused.reason() != Answer.Reason.TOO_LARGE) {
+      return 0;
+    }
+    for (Piece piece : batch) {
+      if (piece.request() instanceof Request.EndTransaction end
+          && end.form() instanceof CommitForm.OnePhase) {
+        return 0;
+      }
+    }
+    int half = batch.size() / 2;
+    // An EndTransaction stays with the write before it (R10).
+    return half > 0 && batch.get(half).request() instanceof Request.EndTransaction ? half - 1 : half;
   }
 
   /** The budget bounds the time without progress, not the size of the call. */
