@@ -23,6 +23,9 @@ public final class CachedScan {
   /** Keys so short hardly hold more than the ids of a table and an index. */
   private static final int INDEX_PREFIX_BYTES = 5;
 
+  /** A block is handed over whole, so it must fit into an answer however wide its rows are. */
+  private static final int BLOCK_BYTES_MAX = 4 << 20;
+
   private final MvccReader versions;
   private final RowCache cache;
   private final RowCache.Filling filling;
@@ -146,6 +149,7 @@ public final class CachedScan {
     private final List<byte[]> values = new ArrayList<>();
     private final KeySpan gap;
     private Key from;
+    private long bytes;
 
     Draft(KeySpan gap) {
       this.gap = gap;
@@ -155,10 +159,11 @@ public final class CachedScan {
     void add(Key key, byte[] value) {
       keys.add(key.bytes());
       values.add(value);
+      bytes += key.length() + value.length;
     }
 
     boolean isFull() {
-      return keys.size() == cache.blockRows();
+      return keys.size() == cache.blockRows() || bytes >= BLOCK_BYTES_MAX;
     }
 
     /** All rows up to there were added. */
@@ -167,12 +172,13 @@ public final class CachedScan {
         return;
       }
       boolean isWorthIt =
-          keys.size() * SMALLEST_PART >= cache.blockRows() || closesGap(to) || isWholeIndex(to);
+          isFull() || keys.size() * SMALLEST_PART >= cache.blockRows() || closesGap(to) || isWholeIndex(to);
       if (isWorthIt && !newest.isAfter(at)) {
         filling.keep(from, to, keys, values, newest);
       }
       keys.clear();
       values.clear();
+      bytes = 0;
       from = to;
     }
 
