@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * transaction is alive. {@code readSequence}: of the transaction's own intents, reads see the
  * newest value at or below it (a statement does not see what it wrote itself).
  *
- * <p>{@code liveSequences}, ascending: where the transaction may still read or roll back to. A write
- * drops the older values of its intent that none of them sees. Empty: all values are kept.
+ * <p>{@code liveSequences}, ascending: where the transaction may still read or roll back to. A
+ * write drops the older values of its intent that none of them sees. Empty: all values are kept.
  *
  * <p>A {@link #beginning} header has no B yet: the batch is the first read of a transaction, by
  * key, and the leaseholder draws B for it. It waits for nobody: with another transaction in the way
@@ -36,6 +36,7 @@ public record TransactionHeader(
       int readSequence) {
     this(id, anchor, gateway, readTimestamp, readSequence, List.of());
   }
+
   public TransactionHeader(
       TransactionId id, @Nullable Key anchor, NodeId gateway, Timestamp readTimestamp) {
     this(id, anchor, gateway, readTimestamp, Integer.MAX_VALUE);

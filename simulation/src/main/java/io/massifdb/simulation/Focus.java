@@ -27,6 +27,8 @@ public record Focus(Set<Fault> faults, Set<TinyLimit> limits, boolean slowClient
     RANGES,
     ALLOCATOR,
     CATALOG_LEASE,
+    /** Computing takes time, and few statements may wait for a processor. */
+    ADMISSION,
     /** No lease is trusted. */
     READ_INDEX
   }

@@ -35,7 +35,8 @@ final class TinyLimits {
   static NodeSettings draw(SeededRandom random, Focus focus) {
     Set<TinyLimit> wanted = focus.limits();
     NodeSettings settings =
-        NodeSettings.DEFAULT.withAdmission(admission(random.split("admission")));
+        NodeSettings.DEFAULT.withAdmission(
+            admission(random.split("admission"), wanted.contains(TinyLimit.ADMISSION)));
     if (random.chance(0.7) || wanted.contains(TinyLimit.RECORD_TIMEOUT)) {
       settings = settings.withRecordTimeout(Duration.ofMillis(300L + random.nextInt(1_700)));
     }
@@ -96,8 +97,8 @@ final class TinyLimits {
    * Never taken from the machine, whose processors must not change a run. In some runs each step of
    * an operator takes time, so that statements give way, queue and are refused.
    */
-  private static AdmissionSettings admission(SeededRandom random) {
-    if (!random.chance(0.4)) {
+  private static AdmissionSettings admission(SeededRandom random, boolean wanted) {
+    if (!random.chance(0.4) && !wanted) {
       return AdmissionSettings.forProcessors(2);
     }
     Duration step = Duration.ofNanos(50_000L << random.nextInt(4));

@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.jspecify.annotations.Nullable;
@@ -324,5 +326,40 @@ class WriteThroughTest implements InWorld.Inhabited {
       }
     }
     return contents;
+  }
+
+  @Test
+  void aSlowHeartbeatDoesNotHoldUpTheNextOnes() throws InterruptedException {
+    Transaction transaction = world.begin();
+    fill(transaction, "a", 60);
+    transaction.beginStatement();
+    AtomicInteger sent = new AtomicInteger();
+    AtomicLong heardNanos = new AtomicLong(world.clock.monotonicNanos());
+    world.ranges.before =
+        batch ->
+            batch.requests().getFirst() instanceof Request.HeartbeatTransaction
+                ? () -> {
+                  if (sent.incrementAndGet() % 3 == 0) {
+                    sleep(Duration.ofSeconds(8));
+                  }
+                  heardNanos.set(world.clock.monotonicNanos());
+                }
+                : null;
+    for (int i = 0; i < 200; i++) {
+      world.clock.sleep(Duration.ofMillis(100));
+      // A range aborts a transaction that it has not heard of for longer.
+      assertThat(Duration.ofNanos(world.clock.monotonicNanos() - heardNanos.get()))
+          .isLessThan(TransactionLimits.DEFAULT.heartbeatTrust());
+      assertThat(text(transaction.get(key("a000")))).isEqualTo("a0");
+    }
+    assertThat(transaction.commit()).isInstanceOf(CommitResult.Committed.class);
+  }
+
+  private void sleep(Duration time) {
+    try {
+      world.clock.sleep(time);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

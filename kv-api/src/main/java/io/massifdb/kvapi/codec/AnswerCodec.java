@@ -54,7 +54,7 @@ final class AnswerCodec {
               KvProto.Refused.newBuilder()
                   .setReason(reason(refused.reason()))
                   .setTooLarge(refused.reason() == Answer.Reason.TOO_LARGE)
-.setMessage(refused.message()));
+                  .setMessage(refused.message()));
       case Answer.Unknown unknown -> builder.setUnknown(unknown.message());
       case Answer.Committed committed -> builder.setCommitted(committed.at().value());
       case Answer.Staged() -> builder.setStaged(EMPTY);
@@ -111,7 +111,10 @@ final class AnswerCodec {
           new Answer.ConditionFailed(answer.getConditionFailed().toByteArray());
       case REFUSED ->
           new Answer.Refused(
-              answer.getRefused().getTooLarge() ? Answer.Reason.TOO_LARGE : reason(answer.getRefused().getReason()), answer.getRefused().getMessage());
+              answer.getRefused().getTooLarge()
+                  ? Answer.Reason.TOO_LARGE
+                  : reason(answer.getRefused().getReason()),
+              answer.getRefused().getMessage());
       case UNKNOWN -> new Answer.Unknown(answer.getUnknown());
       case COMMITTED -> new Answer.Committed(new Timestamp(answer.getCommitted()));
       case STAGED -> new Answer.Staged();

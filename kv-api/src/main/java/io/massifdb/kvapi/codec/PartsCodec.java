@@ -89,7 +89,7 @@ final class PartsCodec {
             .setBegin(header.id().begin().value())
             .setGateway(header.gateway().value())
             .setReadTimestamp(header.readTimestamp().value())
-.addAllLiveSequences(header.liveSequences());
+            .addAllLiveSequences(header.liveSequences());
     Key anchor = header.anchor();
     if (anchor != null) {
       builder.setAnchor(bytes(anchor));
@@ -107,7 +107,7 @@ final class PartsCodec {
         new NodeId(header.getGateway()),
         new Timestamp(header.getReadTimestamp()),
         header.hasReadSequence() ? header.getReadSequence() : Integer.MAX_VALUE,
-header.getLiveSequencesList());
+        header.getLiveSequencesList());
   }
 
   static TransactionId transaction(long begin) {

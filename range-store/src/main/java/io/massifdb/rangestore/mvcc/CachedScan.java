@@ -172,7 +172,10 @@ public final class CachedScan {
         return;
       }
       boolean isWorthIt =
-          isFull() || keys.size() * SMALLEST_PART >= cache.blockRows() || closesGap(to) || isWholeIndex(to);
+          isFull()
+              || keys.size() * SMALLEST_PART >= cache.blockRows()
+              || closesGap(to)
+              || isWholeIndex(to);
       if (isWorthIt && !newest.isAfter(at)) {
         filling.keep(from, to, keys, values, newest);
       }

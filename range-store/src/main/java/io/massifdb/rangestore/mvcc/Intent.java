@@ -1,11 +1,11 @@
 package io.massifdb.rangestore.mvcc;
 
-import java.util.Collections;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,5 @@
 package io.massifdb.rangestore.replica;
 
-import io.massifdb.rangestore.mvcc.Intent;
-import java.util.Collections;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -9,9 +7,11 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.mvcc.RowCache;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

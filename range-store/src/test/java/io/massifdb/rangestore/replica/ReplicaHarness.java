@@ -43,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,7 @@ final class ReplicaHarness implements ReplicaHost {
   final Set<TransactionId> disowned = new ConcurrentSkipListSet<>();
   final List<RangeDescriptor> published = new CopyOnWriteArrayList<>();
   volatile boolean oracleDown;
+  volatile BooleanSupplier overdueForSplit = () -> false;
   final ClosingTarget closing = new ClosingTarget(_ -> draw(), Duration.ZERO);
   final StoreServices services;
   final ReplicaSettings settings =
@@ -261,6 +263,11 @@ final class ReplicaHarness implements ReplicaHost {
   @Override
   public void publish(Replica replica, List<RangeDescriptor> descriptors) {
     published.addAll(descriptors);
+  }
+
+  @Override
+  public boolean isOverdueForSplit(Replica replica) {
+    return overdueForSplit.getAsBoolean();
   }
 
   @Override

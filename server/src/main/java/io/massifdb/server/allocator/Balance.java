@@ -19,7 +19,8 @@ final class Balance {
   static void decide(Draft draft) {
     boolean whole =
         draft.view().nodes().values().stream()
-            .noneMatch(health -> health == ClusterView.Health.SILENT || health == ClusterView.Health.STALLED);
+            .noneMatch(health ->
+                health == ClusterView.Health.SILENT || health == ClusterView.Health.STALLED);
     if (draft.hasChanges() || !whole) {
       return;
     }

@@ -1,7 +1,6 @@
 package io.massifdb.server.health;
 
 import io.massifdb.kvapi.NodeDescriptor;
-import java.util.List;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.admission.Load;
 import io.massifdb.kvapi.seam.Clock;
@@ -11,6 +10,7 @@ import io.massifdb.rangestore.Store;
 import io.massifdb.server.cluster.NodeAddresses;
 import io.massifdb.server.cluster.NodeStanding;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -53,8 +53,8 @@ public final class HealthMonitor implements AutoCloseable {
       NodeAddresses members,
       Supplier<Map<NodeId, NodeStanding>> standings,
       Supplier<Load> load,
- int replicas) {
- this.replication = new Replication(replicas);
+      int replicas) {
+    this.replication = new Replication(replicas);
     this.clock = clock;
     this.store = store;
     this.probe = probe;
@@ -125,7 +125,8 @@ public final class HealthMonitor implements AutoCloseable {
     Map<NodeId, NodeStanding> standing = standings.get();
     long active =
         all.stream()
-            .filter(it -> standing.getOrDefault(it.id(), NodeStanding.ACTIVE) == NodeStanding.ACTIVE)
+            .filter(
+                it -> standing.getOrDefault(it.id(), NodeStanding.ACTIVE) == NodeStanding.ACTIVE)
             .count();
     replication.check(store.descriptors(), peers.check(all, standing, now), active, now);
     Load present = load.get();

@@ -1,12 +1,12 @@
 package io.massifdb.server.health;
 
-import org.jspecify.annotations.Nullable;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 
 /** Logs when ranges of this node have too few voters, or some that are down. It wakes no range. */
 final class Replication {

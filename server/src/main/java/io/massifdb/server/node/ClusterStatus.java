@@ -1,6 +1,5 @@
 package io.massifdb.server.node;
 
-import java.util.function.BooleanSupplier;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ final class ClusterStatus {
       NodeAddresses addresses,
       Supplier<List<ReplicaStatus>> replicas,
       Supplier<Map<NodeId, NodeStanding>> standings,
- BooleanSupplier isStalled) {
+      BooleanSupplier isStalled) {
     this.transport = transport;
     this.clock = clock;
     this.addresses = addresses;
@@ -107,7 +107,7 @@ final class ClusterStatus {
         ranges.values().stream().sorted(Comparator.comparing(RangeReport::start)).toList(),
         unreachable,
         standings.get(),
- stalled);
+        stalled);
   }
 
   /** Of two replicas of one range the leaseholder knows best, then who has applied more. */

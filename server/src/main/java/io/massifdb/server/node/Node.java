@@ -222,7 +222,12 @@ public final class Node implements ClusterService, AutoCloseable {
             settings.catalogLease());
     this.status =
         new ClusterStatus(
-            transport, seams.clock(), addresses, store::replicas, registry::standings, () -> store.stall().isPresent());
+            transport,
+            seams.clock(),
+            addresses,
+            store::replicas,
+            registry::standings,
+            () -> store.stall().isPresent());
     this.version =
         new ClusterVersion(
             self.id(),
@@ -255,7 +260,7 @@ public final class Node implements ClusterService, AutoCloseable {
             addresses,
             registry::standings,
             admission::load,
- settings.allocator().replicas());
+            settings.allocator().replicas());
     Supplier<@Nullable NodeId> systemLeader =
         () -> store.leaderOf(RangeId.SYSTEM).orElseGet(this::systemLeaderElsewhere);
     AdmissionMetrics.register(metrics, admission);

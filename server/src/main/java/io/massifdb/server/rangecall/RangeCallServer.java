@@ -114,7 +114,8 @@ public final class RangeCallServer {
     }
     BatchRequest batch = CallCodec.batch(payload);
     return batch.isReadOnly()
-        ? CallCodec.answer(CallCodec.usedNanos(answer), TransportRangeClient.tooLarge(batch, answer))
+        ? CallCodec.answer(
+            CallCodec.usedNanos(answer), TransportRangeClient.tooLarge(batch, answer))
         : answer;
   }
 

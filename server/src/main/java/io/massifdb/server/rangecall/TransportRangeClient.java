@@ -1,7 +1,6 @@
 package io.massifdb.server.rangecall;
 
 import io.massifdb.kvapi.Answer;
-import java.util.Collections;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.NodeId;
@@ -14,6 +13,7 @@ import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.seam.TransportException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

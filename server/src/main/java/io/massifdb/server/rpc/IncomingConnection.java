@@ -1,7 +1,7 @@
 package io.massifdb.server.rpc;
 
-import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Handler;
 import io.massifdb.kvapi.seam.Transport.Reply;
 import io.netty.buffer.ByteBuf;

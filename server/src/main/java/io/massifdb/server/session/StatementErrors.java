@@ -1,6 +1,5 @@
 package io.massifdb.server.session;
 
-import io.massifdb.txnlayer.MessageTooLargeException;
 import io.massifdb.execution.DuplicateKeys;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlException;
@@ -13,6 +12,7 @@ import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.DeadlockException;
 import io.massifdb.txnlayer.LockNotAvailableException;
+import io.massifdb.txnlayer.MessageTooLargeException;
 import io.massifdb.txnlayer.ProgramFailedException;
 import io.massifdb.txnlayer.SnapshotTooOldException;
 import io.massifdb.txnlayer.StatementRetryException;

@@ -10,9 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Statements that would compute for hours leave an embedded node responsive. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -28,10 +32,14 @@ class BusyNodeTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
   private static CompletableFuture<String> sqlStateOfEndless(Connection connection) {
+    return sqlStateOf(connection, ENDLESS);
+  }
+
+  private static CompletableFuture<String> sqlStateOf(Connection connection, String sql) {
     return CompletableFuture.supplyAsync(
         () -> {
           try (connection) {
-            return rows(connection, ENDLESS).toString();
+            return rows(connection, sql).toString();
           } catch (SQLException e) {
             return e.getSQLState();
           }
@@ -75,5 +83,26 @@ class BusyNodeTest {
     connection.abort(THREADS);
     assertThat(busy.join()).startsWith("08");
     awaitBusy(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"simple", "extended"})
+  @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void planningEndsWhenItsSocketCloses(String mode) throws Exception {
+    // EXPLAIN executes nothing, and planning this takes minutes.
+    String keys =
+        IntStream.range(0, 30_000).mapToObj(i -> "a + " + i).collect(Collectors.joining(","));
+    String sql = "EXPLAIN SELECT " + keys + " FROM generate_series(1, 2) a GROUP BY " + keys;
+    Connection connection = CLUSTER.connect(0, "massif", "massif?preferQueryMode=" + mode);
+    String pid = rows(connection, "SELECT pg_backend_pid()").getFirst();
+    CompletableFuture<String> planning = sqlStateOf(connection, sql);
+    Thread.sleep(1_000);
+    assertThat(planning).isNotDone();
+    connection.abort(THREADS);
+    try (Connection other = CLUSTER.connect(0)) {
+      while (!rows(other, "SELECT 1 FROM pg_stat_activity WHERE pid = " + pid).isEmpty()) {
+        Thread.sleep(20);
+      }
+    }
   }
 }

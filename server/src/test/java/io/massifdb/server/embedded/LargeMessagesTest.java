@@ -1,6 +1,5 @@
 package io.massifdb.server.embedded;
 
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import static io.massifdb.server.embedded.TestCluster.rows;
 import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Statements whose requests, answers or commands would exceed a message if they were not cut. */
@@ -19,7 +19,8 @@ class LargeMessagesTest {
   private static void assertFails(Connection connection, String sql, String state) {
     assertThatThrownBy(() -> run(connection, sql))
         .isInstanceOfSatisfying(
-            SQLException.class, e -> assertThat(e.getSQLState()).as(e.getMessage()).isEqualTo(state));
+            SQLException.class,
+            e -> assertThat(e.getSQLState()).as(e.getMessage()).isEqualTo(state));
   }
 
   @Test
@@ -37,7 +38,8 @@ class LargeMessagesTest {
       assertThat(rows(first, "SELECT count(*) FROM wide WHERE v = 'small'")).containsExactly("140");
       run(first, "ROLLBACK TO s", "COMMIT");
       for (Connection each : new Connection[] {first, second}) {
-        assertThat(rows(each, "SELECT count(*) FROM wide WHERE v LIKE 'x%'")).containsExactly("140");
+        assertThat(rows(each, "SELECT count(*) FROM wide WHERE v LIKE 'x%'"))
+            .containsExactly("140");
         assertThat(rows(each, "SELECT v FROM wide")).hasSize(140);
         assertFails(each, "INSERT INTO wide SELECT g, '' FROM generate_series(1, 140) g", "23505");
       }

@@ -26,7 +26,8 @@ class ReplicationTest {
   @BeforeEach
   void listen() {
     Thread own = Thread.currentThread();
-    episodes.setFilter(record -> own.equals(Thread.currentThread()) && log.add(record.getMessage()));
+    episodes.setFilter(
+        record -> own.equals(Thread.currentThread()) && log.add(record.getMessage()));
   }
 
   @AfterEach

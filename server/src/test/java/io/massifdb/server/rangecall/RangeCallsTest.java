@@ -1,6 +1,5 @@
 package io.massifdb.server.rangecall;
 
-import io.massifdb.kvapi.Timestamp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Answer;
@@ -11,6 +10,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Account;
 import io.massifdb.kvapi.admission.Admission;
 import io.massifdb.kvapi.admission.AdmissionSettings;

@@ -1,10 +1,10 @@
 package io.massifdb.server.rpc;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.massifdb.kvapi.seam.Transport;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.seam.TransportException;
 import io.massifdb.server.seam.SystemClock;

@@ -1,7 +1,7 @@
 package io.massifdb.txnlayer.routing;
 
-import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionHeader;
@@ -144,7 +144,9 @@ final class AcrossRanges {
     }
     int half = batch.size() / 2;
     // An EndTransaction stays with the write before it (R10).
-    return half > 0 && batch.get(half).request() instanceof Request.EndTransaction ? half - 1 : half;
+    return half > 0 && batch.get(half).request() instanceof Request.EndTransaction
+        ? half - 1
+        : half;
   }
 
   /** The budget bounds the time without progress, not the size of the call. */
