@@ -45,6 +45,10 @@ final class SplitDecider {
   /** A border of the first table in the range that is large, unless it is alone there. */
   private @Nullable Key tableBorder(EngineReader snapshot, KeySpan range)
       throws InterruptedException {
+    Key first = StatisticsScan.firstRow(snapshot, range.start(), range.end());
+    if (first == null || borderOf(snapshot, range, KeySpan.prefix(tablePrefix(first))) == null) {
+      return null;
+    }
     ScanPacer pacer = new ScanPacer(clock);
     try (StatisticsScan scan = new StatisticsScan(snapshot, range)) {
       KeySpan table = null;

@@ -116,6 +116,17 @@ final class SplitQueue {
     }
   }
 
+  /** A quarter stays free for updates, so that the first one does not split the range again. */
+  boolean isNearlyFull(Replica replica) {
+    return replica.size().statistics().totalBytes() > splitBytes - splitBytes / 4
+        && replica.isLeaseholder()
+        && replica.descriptor().filter(SplitQueue::isOfTables).isPresent();
+  }
+
+  private static boolean isOfTables(RangeDescriptor range) {
+    return range.span().start().compareTo(Keys.TABLES_START) >= 0;
+  }
+
   /** Whether a range of tables is far above its limit, and a split can help. */
   boolean isOverdue(Replica replica) {
     if (replica.size().statistics().totalBytes() / BACKPRESSURE_FACTOR <= splitBytes) {
@@ -123,7 +134,7 @@ final class SplitQueue {
     }
     RangeDescriptor range = replica.descriptor().orElse(null);
     return range != null
-        && range.span().start().compareTo(Keys.TABLES_START) >= 0
+        && isOfTables(range)
         && replica.isLeaseholder()
         && !(lastCheck(range) instanceof Check.Passed passed && passed.bytes > splitBytes);
   }

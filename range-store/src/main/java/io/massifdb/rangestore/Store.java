@@ -377,6 +377,11 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     }
 
     @Override
+    public boolean isNearlyFull(Replica replica) {
+      return splits.isNearlyFull(replica);
+    }
+
+    @Override
     public boolean isOverdueForSplit(Replica replica) {
       return splits.isOverdue(replica);
     }

@@ -1,5 +1,8 @@
 package io.massifdb.rangestore;
 
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.SortedEntries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -64,6 +67,36 @@ class StoreTest extends StoreWorld {
     assertThat(read("a")).isEqualTo("1");
     assertThat(write("a", "2")).isInstanceOf(Answer.Committed.class);
     assertThat(read("a")).isEqualTo("2");
+  }
+
+  @Test
+  void aLoadSplitsAheadOfItselfAndKeepsTheStatisticsExact() {
+    cluster(1);
+    ingest(0);
+    ingest(1);
+    ingest(2);
+    timeline.runFor(Duration.ofSeconds(5)); // the table gets a range of its own
+    for (int batch = 3; batch < 24; batch++) {
+      ingest(batch);
+      for (ReplicaStatus status : nodes.getFirst().store.replicas()) {
+        KeySpan span = status.descriptor().span();
+        assertThat(status.bytes())
+            .isEqualTo(StatisticsScan.count(nodes.getFirst().engine, span).totalBytes());
+      }
+    }
+    assertThat(descriptors().stream().map(range -> range.span().start()))
+        .endsWith(key("08.0"), key("16.0"));
+  }
+
+  /** About a tenth of a range. */
+  private void ingest(int batch) {
+    SortedEntries.Builder entries = new SortedEntries.Builder();
+    for (int i = 0; i < 4; i++) {
+      entries.add(key("%02d.%d".formatted(batch, i)), new byte[500]);
+    }
+    Request ingest = new Request.Upkeep.Ingest(entries.take(), new Timestamp(1000), null, true);
+    assertThat(run(() -> send(null, List.of(ingest), Duration.ofSeconds(5))))
+        .containsExactly(new Answer.Pairs(List.of(), null));
   }
 
   @Test

@@ -126,6 +126,16 @@ public final class MvccReader {
     return new IntentCursor(engine, intents, span, reverse);
   }
 
+  /** Whether the span has neither an intent nor a version, dead ones included. */
+  public boolean holdsNothing(KeySpan span) {
+    try (AllVersions versions =
+        AllVersions.open(
+            engine, VersionKey.lowerBound(span.start()), VersionKey.upperBound(span.end()))) {
+      versions.seekToFirst();
+      return !versions.isValid() && !hasIntentIn(span);
+    }
+  }
+
   public boolean hasIntentIn(KeySpan span) {
     try (IntentCursor cursor = intentsIn(span)) {
       return cursor.advance();

@@ -144,8 +144,6 @@ final class Applier implements RangeStateMachine {
       // A restart may ingest the file a second time, which changes nothing.
       engine.ingest(file.content());
       rows.replaced(file.span());
-      // A recount that is running may see the file before it sees this command's statistics.
-      statistics = statistics.isEstimate() ? statistics.plus(RangeStatistics.UNKNOWN) : statistics;
     }
     RangeState next =
         before.after(command.term(), command.sequence(), command.closed(), statistics);
@@ -173,7 +171,8 @@ final class Applier implements RangeStateMachine {
     writeState(effects, next, into);
     RangeDescriptor right = effects.right();
     if (right != null) {
-      RangeStatistics rest = before.statistics().minus(statistics).withEstimates(1);
+      RangeStatistics rest = 
+ before.statistics().minus(statistics).withEstimates(statistics.estimates());
       next.ofRightSide(right, effects.byHand(), rest).writeTo(into);
       history.split(right.id(), into);
       listener.splitting(right, into);
@@ -189,8 +188,11 @@ final class Applier implements RangeStateMachine {
       // The same as in a replica that applied the command with a build that kept no statistics.
       return RangeStatistics.UNKNOWN;
     }
-    // The left side of a split was counted while writes went on.
-    return command.effects().right() != null ? carried.withEstimates(1) : before.plus(carried);
+    if (command.effects().right() == null) {
+      return before.plus(carried);
+    }
+    // A split carries the left side's share, which is a guess unless it is everything.
+    return carried.equals(before) && !before.isEstimate() ? carried : carried.withEstimates(1);
   }
 
   /**

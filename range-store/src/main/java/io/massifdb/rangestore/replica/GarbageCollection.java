@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.replica;
 
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -61,6 +62,10 @@ final class GarbageCollection {
       return 0;
     }
     Timestamp threshold = replica.state().gcThreshold();
+    if (!mayHaveDeadVersions()) {
+      scanned = threshold;
+      return 0;
+    }
     long deleted;
     try (Sweeper.Sweep sweep = sweeper.begin()) {
       deleted = sweep == null ? -1 : deleteBeneath(sweep, tenure, threshold);
@@ -82,6 +87,11 @@ final class GarbageCollection {
   private boolean hasNewVersions() {
     Timestamp before = scanned;
     return before == null || applier.newestApplied().isAfter(before);
+  }
+
+  private boolean mayHaveDeadVersions() {
+    RangeStatistics statistics = replica.state().statistics();
+    return statistics.isEstimate() || statistics.versions() > statistics.liveKeys();
   }
 
   private boolean hasRecords() {

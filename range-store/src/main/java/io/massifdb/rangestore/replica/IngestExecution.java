@@ -35,7 +35,7 @@ final class IngestExecution {
   }
 
   BatchResult run() throws InterruptedException {
-    replica.size().applyBackpressure(batch, deadline);
+    replica.size().makeRoom(batch, deadline);
     Work.giveWay();
     Tenure tenure = replica.tenures().current(deadline.remaining());
     if (tenure == null) {
@@ -44,7 +44,7 @@ final class IngestExecution {
     Guard guard =
         replica
             .concurrency()
-            .acquire(List.of(LatchSpan.write(request.span())), deadline.remaining());
+            .acquire(List.of(LatchSpan.write(request.span()), replica.size().ingestionLatch()), deadline.remaining());
     if (guard == null) {
       return answer(
           new Answer.Refused(Answer.Reason.DEADLINE, "the deadline passed before the latch"));

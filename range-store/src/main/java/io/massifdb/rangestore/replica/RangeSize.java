@@ -1,5 +1,8 @@
 package io.massifdb.rangestore.replica;
 
+import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
+import io.massifdb.rangestore.concurrency.LatchSpan;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.KeySpan;
@@ -14,6 +17,7 @@ import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.ScanPacer;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +34,13 @@ public final class RangeSize {
 
   private final Replica replica;
   private final Applier applier;
+  private final AppendSplit appendSplit;
   private volatile CompletableFuture<?> correction = CompletableFuture.completedFuture(true);
 
   RangeSize(Replica replica, Applier applier) {
     this.replica = replica;
     this.applier = applier;
+    appendSplit = new AppendSplit(replica);
   }
 
   /** How a range's exact statistics differ from a recount; null when they do not. For checkers. */
@@ -56,7 +62,7 @@ public final class RangeSize {
   }
 
   /**
-   * Counts the range in an engine snapshot, without latches, and replicates the difference from the
+   * Counts the range in an engine snapshot, beside writers, and replicates the difference from the
    * statistics stored in that snapshot. The difference stays right whatever is written meanwhile; a
    * split or a merge changes the epoch, and then the command does not apply.
    *
@@ -71,9 +77,9 @@ public final class RangeSize {
     }
     RangeState stored;
     RangeStatistics counted;
-    try (Engine.Snapshot snapshot = replica.services().engine().snapshot()) {
-      stored = RangeState.read(snapshot, replica.range());
-      if (stored == null) {
+    try (Engine.Snapshot snapshot = snapshotBetweenIngestions(patience)) {
+      stored = snapshot == null ? null : RangeState.read(snapshot, replica.range());
+      if (snapshot == null || stored == null) {
         return false;
       }
       counted = count(snapshot, stored.span());
@@ -89,6 +95,25 @@ public final class RangeSize {
     return replica.services().clock().await(proposal, patience)
         && proposal.join() instanceof ProposalOutcome.Applied applied
         && applied.result() == null;
+  }
+
+  /** An ingestion holds it until it is applied: its file reaches the engine before its statistics. */
+  LatchSpan ingestionLatch() {
+    return LatchSpan.read(KeySpan.of(LocalKeys.rangeState(replica.range())));
+  }
+
+  private Engine.@Nullable Snapshot snapshotBetweenIngestions(Duration patience)
+      throws InterruptedException {
+    Guard guard =
+        replica.concurrency().acquire(List.of(LatchSpan.write(ingestionLatch().span())), patience);
+    if (guard == null) {
+      return null;
+    }
+    try {
+      return replica.services().engine().snapshot();
+    } finally {
+      guard.release();
+    }
   }
 
   /** The exact statistics of a part of the range. It is scanned unless it holds all the rows. */
@@ -115,8 +140,14 @@ public final class RangeSize {
     }
   }
 
-  /** Delays a batch that writes rows while the range waits for a split. It holds no latch yet. */
-  void applyBackpressure(BatchRequest batch, Deadline deadline) throws InterruptedException {
+  /** Splits the range ahead of a load, or delays its batch. The batch holds no latch yet. */
+  void makeRoom(BatchRequest batch, Deadline deadline) throws InterruptedException {
+    appendSplit.before(batch, deadline);
+    applyBackpressure(batch, deadline);
+  }
+
+  /** Delays a batch that writes rows while the range waits for a split. */
+  private void applyBackpressure(BatchRequest batch, Deadline deadline) throws InterruptedException {
     if (!replica.host().isOverdueForSplit(replica) || !mayBeDelayed(batch)) {
       return;
     }

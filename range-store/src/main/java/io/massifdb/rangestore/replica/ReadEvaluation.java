@@ -1,5 +1,7 @@
 package io.massifdb.rangestore.replica;
 
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.admission.Priority;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -162,10 +164,16 @@ final class ReadEvaluation {
       note(turn, scan, null);
       turn.longRead().releaseLatches();
       MvccReader versions = turn.reader.over(snapshot, filling);
-      return output instanceof CachedScan.Rows rows && prepared.isPlain() && !cache.isOff()
+      return output instanceof CachedScan.Rows rows && prepared.isPlain() && usesRowCache()
           ? new CachedScan(versions, cache, filling, scan.spans(), turn.readTimestamp()).run(rows)
           : prepared.run(versions, output);
     }
+  }
+
+  /** Background work reads a table once, and would only fill the heap. */
+  private boolean usesRowCache() {
+    Priority priority = Work.priority();
+    return !cache.isOff() && (priority == null || !priority.background());
   }
 
   /** Notes what was read up to where the scan goes on. */

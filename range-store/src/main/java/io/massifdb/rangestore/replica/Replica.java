@@ -219,7 +219,7 @@ public final class Replica {
       }
       settler.observe(first);
       SignsOfLife.note(this, first);
-      size.applyBackpressure(batch, deadline);
+      size.makeRoom(batch, deadline);
       return new BatchExecution(this, batch, deadline).run();
     } catch (TimestampUnavailableException unavailable) {
       return new BatchResult.Unavailable("no timestamp: " + unavailable.getMessage());

@@ -25,6 +25,11 @@ public interface ReplicaHost {
   /** The range's statistics have changed, or the replica has got the lease. */
   default void checkSize(Replica replica) {}
 
+  /** Whether a range of tables that this replica leads will soon have to be split. */
+  default boolean isNearlyFull(Replica replica) {
+    return false;
+  }
+
   /** Whether the range is so far above its limit that writers should wait for its split. */
   default boolean isOverdueForSplit(Replica replica) {
     return false;

@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.replica;
 
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.Key;
@@ -112,8 +113,9 @@ final class SplitExecution {
             range.nextReplicaId(),
             epoch);
     MvccWriter writer = new MvccWriter();
-    // Each side starts from an estimate and recounts, so nothing is scanned under the latch.
-    writer.addStatistics(replica.state().statistics().half());
+    // Unless the left side keeps all, each starts from an estimate: the latch allows no scan.
+    RangeStatistics whole = replica.state().statistics();
+    writer.addStatistics(replica.reader().holdsNothing(right.span()) ? whole : whole.half());
     List<HeldLock> locks = replica.concurrency().heldLocks(right.span());
     if (!locks.isEmpty()) {
       new LeftLocks(RaftLoop.FIRST_TERM, locks).writeTo(writer, id);

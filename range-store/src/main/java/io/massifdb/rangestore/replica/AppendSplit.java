@@ -1,0 +1,56 @@
+package io.massifdb.rangestore.replica;
+
+import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Request;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Splits a nearly full range just before a batch that appends many rows to it. The right side is
+ * empty, so nobody has to search a middle or recount. Safe for all threads.
+ */
+final class AppendSplit {
+  /** Smaller batches do not pay for the look at the range's end. */
+  private static final int WRITES_MIN = 32;
+
+  private final Replica replica;
+
+  /** Batches of one load overtake each other; each late one would cut off another sliver. */
+  private final AtomicBoolean tried = new AtomicBoolean();
+
+  AppendSplit(Replica replica) {
+    this.replica = replica;
+  }
+
+  /** After a split the batch has the wrong epoch, and its sender retries at the new range. */
+  void before(BatchRequest batch, Deadline deadline) throws InterruptedException {
+    if (tried.get() || !replica.host().isNearlyFull(replica)) {
+      return;
+    }
+    Key first = firstKeyOfLoad(batch);
+    KeySpan range = replica.state().span();
+    if (first != null
+        && range.contains(first)
+        && replica.reader().holdsNothing(new KeySpan(first, range.end()))
+        && tried.compareAndSet(false, true)) {
+      var _ = new SplitExecution(replica, new Request.Split(first, false), deadline).run();
+    }
+  }
+
+  private static @Nullable Key firstKeyOfLoad(BatchRequest batch) {
+    if (batch.requests().getFirst() instanceof Request.Upkeep.Ingest ingest) {
+      return ingest.span().start();
+    }
+    Key first = Key.MAX;
+    int writes = 0;
+    for (Request request : batch.requests()) {
+      if (WriteEvaluation.isWrite(request) && request.span().isPoint()) {
+        writes++;
+        first = request.span().start().compareTo(first) < 0 ? request.span().start() : first;
+      }
+    }
+    return writes < WRITES_MIN ? null : first;
+  }
+}
