@@ -207,6 +207,11 @@ public final class BinaryFormat {
 
   /// Text from a client: 22021 when it is not UTF-8 or holds a zero.
   public static String decodeUtf8(byte[] bytes) {
+    // The lenient decoder is several times as fast, and marks what it could not read.
+    String lenient = new String(bytes, StandardCharsets.UTF_8);
+    if (lenient.indexOf('\uFFFD') < 0 && lenient.indexOf(0) < 0) {
+      return lenient;
+    }
     try {
       CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
       for (byte next : bytes) {

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// PostgreSQL's input routines: text to datum, with the modifiers of the type applied as in an
 /// assignment of a literal.
 public final class TextParser {
-  private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]+");
   private static final Pattern DECIMAL =
       Pattern.compile("[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([eE][+-]?[0-9]+)?");
   private static final Pattern UUID_TEXT =
@@ -130,7 +129,7 @@ public final class TextParser {
 
   private static Long parseInteger(String text, SqlType type, long minimum, long maximum) {
     String digits = trim(text);
-    if (!INTEGER.matcher(digits).matches()) {
+    if (!isInteger(digits)) {
       throw invalid(type, text);
     }
     try {
@@ -144,9 +143,18 @@ public final class TextParser {
     throw outOfRange(type, text);
   }
 
+  private static boolean isInteger(String text) {
+    int start = text.startsWith("-") || text.startsWith("+") ? 1 : 0;
+    int end = start;
+    while (end < text.length() && text.charAt(end) >= '0' && text.charAt(end) <= '9') {
+      end++;
+    }
+    return end > start && end == text.length();
+  }
+
   private static Long parseOid(String text, SqlType type) {
     String digits = trim(text);
-    if (!INTEGER.matcher(digits).matches()) {
+    if (!isInteger(digits)) {
       throw invalid(type, text);
     }
     try {

@@ -21,7 +21,7 @@ public record BulkServices(
     EvaluationContext evaluation,
     Runnable cancelled) {
 
-  /// Longer runs sort more slowly than they save in merging.
+  /// Longer runs save little in merging.
   private static final long SORT_BYTES_MAX = 32 << 20;
 
   /// One of `sharers` sorters.

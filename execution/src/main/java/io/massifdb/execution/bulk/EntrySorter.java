@@ -26,14 +26,11 @@ final class EntrySorter implements AutoCloseable {
   private static final int BLOCK_BYTES = 32 << 10;
   private static final int FAN_IN_MAX = 64;
 
-  /// The objects around the bytes of an entry.
-  private static final int ENTRY_BYTES = 72;
-
   private final MemoryBudget memory;
   private final long bytesMax;
   private final SpillSpace spill;
   private final List<SpillFile> runs = new ArrayList<>();
-  private List<Entry> held = new ArrayList<>();
+  private SortBuffer held = new SortBuffer();
   private long heldBytes;
   private int mergedRuns;
 
@@ -46,11 +43,11 @@ final class EntrySorter implements AutoCloseable {
   }
 
   void add(Key key, byte[] value) {
-    long bytes = (long) key.length() + value.length + ENTRY_BYTES;
+    long bytes = SortBuffer.bytesOf(key, value);
     memory.reserve(bytes);
     heldBytes += bytes;
-    held.add(new Entry(key, value));
-    if (heldBytes > bytesMax) {
+    held.add(key, value);
+    if (heldBytes > bytesMax || held.isFull()) {
       writeRun(runs.size(), this::drainHeld);
       if (runs.size() - mergedRuns == FAN_IN_MAX) {
         mergeNewRuns();
@@ -69,14 +66,7 @@ final class EntrySorter implements AutoCloseable {
   }
 
   private void drainHeld(SortedEntries.Visitor visitor) {
-    held.sort((left, right) -> {
-      Work.checkpoint();
-      return left.key().compareTo(right.key());
-    });
-    for (Entry entry : held) {
-      Work.checkpoint();
-      visitor.visit(entry.key(), entry.value());
-    }
+    held.forEach(visitor);
     release();
   }
 
@@ -146,7 +136,7 @@ final class EntrySorter implements AutoCloseable {
   }
 
   private void release() {
-    held = new ArrayList<>();
+    held = new SortBuffer();
     memory.release(heldBytes);
     heldBytes = 0;
   }

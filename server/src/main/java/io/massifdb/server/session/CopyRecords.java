@@ -32,14 +32,17 @@ final class CopyRecords implements CopyReader {
 
   @Override
   public void feed(byte[] bytes) {
-    for (byte each : bytes) {
-      if (each == '\n' && !quoted && !escaped) {
+    int start = 0;
+    for (int i = 0; i < bytes.length; i++) {
+      if (bytes[i] == '\n' && !quoted && !escaped) {
+        record.write(bytes, start, i - start);
+        start = i + 1;
         line();
-        continue;
+      } else {
+        track(bytes[i]);
       }
-      track(each);
-      record.write(each);
     }
+    record.write(bytes, start, bytes.length - start);
   }
 
   /** Whether a line feed would belong to a value. */
@@ -93,17 +96,29 @@ final class CopyRecords implements CopyReader {
 
   private List<@Nullable String> text(String line) {
     List<@Nullable String> values = new ArrayList<>();
-    int start = 0;
-    for (int i = 0; i <= line.length(); i++) {
-      if (i == line.length() || line.charAt(i) == options.delimiter()) {
-        String raw = line.substring(start, i);
-        values.add(raw.equals(options.nullString()) ? null : unescaped(raw));
-        start = i + 1;
-      } else if (line.charAt(i) == '\\') {
-        i++;
-      }
+    int end;
+    for (int start = 0; start <= line.length(); start = end + 1) {
+      end = fieldEnd(line, start);
+      String raw = line.substring(start, end);
+      values.add(raw.equals(options.nullString()) ? null : unescaped(raw));
     }
     return values;
+  }
+
+  /** A delimiter after an odd number of backslashes belongs to the value. */
+  private int fieldEnd(String line, int start) {
+    for (int at = line.indexOf(options.delimiter(), start);
+        at >= 0;
+        at = line.indexOf(options.delimiter(), at + 1)) {
+      int escapes = at;
+      while (escapes > start && line.charAt(escapes - 1) == '\\') {
+        escapes--;
+      }
+      if ((at - escapes) % 2 == 0) {
+        return at;
+      }
+    }
+    return line.length();
   }
 
   private static String unescaped(String raw) {
