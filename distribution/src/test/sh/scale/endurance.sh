@@ -1,20 +1,29 @@
 # shellcheck shell=bash
 # Ten million rows: load, a crash under pgbench, dump and restore. ENDURANCE_SCALE is the smaller scale (10).
 
-timed_init() { # SCALE: sets took, in ms
-  local started i
+# What the JVM and the allocator may take beside heap and cache.
+reserve_mib=512
+
+timed() { # NAME COMMAND...: sets took, in ms, and holds each node to its memory budget
+  local name=$1 started i peak budget peaks=
+  shift
   started=$(millis)
-  bench 1 -i -s "$1"
+  "$@" || fail "$name"
   took=$(($(millis) - started))
-  echo "pgbench -i -s $1: $took ms"
-  for i in "${nodes[@]}"; do echo "  node $i, peak RSS so far:$(sed -n 's/^VmHWM://p' "/proc/${pid[$i]}/status")"; done
+  for i in "${nodes[@]}"; do
+    peak=$(awk '/^VmHWM/ { print int($2 / 1024) }' "/proc/${pid[$i]}/status")
+    budget=$(($(sed -n 's/.*heap \([0-9]*\) MiB.*block cache \([0-9]*\) MiB.*/\1 + \2/p' "$work/node$i.1.log")))
+    [ "$peak" -le $((budget + reserve_mib)) ] || fail "$name: node $i took $peak MiB with $budget MiB of heap and cache"
+    peaks+=" $peak"
+  done
+  echo "$name: $took ms; peak MiB so far:$peaks"
 }
 
 step_endurance() {
   local limit=7200 seconds=${ENDURANCE_SECONDS:-600} scale=${ENDURANCE_SCALE:-10} took small
-  timed_init "$scale"
+  timed "pgbench -i -s $scale" bench 1 -i -s "$scale"
   small=$took
-  timed_init $((scale * 10))
+  timed "pgbench -i -s ${scale}0" bench 1 -i -s "${scale}0"
   [ "$took" -le $((small * 13)) ] || fail "ten times the rows took $took ms against $small ms"
   bench 1 -c 16 -T "$seconds" --max-tries 100 &
   load=$!
@@ -31,9 +40,9 @@ step_endurance() {
     (SELECT sum(bbalance) FROM pgbench_branches), (SELECT sum(delta) FROM pgbench_history)'
   sum=$(run 1 'SELECT sum(delta) FROM pgbench_history')
   expect 3 "$sums" "$sum|$sum|$sum|$sum"
-  pg_dump -p "$(port_of 2)" -Fc -t 'pgbench_*' -f "$work/dump" || fail pg_dump
+  timed pg_dump pg_dump -p "$(port_of 2)" -Fc -t 'pgbench_*' -f "$work/dump"
   expect 1 'CREATE DATABASE restored' ''
-  pg_restore -p "$(port_of 1)" -e -d restored "$work/dump" || fail pg_restore
+  timed pg_restore pg_restore -p "$(port_of 1)" -e -d restored "$work/dump"
   rows+=";$sums"
   sum=$(run 1 "$rows")
   PGDATABASE=restored expect 2 "$rows" "$sum"

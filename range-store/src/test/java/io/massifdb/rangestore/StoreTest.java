@@ -1,16 +1,16 @@
 package io.massifdb.rangestore;
 
-import io.massifdb.kvapi.KeySpan;
-import io.massifdb.kvapi.Timestamp;
-import io.massifdb.kvapi.SortedEntries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.SortedEntries;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
 import java.io.IOException;

@@ -23,7 +23,8 @@ final class SortBuffer {
 
   private byte[] bytes = new byte[256];
 
-  /// Entry `i` has its key from `offsets[2i]`, and its value from `offsets[2i + 1]` to the next key.
+  /// Entry `i` has its key from `offsets[2i]`, and its value from `offsets[2i + 1]` to the next
+  /// key.
   private int[] offsets = new int[33];
 
   private int count;

@@ -171,8 +171,8 @@ final class Applier implements RangeStateMachine {
     writeState(effects, next, into);
     RangeDescriptor right = effects.right();
     if (right != null) {
-      RangeStatistics rest = 
- before.statistics().minus(statistics).withEstimates(statistics.estimates());
+      RangeStatistics rest =
+          before.statistics().minus(statistics).withEstimates(statistics.estimates());
       next.ofRightSide(right, effects.byHand(), rest).writeTo(into);
       history.split(right.id(), into);
       listener.splitting(right, into);

@@ -1,10 +1,10 @@
 package io.massifdb.rangestore.replica;
 
-import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeEpoch;
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Engine;

@@ -44,7 +44,9 @@ final class IngestExecution {
     Guard guard =
         replica
             .concurrency()
-            .acquire(List.of(LatchSpan.write(request.span()), replica.size().ingestionLatch()), deadline.remaining());
+            .acquire(
+                List.of(LatchSpan.write(request.span()), replica.size().ingestionLatch()),
+                deadline.remaining());
     if (guard == null) {
       return answer(
           new Answer.Refused(Answer.Reason.DEADLINE, "the deadline passed before the latch"));

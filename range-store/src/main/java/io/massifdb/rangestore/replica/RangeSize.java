@@ -1,8 +1,5 @@
 package io.massifdb.rangestore.replica;
 
-import io.massifdb.rangestore.mvcc.LocalKeys;
-import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
-import io.massifdb.rangestore.concurrency.LatchSpan;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.KeySpan;
@@ -12,7 +9,10 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineReader;
+import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
+import io.massifdb.rangestore.concurrency.LatchSpan;
 import io.massifdb.rangestore.loop.ProposalOutcome;
+import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.ScanPacer;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
@@ -97,7 +97,9 @@ public final class RangeSize {
         && applied.result() == null;
   }
 
-  /** An ingestion holds it until it is applied: its file reaches the engine before its statistics. */
+  /**
+   * An ingestion holds it until it is applied: its file reaches the engine before its statistics.
+   */
   LatchSpan ingestionLatch() {
     return LatchSpan.read(KeySpan.of(LocalKeys.rangeState(replica.range())));
   }
@@ -147,7 +149,8 @@ public final class RangeSize {
   }
 
   /** Delays a batch that writes rows while the range waits for a split. */
-  private void applyBackpressure(BatchRequest batch, Deadline deadline) throws InterruptedException {
+  private void applyBackpressure(BatchRequest batch, Deadline deadline)
+      throws InterruptedException {
     if (!replica.host().isOverdueForSplit(replica) || !mayBeDelayed(batch)) {
       return;
     }

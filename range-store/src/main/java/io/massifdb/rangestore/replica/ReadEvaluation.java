@@ -1,7 +1,5 @@
 package io.massifdb.rangestore.replica;
 
-import io.massifdb.kvapi.admission.Work;
-import io.massifdb.kvapi.admission.Priority;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -10,6 +8,8 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.kvapi.admission.Priority;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Engine;

@@ -1,6 +1,5 @@
 package io.massifdb.rangestore.replica;
 
-import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.Key;
@@ -8,6 +7,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Request;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.HeldLock;
