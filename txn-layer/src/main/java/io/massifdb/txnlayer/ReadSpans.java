@@ -124,6 +124,12 @@ final class ReadSpans {
     return mismatch < 0 ? end.length : mismatch;
   }
 
+  /** Whether one of the spans holds the key. */
+  boolean cover(Key key) {
+    Map.Entry<Key, ReadSpan> before = byStart.floorEntry(key);
+    return before != null && before.getValue().span().contains(key);
+  }
+
   void clear() {
     unwritten.clear();
     byStart.clear();

@@ -68,6 +68,11 @@ final class WriteThrough {
     return written.all();
   }
 
+  /** False when no flush has written the key. */
+  boolean mayHaveLaid(Key key) {
+    return written.cover(key);
+  }
+
   void failIfDoomed() {
     if (doom != null) {
       throw new TransactionAbortedException("writing ahead of the commit failed before: " + doom);

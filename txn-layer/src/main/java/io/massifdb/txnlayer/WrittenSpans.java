@@ -1,5 +1,6 @@
 package io.massifdb.txnlayer;
 
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.txnlayer.ReadSpans.ReadSpan;
@@ -61,6 +62,10 @@ final class WrittenSpans {
   private void merge(int older) {
     Generation next = generations.remove(older + 1);
     generations.set(older, generations.get(older).mergedWith(next));
+  }
+
+  boolean cover(Key key) {
+    return all.cover(key);
   }
 
   List<KeySpan> all() {

@@ -90,6 +90,17 @@ class WriteThroughTest implements InWorld.Inhabited {
   }
 
   @Test
+  void aForeignKeyToAnOwnFlushedRowHoldsWhenTheCommitMoves() {
+    Transaction transaction = world.begin();
+    fill(transaction, "k", 100);
+    assertThat(transaction.arePresent(List.of(key("k000")))).containsExactly(true);
+    assertThat(world.read("k000")).isNull();
+    assertThat(world.read("z")).isNull();
+    transaction.put(key("z"), bytes("child"), null);
+    assertThat(transaction.commit()).isInstanceOf(CommitResult.Committed.class);
+  }
+
+  @Test
   void theTransactionReadsItsFlushedWritesButNotThoseOfTheRunningStatement() {
     Transaction transaction = world.begin();
     fill(transaction, "a", 60);
