@@ -255,7 +255,9 @@ final class TransactionState {
   /** Notes that a row is there at S and has to be at the commit, whatever becomes of its value. */
   void notePresent(Key key) {
     // The row may be an intent of our own, which the commit would not find beneath our writes.
-    if (readOnly || present.size() >= gateway.limits().readSpansMax() || writeThrough.mayHaveLaid(key)) {
+    if (readOnly
+        || present.size() >= gateway.limits().readSpansMax()
+        || writeThrough.mayHaveLaid(key)) {
       noteRead(KeySpan.of(key), true);
       return;
     }
