@@ -2,15 +2,17 @@
 # Steps that kill nodes.
 
 step_gateway() {
-  local rows client started counted deadline=$((SECONDS + limit))
-  rows=$(sized 100000 1000000) # more than the write buffer holds, so the rows become intents
-  expect 1 'CREATE TABLE orphaned (id int PRIMARY KEY, n int); INSERT INTO orphaned VALUES (0, 0)' ''
+  local rows width client started counted deadline=$((SECONDS + limit))
+  # More than the write buffer holds, so the rows become intents.
+  rows=$(sized 5000 1000000)
+  width=$(sized 2000 10)
+  expect 1 'CREATE TABLE orphaned (id int PRIMARY KEY, n int, t text); INSERT INTO orphaned VALUES (0, 0)' ''
   # The client keeps the transaction open until the pipe is closed.
   mkfifo "$work/orphaned.in"
   psql -XAtq -v ON_ERROR_STOP=1 -p "$(port_of 3)" <"$work/orphaned.in" >"$work/orphaned.out" 2>&1 &
   client=$!
   exec 5>"$work/orphaned.in"
-  echo "BEGIN; INSERT INTO orphaned SELECT g, 1 FROM generate_series(1, $rows) g; SELECT count(*) FROM orphaned;" >&5
+  echo "BEGIN; INSERT INTO orphaned SELECT g, 1, repeat('x', $width) FROM generate_series(1, $rows) g; SELECT count(*) FROM orphaned;" >&5
   until grep -qx $((rows + 1)) "$work/orphaned.out"; do
     [ "$SECONDS" -lt "$deadline" ] && kill -0 "$client" 2>/dev/null || fail "no open transaction: $(cat "$work/orphaned.out")"
     sleep 0.1

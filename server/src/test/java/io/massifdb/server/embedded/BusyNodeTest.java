@@ -89,7 +89,7 @@ class BusyNodeTest {
   @ValueSource(strings = {"simple", "extended"})
   @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void planningEndsWhenItsSocketCloses(String mode) throws Exception {
-    // EXPLAIN executes nothing, and planning this takes minutes.
+    // EXPLAIN executes nothing, and planning this takes very long.
     String keys =
         IntStream.range(0, 30_000).mapToObj(i -> "a + " + i).collect(Collectors.joining(","));
     String sql = "EXPLAIN SELECT " + keys + " FROM generate_series(1, 2) a GROUP BY " + keys;
