@@ -30,6 +30,7 @@ import java.util.Map;
  */
 final class AbandonedTransactions {
   private static final int TRANSACTIONS_MAX = 2_000;
+  private static final int INTENTS_PER_ROUND = 10_000;
   private static final int RECORDS_MAX = 1_000;
   private static final int RESOLVED_AT_ONCE = 100;
   private static final int HOLDERS_MAX = 100;
@@ -37,6 +38,9 @@ final class AbandonedTransactions {
 
   private final Replica replica;
   private final TransactionPusher pusher;
+
+  /** Where the next round looks, so that no round reads all intents of a large transaction. */
+  private Key resume = Key.MIN;
 
   AbandonedTransactions(Replica replica) {
     this.replica = replica;
@@ -73,8 +77,15 @@ final class AbandonedTransactions {
     int many = replica.services().intents().limits().many();
     Map<TransactionId, Key> anchors = new LinkedHashMap<>();
     Map<TransactionId, List<Key>> keys = new LinkedHashMap<>();
-    try (IntentCursor cursor = replica.reader().intentsIn(replica.state().span())) {
-      while (anchors.size() < TRANSACTIONS_MAX && cursor.advance()) {
+    KeySpan range = replica.state().span();
+    KeySpan rest = range.contains(resume) ? new KeySpan(resume, range.end()) : range;
+    resume = Key.MIN;
+    try (IntentCursor cursor = replica.reader().intentsIn(rest)) {
+      for (int seen = 0; anchors.size() < TRANSACTIONS_MAX && cursor.advance(); seen++) {
+        if (seen == INTENTS_PER_ROUND) {
+          resume = cursor.key();
+          break;
+        }
         Work.giveWay();
         Intent intent = cursor.intent();
         if (!intent.transaction().begin().isAfter(begun)) {
