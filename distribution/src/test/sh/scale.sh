@@ -13,7 +13,7 @@ if [ "${1:-}" = --full ]; then
   full=1
   shift
   all+=(endurance)
-  export MASSIF_JAVA_OPTS=${MASSIF_JAVA_OPTS:--Xmx2g}
+  export MASSIF_JAVA_OPTS=${MASSIF_JAVA_OPTS:--Xmx1g}
 fi
 for name in "$@"; do
   [[ " ${all[*]} endurance " == *" $name "* ]] || { sed -n '2,7s/^# \{0,1\}//p' "$0" >&2; exit 2; }

@@ -16,6 +16,15 @@ final class FamilyOptions {
   private static final int SMALL_BLOCK_BYTES = 4 << 10;
   private static final double BLOOM_BITS_PER_KEY = 10;
 
+  /** An ingested file waits in level 0 until the files that it overlaps are rewritten. */
+  private static final int DATA_FILE_BYTES = 8 << 20;
+
+  /** A stall stops all ranges, and each flush adds a file to every family, however small. */
+  private static final int LEVEL0_FILES_MAX = 100;
+
+  /** The files of a load are small and do not overlap each other. */
+  private static final int DATA_LEVEL0_FILES_MAX = 1000;
+
   private FamilyOptions() {}
 
   static ColumnFamilyOptions of(Family family, Cache cache, long writeBufferBytes) {
@@ -23,9 +32,9 @@ final class FamilyOptions {
       case DATA ->
           options(compactingTombstones(), cache, DATA_BLOCK_BYTES)
               .setWriteBufferSize(writeBufferBytes / 2)
-              .setTargetFileSizeBase(8 << 20)
-              .setLevel0SlowdownWritesTrigger(500)
-              .setLevel0StopWritesTrigger(1000)
+              .setTargetFileSizeBase(DATA_FILE_BYTES)
+              .setLevel0SlowdownWritesTrigger(DATA_LEVEL0_FILES_MAX / 2)
+              .setLevel0StopWritesTrigger(DATA_LEVEL0_FILES_MAX)
               .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);
       case HISTORY ->
           options(new ColumnFamilyOptions(), cache, DATA_BLOCK_BYTES)
@@ -65,6 +74,8 @@ final class FamilyOptions {
     return base.setTableFormatConfig(table)
         .setCompressionType(CompressionType.LZ4_COMPRESSION)
         .setLevelCompactionDynamicLevelBytes(true)
+        .setLevel0SlowdownWritesTrigger(LEVEL0_FILES_MAX / 2)
+        .setLevel0StopWritesTrigger(LEVEL0_FILES_MAX)
         .setMaxWriteBufferNumber(4);
   }
 }
