@@ -7,8 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table that is truncated and loaded again in one transaction, which ingests its rows. Every read
- * must find the whole of one load, by either index, and none of a load that was rolled back.
+ * A table that is truncated and loaded again, or rewritten, in one transaction, which ingests its
+ * rows. Every read must find the whole of one load, by either index, and none of a load that was
+ * rolled back.
  */
 final class IngestionWorkload implements Workload {
   private static final int ROWS = 22;
@@ -34,26 +35,36 @@ final class IngestionWorkload implements Workload {
         actor,
         "BEGIN",
         attempt -> {
-          attempt.readRegister(0, generation(actor));
-          return !loads || load(actor, attempt);
+          Long old = generation(actor);
+          attempt.readRegister(0, old);
+          return !loads || load(actor, attempt, old);
         });
   }
 
   /** False to roll back. */
-  private boolean load(Actor actor, Attempt attempt) {
+  private boolean load(Actor actor, Attempt attempt, @Nullable Long old) {
     long generation = ++lastGeneration;
     attempt.write(0, generation);
+    if (old != null && actor.random().chance(0.4)) {
+      var _ =
+          actor.query("ALTER TABLE loaded ALTER gen TYPE BIGINT USING gen + " + (generation - old));
+    } else {
+      reload(actor, generation);
+    }
+    Long found = generation(actor);
+    if (found == null || found != generation) {
+      throw new InvariantViolation("load %d reads generation %s".formatted(generation, found));
+    }
+    return actor.random().chance(0.7);
+  }
+
+  private static void reload(Actor actor, long generation) {
     var _ = actor.query("TRUNCATE loaded");
     // Multiples modulo the prime ROWS + 1 put the keys in no order.
     actor.expectTag(
         "INSERT 0 " + ROWS,
         "INSERT INTO loaded SELECT g * %d %% %d, g, %d FROM generate_series(1, %d) g"
             .formatted(1 + actor.random().nextInt(ROWS), ROWS + 1, generation, ROWS));
-    Long found = generation(actor);
-    if (found == null || found != generation) {
-      throw new InvariantViolation("load %d reads generation %s".formatted(generation, found));
-    }
-    return actor.random().chance(0.7);
   }
 
   /** Null for an empty table. */
