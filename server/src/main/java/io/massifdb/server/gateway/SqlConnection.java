@@ -17,11 +17,12 @@ import io.massifdb.sqlfrontend.protocol.PgConnection;
 import io.massifdb.sqlfrontend.protocol.SessionPort;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.ReferenceCountUtil;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -45,7 +46,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   private static final int INBOX_BYTES_MAX = 1 << 20;
 
   private final SqlServer server;
-  private final SocketChannel channel;
+  private final Channel channel;
   private final SocketOutput output;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
@@ -63,7 +64,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   private int waits;
   private volatile @Nullable Session session;
 
-  SqlConnection(SqlServer server, SocketChannel channel) {
+  SqlConnection(SqlServer server, Channel channel) {
     this.server = server;
     this.channel = channel;
     this.lingering = server.lingering();
@@ -360,7 +361,8 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
             services(), writer, backends.newProcessId(), secretKey, parameters, authentication);
     session = opened;
     opened.onNotifications(this::notificationsCame);
-    backends.add(new ConnectedBackend(opened, channel.remoteAddress(), this::shutDown));
+    backends.add(
+        new ConnectedBackend(opened, (InetSocketAddress) channel.remoteAddress(), this::shutDown));
     return opened;
   }
 

@@ -5,10 +5,10 @@ import io.massifdb.server.rpc.HostAndPort;
 import io.massifdb.server.rpc.NetworkThreads;
 import io.massifdb.server.session.SqlServices;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import java.net.InetSocketAddress;
@@ -33,14 +33,14 @@ public final class SqlServer implements AutoCloseable {
   private final @Nullable SslContext tls;
   private final RandomSource random;
   private final EventLoopGroup group;
-  private final io.netty.channel.Channel listener;
+  private final @Nullable Channel listener;
   private final Set<SqlConnection> connections = ConcurrentHashMap.newKeySet();
   private volatile @Nullable SqlServices services;
 
   /**
    * Binds the port.
    *
-   * @param listen {@code host:port}; port 0 takes a free one
+   * @param listen {@code host:port}; port 0 takes a free one; empty for no listener
    * @param trust any user without password
    * @param tls null: no TLS
    */
@@ -50,14 +50,14 @@ public final class SqlServer implements AutoCloseable {
     this.random = random;
     this.group = NetworkThreads.start("sql");
     try {
-      this.listener = bind(listen);
+      this.listener = listen.isEmpty() ? null : bind(listen);
     } catch (RuntimeException e) {
       group.shutdownGracefully();
       throw e;
     }
   }
 
-  private io.netty.channel.Channel bind(String listen) {
+  private Channel bind(String listen) {
     return new ServerBootstrap()
         .group(group)
         .channel(NioServerSocketChannel.class)
@@ -65,23 +65,35 @@ public final class SqlServer implements AutoCloseable {
         .option(ChannelOption.SO_BACKLOG, 512)
         .childOption(ChannelOption.TCP_NODELAY, true)
         .childOption(ChannelOption.SO_KEEPALIVE, true)
-        .childHandler(
-            new ChannelInitializer<SocketChannel>() {
-              @Override
-              protected void initChannel(SocketChannel channel) {
-                SqlConnection connection = new SqlConnection(SqlServer.this, channel);
-                connections.add(connection);
-                channel.pipeline().addLast(connection);
-                // It writes to the channel as long as it runs, whoever has closed that.
-                connection.start(() -> connections.remove(connection));
-              }
-            })
+        .childHandler(initializer())
         .bind(HostAndPort.parse(listen).resolve())
         .syncUninterruptibly()
         .channel();
   }
 
+  private ChannelInitializer<Channel> initializer() {
+    return new ChannelInitializer<>() {
+      @Override
+      protected void initChannel(Channel channel) {
+        SqlConnection connection = new SqlConnection(SqlServer.this, channel);
+        connections.add(connection);
+        channel.pipeline().addLast(connection);
+        // It writes to the channel as long as it runs, whoever has closed that.
+        connection.start(() -> connections.remove(connection));
+      }
+    };
+  }
+
+  /** Serves a client of this process, whose channel came through no listener. */
+  public void accept(Channel channel) {
+    channel.pipeline().addLast(initializer());
+    group.register(channel).syncUninterruptibly();
+  }
+
   public int port() {
+    if (listener == null) {
+      throw new IllegalStateException("does not listen");
+    }
     return ((InetSocketAddress) listener.localAddress()).getPort();
   }
 
@@ -113,7 +125,9 @@ public final class SqlServer implements AutoCloseable {
   /** Ends idle connections at once, busy ones after a short grace. */
   @Override
   public void close() {
-    listener.close().awaitUninterruptibly();
+    if (listener != null) {
+      listener.close().awaitUninterruptibly();
+    }
     connections.forEach(SqlConnection::shutDown);
     long deadline = System.nanoTime() + GRACE.toNanos();
     while (!connections.isEmpty() && System.nanoTime() < deadline) {
