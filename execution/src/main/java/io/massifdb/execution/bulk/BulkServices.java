@@ -25,7 +25,7 @@ public record BulkServices(
   private static final long SORT_BYTES_MAX = 32 << 20;
 
   /// One of `sharers` sorters.
-  EntrySorter sorter(int sharers) {
+  public EntrySorter sorter(int sharers) {
     long bytes = Math.min(SORT_BYTES_MAX, memory.operatorBytes() / 2) / sharers;
     return new EntrySorter(memory, bytes, spill);
   }

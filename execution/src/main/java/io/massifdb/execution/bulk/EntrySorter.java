@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 
 /// Sorts any number of entries by key in bounded memory: full buffers become runs on disk, which
 /// are merged. Confined to one thread.
-final class EntrySorter implements AutoCloseable {
+public final class EntrySorter implements AutoCloseable {
   private static final List<SqlType> BLOCKS = List.of(SqlType.BYTEA);
   private static final int BLOCK_BYTES = 32 << 10;
   private static final int FAN_IN_MAX = 64;
@@ -42,7 +42,7 @@ final class EntrySorter implements AutoCloseable {
     this.spill = spill;
   }
 
-  void add(Key key, byte[] value) {
+  public void add(Key key, byte[] value) {
     long bytes = SortBuffer.bytesOf(key, value);
     memory.reserve(bytes);
     heldBytes += bytes;
@@ -56,7 +56,7 @@ final class EntrySorter implements AutoCloseable {
   }
 
   /// Visits all entries in key order; equal keys follow each other.
-  void drain(SortedEntries.Visitor visitor) {
+  public void drain(SortedEntries.Visitor visitor) {
     if (runs.isEmpty()) {
       drainHeld(visitor);
       return;

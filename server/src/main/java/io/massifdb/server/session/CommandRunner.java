@@ -134,6 +134,7 @@ final class CommandRunner {
         new AnalyzeCommand(session, services, transaction).run(analyze);
         writer.commandComplete("ANALYZE");
       }
+      case Statement.CheckTable check -> checkTable(check);
       case Statement.Upkeep(String command) -> writer.commandComplete(command);
       case Statement.AlterLargeObject(long oid, SqlIdentifier owner) -> {
         transaction.ensure();
@@ -167,6 +168,16 @@ final class CommandRunner {
 
   private static SqlException unsupported(String what) {
     return new SqlException(SqlState.FEATURE_NOT_SUPPORTED, what + " is not supported yet");
+  }
+
+  private void checkTable(Statement.CheckTable statement) {
+    transaction.ensure();
+    CheckTableCommand command =
+        new CheckTableCommand(session, services, transaction, statements, statement);
+    describe(columns(statement));
+    writer.release(); // there may be more problems than fit in memory
+    command.run(this::row);
+    writer.commandComplete("CHECK TABLE");
   }
 
   // ---- transactions
@@ -509,6 +520,8 @@ final class CommandRunner {
           List.of(text("name"), text("setting"), text("description"));
       case Statement.Show(String name) when name.equals("jobs") -> jobColumns();
       case Statement.Show(String name) -> List.of(text(shownName(name)));
+      case Statement.CheckTable _ ->
+          CheckTableCommand.COLUMNS.stream().map(CommandRunner::text).toList();
       case Statement.Explain explain -> List.of(Explainer.column(explain));
       case Statement.Execute execute -> {
         PreparedStatement prepared = session.statements().get(execute.name());

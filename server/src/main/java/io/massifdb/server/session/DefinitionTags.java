@@ -29,6 +29,7 @@ final class DefinitionTags {
       case Statement.Drop drop -> "DROP " + drop.kind().name().replace('_', ' ');
       case Statement.Alter alter -> "ALTER " + alter.kind().name().replace('_', ' ');
       case Statement.Truncate _ -> "TRUNCATE TABLE";
+      case Statement.Reindex _ -> "REINDEX";
       case Statement.Comment _ -> "COMMENT";
       case Statement.Grant grant -> grant.revoke() ? "REVOKE" : "GRANT";
       case Statement.GrantRole grant -> grant.revoke() ? "REVOKE ROLE" : "GRANT ROLE";

@@ -11,6 +11,7 @@ import io.massifdb.server.catalog.SchemaJob;
 import io.massifdb.server.schema.ChangedTables;
 import io.massifdb.server.schema.IndexIds;
 import io.massifdb.server.schema.Names;
+import io.massifdb.server.schema.Reindexing;
 import io.massifdb.server.schema.SchemaChange;
 import io.massifdb.server.schema.SchemaContext;
 import io.massifdb.server.schema.SchemaStatements;
@@ -102,6 +103,7 @@ final class SchemaRunner {
           Statement.Drop _,
           Statement.Alter _,
           Statement.Truncate _,
+          Statement.Reindex _,
           Statement.Comment _,
           Statement.Grant _,
           Statement.GrantRole _,
@@ -193,6 +195,8 @@ final class SchemaRunner {
    */
   private boolean isAlone(Statement statement) {
     return session.isAloneInTransaction()
+        && !(statement
+            instanceof Statement.Reindex) // the old index goes only if the new one is built
         && !(statement instanceof Statement.Alter alter
             && (alter.actions().size() > 1
                 || alter.actions().getFirst() instanceof Statement.AlterAction.AddColumn));
@@ -233,6 +237,7 @@ final class SchemaRunner {
       case Statement.RefreshMaterializedView refresh -> SchemaStatements.refresh(refresh, context);
       case Statement.DefineType define -> SchemaStatements.defineType(define, context);
       case Statement.CreateIndex create -> SchemaStatements.createIndex(create, context);
+      case Statement.Reindex reindex -> Reindexing.reindex(reindex, context);
       case Statement.CreateView create -> {
         PlannedStatement query = planned(create.query(), create.querySql());
         yield SchemaStatements.createView(create, names(query), storable(query.types()), context);

@@ -622,7 +622,22 @@ public sealed interface Statement {
   /// ANALYZE; no table means all.
   record Analyze(List<SqlIdentifier> tables) implements Statement {}
 
-  /// VACUUM, REINDEX, CLUSTER, CHECKPOINT: nothing to do here, but clients send them.
+  record CheckTable(List<SqlIdentifier> tables) implements Statement {}
+
+  /// @param name null for the session's database
+  record Reindex(Scope scope, @Nullable SqlIdentifier name, boolean concurrently, boolean verbose)
+      implements Statement {
+    /// What the name stands for.
+    public enum Scope {
+      INDEX,
+      TABLE,
+      SCHEMA,
+      DATABASE,
+      SYSTEM
+    }
+  }
+
+  /// VACUUM, CLUSTER, CHECKPOINT: nothing to do here, but clients send them.
   ///
   /// @param command upper case, as in the command tag
   record Upkeep(String command) implements Statement {}

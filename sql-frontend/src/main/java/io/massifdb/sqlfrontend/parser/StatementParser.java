@@ -87,7 +87,7 @@ final class StatementParser {
       case "alter" -> new AlterParser(this).alter();
       case "truncate", "copy", "lock", "comment", "grant", "revoke", "analyze", "analyse" ->
           new UtilityParser(this).statement(first.value);
-      case "vacuum", "reindex", "cluster", "checkpoint", "listen", "notify", "unlisten" ->
+      case "vacuum", "cluster", "checkpoint", "listen", "notify", "unlisten" ->
           new UtilityParser(this).statement(first.value);
       case "explain", "prepare", "execute", "deallocate" ->
           new CursorParser(this).statement(first.value);
@@ -95,6 +95,8 @@ final class StatementParser {
       case "begin", "start", "commit", "end", "rollback", "abort", "savepoint", "release" ->
           new SessionParser(this).transaction(first.value);
       case "set", "reset", "show", "discard" -> new SessionParser(this).session(first.value);
+      case "check" -> new RepairParser(this).checkTable();
+      case "reindex" -> new RepairParser(this).reindex();
       case "refresh" -> refresh();
       case "merge" -> new MergeParser(this).merge(null);
       case "reassign" -> {

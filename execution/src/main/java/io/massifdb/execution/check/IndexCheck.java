@@ -1,0 +1,198 @@
+package io.massifdb.execution.check;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.bulk.BulkServices;
+import io.massifdb.execution.bulk.EntrySorter;
+import io.massifdb.execution.check.Problem.Kind;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.planner.layout.IndexLayout;
+import io.massifdb.planner.layout.TableLayout;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Checks the indexes of a table. One scan of the rows computes the entries that the indexes should
+/// have. They are sorted, on disk if need be, and merged with a scan of each index.
+public final class IndexCheck {
+  private final TableLayout table;
+  private final List<IndexLayout> indexes;
+  private final DataAccess data;
+  private final BulkServices services;
+  private final RowText text;
+  private final Consumer<Problem> report;
+
+  public IndexCheck(
+      TableLayout table, DataAccess data, BulkServices services, Consumer<Problem> report) {
+    this.table = table;
+    // An index that a job is building or dropping is incomplete by design.
+    this.indexes = table.secondaries().stream().filter(it -> it.state().isPublic()).toList();
+    this.data = data;
+    this.services = services;
+    this.text = new RowText(table, services.evaluation());
+    this.report = report;
+  }
+
+  /// Returns whether all rows could be decoded.
+  public boolean run() {
+    List<EntrySorter> expected =
+        indexes.stream().map(_ -> services.sorter(indexes.size())).toList();
+    try {
+      boolean readable = scanRows(expected);
+      for (int i = 0; i < indexes.size(); i++) {
+        try (Entries stored = new Entries(data, indexes.get(i), services.cancelled())) {
+          Merge merge = new Merge(indexes.get(i), stored);
+          expected.get(i).drain(merge::expect);
+          merge.finish();
+        }
+      }
+      return readable;
+    } finally {
+      expected.forEach(EntrySorter::close);
+    }
+  }
+
+  private boolean scanRows(List<EntrySorter> expected) {
+    boolean readable = true;
+    try (Entries rows = new Entries(data, table.primary(), services.cancelled())) {
+      for (KeyValue stored = rows.next(); stored != null; stored = rows.next()) {
+        @Nullable Object[] row = decode(table.primary(), stored);
+        if (row == null) {
+          readable = false;
+          reportUnreadable(Kind.UNREADABLE_ROW, table.primary(), stored);
+          continue;
+        }
+        for (int i = 0; i < indexes.size(); i++) {
+          IndexLayout index = indexes.get(i);
+          if (index.includes(row)) {
+            expected.get(i).add(index.key(row), index.value(row));
+          }
+        }
+      }
+    }
+    return readable;
+  }
+
+  /// Null if the bytes are no entry of the index.
+  private @Nullable Object @Nullable [] decode(IndexLayout index, KeyValue entry) {
+    @Nullable Object[] row = new @Nullable Object[table.columns().size()];
+    try {
+      index.decode(entry.key().bytes(), requireNonNull(entry.value()), row);
+      return row;
+    } catch (RuntimeException | AssertionError _) {
+      // The codecs trust their input, so damaged bytes can fail in any way.
+      services.cancelled().run();
+      return null;
+    }
+  }
+
+  private void reportUnreadable(Kind kind, IndexLayout index, KeyValue entry) {
+    String key = "\\x" + HexFormat.of().formatHex(entry.key().bytes());
+    report.accept(new Problem(kind, index.name(), key, "The stored bytes cannot be decoded."));
+  }
+
+  /// Walks the expected and the stored entries of one index side by side.
+  private final class Merge {
+    private final IndexLayout index;
+    private final Entries entries;
+    private @Nullable KeyValue stored;
+
+    /// The first expected entry with the current key. Only duplicates have the same key.
+    private @Nullable KeyValue first;
+
+    private boolean matched;
+
+    Merge(IndexLayout index, Entries entries) {
+      this.index = index;
+      this.entries = entries;
+      this.stored = entries.next();
+    }
+
+    void expect(Key key, byte[] value) {
+      KeyValue expected = new KeyValue(key, value);
+      if (first != null && first.key().equals(key)) {
+        reportDuplicate(first, expected);
+      } else {
+        endKey();
+        reportGhostsBefore(key);
+        first = expected;
+        matched = false;
+      }
+      matched |= stored != null && stored.key().equals(key) && hasValue(stored, value);
+    }
+
+    void finish() {
+      endKey();
+      reportGhostsBefore(index.span().end());
+    }
+
+    /// The same values have other bytes once their composite type has got another attribute.
+    private boolean hasValue(KeyValue entry, byte[] value) {
+      if (Arrays.equals(entry.value(), value)) {
+        return true;
+      }
+      @Nullable Object[] row = decode(index, entry);
+      return row != null && Arrays.equals(index.value(row), value);
+    }
+
+    private void endKey() {
+      if (first == null) {
+        return;
+      }
+      if (stored == null || !stored.key().equals(first.key())) {
+        @Nullable Object[] row = row(first);
+        report(Kind.MISSING_ENTRY, row, "The index lacks the entry " + contents(row) + ".");
+        return;
+      }
+      if (!matched) {
+        @Nullable Object[] row = row(first);
+        @Nullable Object[] found = decode(index, stored);
+        String has = found == null ? "undecodable bytes" : contents(found);
+        report(Kind.WRONG_ENTRY, row, "The index has %s for %s.".formatted(has, contents(row)));
+      }
+      stored = entries.next();
+    }
+
+    private void reportGhostsBefore(Key key) {
+      while (stored != null && stored.key().compareTo(key) < 0) {
+        @Nullable Object[] row = decode(index, stored);
+        if (row == null) {
+          reportUnreadable(Kind.GHOST_ENTRY, index, stored);
+        } else {
+          report(Kind.GHOST_ENTRY, row, "No row matches the entry " + contents(row) + ".");
+        }
+        stored = entries.next();
+      }
+    }
+
+    private void reportDuplicate(KeyValue one, KeyValue other) {
+      @Nullable Object[] row = row(other);
+      report(
+          Kind.DUPLICATE_KEY,
+          row,
+          "Row %s has the key %s too."
+              .formatted(text.key(row(one)), text.columns(index.keyOrdinals(), row)));
+    }
+
+    private @Nullable Object[] row(KeyValue expected) {
+      return requireNonNull(decode(index, expected));
+    }
+
+    private String contents(@Nullable Object[] row) {
+      return text.columns(
+          Stream.concat(index.keyOrdinals().stream(), index.valueOrdinals().stream())
+              .distinct()
+              .toList(),
+          row);
+    }
+
+    private void report(Kind kind, @Nullable Object[] row, String detail) {
+      report.accept(new Problem(kind, index.name(), text.key(row), detail));
+    }
+  }
+}

@@ -1,0 +1,151 @@
+package io.massifdb.server.session;
+
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.Executor;
+import io.massifdb.execution.ReferenceEvents;
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.TransactionAccess;
+import io.massifdb.execution.bulk.BulkServices;
+import io.massifdb.execution.check.IndexCheck;
+import io.massifdb.execution.check.Problem;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.Technique;
+import io.massifdb.planner.layout.TableLayout;
+import io.massifdb.server.check.ConstraintCheck;
+import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
+import io.massifdb.sqlfrontend.catalog.Rights;
+import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
+import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.parser.Statement;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/**
+ * Runs CHECK TABLE. All its reads belong to one statement of the session's transaction, so they
+ * share a snapshot at every isolation level.
+ */
+final class CheckTableCommand {
+  static final List<String> COLUMNS =
+      List.of("table_name", "problem", "object_name", "row_key", "detail");
+
+  private final Session session;
+  private final SqlServices services;
+  private final SessionTransaction transaction;
+  private final StatementRunner statements;
+  private final List<TableDescriptor> tables;
+
+  /** Resolves the names; the user must own all the tables. */
+  CheckTableCommand(
+      Session session,
+      SqlServices services,
+      SessionTransaction transaction,
+      StatementRunner statements,
+      Statement.CheckTable statement) {
+    this.session = session;
+    this.services = services;
+    this.transaction = transaction;
+    this.statements = statements;
+    this.tables = statement.tables().stream().map(this::ownedTable).distinct().toList();
+  }
+
+  private TableDescriptor ownedTable(SqlIdentifier name) {
+    TableDescriptor table = session.searchPath().table(name);
+    SchemaDescriptor schema = transaction.catalog().schema(table.schemaId()).orElseThrow();
+    if (!session.rights().mayUse(schema)) {
+      throw Rights.denied("schema", schema.name());
+    }
+    if (table.isView()) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          "\"" + table.name() + "\" is not a table or materialized view");
+    }
+    // In a read of the past, today's owner decides.
+    CatalogSnapshot now =
+        transaction.readsPast() ? services.catalog().latest() : transaction.catalog();
+    if (!session.rights().owns(now.table(table.id()).orElse(table).owner())) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "must be owner of " + table.kindName() + " " + table.name());
+    }
+    return table;
+  }
+
+  /** Passes on the values of {@link #COLUMNS} for each problem. */
+  void run(Consumer<String[]> rows) {
+    if (session.isAloneInTransaction()) {
+      transaction.readOnlyHint();
+    }
+    Set<Long> read = new TreeSet<>();
+    for (TableDescriptor table : tables) {
+      read.add(table.id());
+      table.foreignKeys().forEach(key -> read.add(key.referencedTableId()));
+    }
+    transaction.noteUse(read);
+    transaction.touch(read, session::checkCancelled);
+    transaction.open().beginStatement();
+    transaction.applyLockTimeout();
+    for (TableDescriptor table : tables) {
+      check(
+          table,
+          it ->
+              rows.accept(
+                  new String[] {
+                    table.name(), it.kind().label(), it.object(), it.row(), it.detail()
+                  }));
+    }
+    if (transaction.inBlock()) {
+      transaction.seen();
+    }
+  }
+
+  private void check(TableDescriptor table, Consumer<Problem> report) {
+    ExecutionContext context = context();
+    BulkServices bulk =
+        new BulkServices(
+            services.transactions(),
+            context.memory(),
+            services.spill(),
+            context.evaluation(),
+            session::checkCancelled);
+    // A query would fail on a row that cannot be decoded.
+    if (new IndexCheck(TableLayout.of(table, ""), context.data(), bulk, report).run()) {
+      new ConstraintCheck(table, transaction.catalog(), this::open, context.evaluation(), report)
+          .run();
+    }
+  }
+
+  private ExecutionContext context() {
+    return new ExecutionContext(
+        new TransactionAccess(transaction.open(), false),
+        statements.evaluation(List.of()),
+        statements.memoryBudget(),
+        services.spill(),
+        services.rowIds(),
+        services.planner().systemTables(),
+        session::systemContext,
+        null,
+        new ReferenceEvents());
+  }
+
+  /** Ignores the session's planner settings, which could make a join quadratic. */
+  private ResultCursor open(String sql, CatalogSnapshot catalog) {
+    PlannedStatement planned =
+        services
+            .planner()
+            .plan(
+                SqlParser.parseOne(sql),
+                catalog,
+                session.databaseId(),
+                session.searchPath().all(),
+                List.of(),
+                PlannerSettings.without(Technique.FLOWS),
+                null);
+    return Executor.execute(planned.plan(), context());
+  }
+}
