@@ -2,6 +2,7 @@ package io.massifdb.execution;
 
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.SqlException;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.List;
@@ -10,12 +11,13 @@ import org.jspecify.annotations.Nullable;
 /// Runs `INSERT INTO table (columns) VALUES ($1, $2 ...)` for whole batches of parameter values.
 public final class BatchInserter {
   private final PhysicalPlan.Insert plan;
+  private final List<Expression> row;
   private final Expressions values;
 
   public BatchInserter(PhysicalPlan.Insert plan) {
     this.plan = plan;
-    this.values =
-        new Expressions(row(plan.input()).stream().map(BatchInserter::overColumns).toList());
+    this.row = row(plan.input()).stream().map(BatchInserter::overColumns).toList();
+    this.values = new Expressions(row);
   }
 
   private static List<Expression> row(PhysicalPlan input) {
@@ -58,6 +60,12 @@ public final class BatchInserter {
       insert.open();
       var _ = insert.next();
     }
+  }
+
+  /// The row for which [#insert] has failed; null when the failure is not that of one row.
+  public RejectedRows.@Nullable Place rejected(
+      Batch parameters, SqlException failure, ExecutionContext context) {
+    return new RejectedRows(plan, row, context).find(parameters, failure);
   }
 
   private static final class OneBatch implements Operator {

@@ -3,10 +3,6 @@ package io.massifdb.expression;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -27,12 +23,17 @@ public final class BinaryFormat {
   private BinaryFormat() {}
 
   public static byte[] encode(Object value, SqlType type) {
+    return encode(value, type, TextEncoding.UTF8);
+  }
+
+  /// @param encoding of the texts within the value
+  public static byte[] encode(Object value, SqlType type, TextEncoding encoding) {
     ByteWriter out = new ByteWriter(16);
-    write(out, value, type);
+    write(out, value, type, encoding);
     return out.toBytes();
   }
 
-  private static void write(ByteWriter out, Object value, SqlType type) {
+  private static void write(ByteWriter out, Object value, SqlType type, TextEncoding encoding) {
     switch (type.kind()) {
       case BOOLEAN -> out.writeByte((Boolean) value ? 1 : 0);
       case INT2 -> out.writeShort(((Long) value).intValue());
@@ -82,21 +83,25 @@ public final class BinaryFormat {
       }
       case JSONB -> {
         out.writeByte(1);
-        out.writeBytes(value.toString().getBytes(StandardCharsets.UTF_8));
+        out.writeBytes(encoding.encode(value.toString()));
       }
-      case ARRAY, INT2VECTOR, OIDVECTOR -> writeArray(out, (ArrayValue) value);
-      case RECORD -> writeRecord(out, (RecordValue) value);
-      case ENUM -> out.writeBytes(type.label((Long) value).getBytes(StandardCharsets.UTF_8));
-      default -> out.writeBytes(value.toString().getBytes(StandardCharsets.UTF_8));
+      case ARRAY, INT2VECTOR, OIDVECTOR -> writeArray(out, (ArrayValue) value, encoding);
+      case RECORD -> writeRecord(out, (RecordValue) value, encoding);
+      case ENUM -> out.writeBytes(encoding.encode(type.label((Long) value)));
+      default -> out.writeBytes(encoding.encode(value.toString()));
     }
   }
 
-  /// Reads a value; 22P03 when the bytes are none of the type.
   public static Object decode(byte[] bytes, SqlType type) {
+    return decode(bytes, type, TextEncoding.UTF8);
+  }
+
+  /// Reads a value; 22P03 when the bytes are none of the type.
+  public static Object decode(byte[] bytes, SqlType type, TextEncoding encoding) {
     ByteReader in = new ByteReader(bytes);
     Object value;
     try {
-      value = read(in, type);
+      value = read(in, type, encoding);
     } catch (SqlException exception) {
       if (exception.state().equals(SqlState.DATA_CORRUPTED)) {
         throw new SqlException(SqlState.PROTOCOL_VIOLATION, "insufficient data left in message");
@@ -113,7 +118,7 @@ public final class BinaryFormat {
     return new SqlException(SqlState.INVALID_BINARY_REPRESENTATION, message);
   }
 
-  private static Object read(ByteReader in, SqlType type) {
+  private static Object read(ByteReader in, SqlType type, TextEncoding encoding) {
     return switch (type.kind()) {
       case BOOLEAN -> in.readByte() != 0;
       case INT2 -> (long) in.readShort();
@@ -151,23 +156,23 @@ public final class BinaryFormat {
         if (in.readByte() != 1) {
           throw malformed("unsupported jsonb version number");
         }
-        yield JsonText.canonical(readText(in));
+        yield JsonText.canonical(readText(in, encoding));
       }
       case JSON -> {
-        String text = readText(in);
+        String text = readText(in, encoding);
         JsonText.check(text);
         yield text;
       }
-      case ARRAY, INT2VECTOR, OIDVECTOR -> readArray(in, type);
+      case ARRAY, INT2VECTOR, OIDVECTOR -> readArray(in, type, encoding);
       case RECORD -> {
         RowType row = type.row();
         EvaluationContext none = EvaluationContext.NONE;
         yield row == null
-            ? readRecord(in)
-            : row.checked(row.convert(readRecord(in), false, none), none);
+            ? readRecord(in, encoding)
+            : row.checked(row.convert(readRecord(in, encoding), false, none), none);
       }
-      case ENUM -> type.place(readText(in));
-      default -> Casts.applyModifiers(readText(in), type, false);
+      case ENUM -> type.place(readText(in, encoding));
+      default -> Casts.applyModifiers(readText(in, encoding), type, false);
     };
   }
 
@@ -200,32 +205,8 @@ public final class BinaryFormat {
     return DateTimes.checkedTimestamp(micros + EPOCH_MICROS);
   }
 
-  private static String readText(ByteReader in) {
-    byte[] bytes = in.readBytes(in.remaining());
-    return decodeUtf8(bytes);
-  }
-
-  /// Text from a client: 22021 when it is not UTF-8 or holds a zero.
-  public static String decodeUtf8(byte[] bytes) {
-    // The lenient decoder is several times as fast, and marks what it could not read.
-    String lenient = new String(bytes, StandardCharsets.UTF_8);
-    if (lenient.indexOf('\uFFFD') < 0 && lenient.indexOf(0) < 0) {
-      return lenient;
-    }
-    try {
-      CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-      for (byte next : bytes) {
-        if (next == 0) {
-          throw new SqlException(
-              SqlState.CHARACTER_NOT_IN_REPERTOIRE,
-              "invalid byte sequence for encoding \"UTF8\": 0x00");
-        }
-      }
-      return text.toString();
-    } catch (CharacterCodingException _) {
-      throw new SqlException(
-          SqlState.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"");
-    }
+  private static String readText(ByteReader in, TextEncoding encoding) {
+    return encoding.decode(in.readBytes(in.remaining()));
   }
 
   /// Base 10000 digits with the weight of the first one.
@@ -306,7 +287,7 @@ public final class BinaryFormat {
     return Numeric.of(sign == NEGATIVE ? scaled.negate() : scaled);
   }
 
-  private static void writeArray(ByteWriter out, ArrayValue array) {
+  private static void writeArray(ByteWriter out, ArrayValue array, TextEncoding encoding) {
     out.writeInt(array.dimensions().size());
     out.writeInt(array.values().contains(null) ? 1 : 0);
     out.writeInt(array.element().oid());
@@ -315,26 +296,27 @@ public final class BinaryFormat {
       out.writeInt(array.lowerBounds().get(i));
     }
     for (Object value : array.values()) {
-      writeElement(out, value, array.element());
+      writeElement(out, value, array.element(), encoding);
     }
   }
 
-  private static void writeElement(ByteWriter out, @Nullable Object value, SqlType type) {
+  private static void writeElement(
+      ByteWriter out, @Nullable Object value, SqlType type, TextEncoding encoding) {
     if (value == null) {
       out.writeInt(-1);
     } else {
-      byte[] bytes = encode(value, type);
+      byte[] bytes = encode(value, type, encoding);
       out.writeInt(bytes.length);
       out.writeBytes(bytes);
     }
   }
 
-  private static @Nullable Object readElement(ByteReader in, SqlType type) {
+  private static @Nullable Object readElement(ByteReader in, SqlType type, TextEncoding encoding) {
     int length = in.readInt();
-    return length < 0 ? null : decode(in.readBytes(length), type);
+    return length < 0 ? null : decode(in.readBytes(length), type, encoding);
   }
 
-  private static ArrayValue readArray(ByteReader in, SqlType type) {
+  private static ArrayValue readArray(ByteReader in, SqlType type, TextEncoding encoding) {
     int depth = in.readInt();
     in.readInt();
     int element = in.readInt();
@@ -358,22 +340,22 @@ public final class BinaryFormat {
     }
     List<@Nullable Object> values = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      values.add(readElement(in, type.elementType()));
+      values.add(readElement(in, type.elementType(), encoding));
     }
     return count == 0
         ? new ArrayValue(type.elementType(), values, List.of(), List.of())
         : new ArrayValue(type.elementType(), values, dimensions, lowerBounds);
   }
 
-  private static void writeRecord(ByteWriter out, RecordValue row) {
+  private static void writeRecord(ByteWriter out, RecordValue row, TextEncoding encoding) {
     out.writeInt(row.types().size());
     for (int i = 0; i < row.types().size(); i++) {
       out.writeInt(row.types().get(i).oid());
-      writeElement(out, row.values().get(i), row.types().get(i));
+      writeElement(out, row.values().get(i), row.types().get(i), encoding);
     }
   }
 
-  private static RecordValue readRecord(ByteReader in) {
+  private static RecordValue readRecord(ByteReader in, TextEncoding encoding) {
     int count = in.readInt();
     List<SqlType> types = new ArrayList<>();
     List<@Nullable Object> values = new ArrayList<>();
@@ -383,7 +365,7 @@ public final class BinaryFormat {
         throw malformed("unknown type in record");
       }
       types.add(type);
-      values.add(readElement(in, type));
+      values.add(readElement(in, type, encoding));
     }
     return new RecordValue(types, values);
   }

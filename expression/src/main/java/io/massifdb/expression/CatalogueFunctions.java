@@ -70,7 +70,6 @@ final class CatalogueFunctions {
           "pg_encoding_to_char(int4) name",
           "pg_char_to_encoding(name) int4",
           "getdatabaseencoding() name",
-          "pg_client_encoding() name",
           "pg_is_in_recovery() bool",
           "pg_postmaster_start_time() timestamptz",
           "pg_conf_load_time() timestamptz",

@@ -3,10 +3,10 @@ package io.massifdb.expression;
 import static io.massifdb.expression.Arguments.bytes;
 import static io.massifdb.expression.Arguments.text;
 
+import io.massifdb.expression.Function.Flag;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /// `convert` and its kin: text as bytes of an encoding that is called as in PostgreSQL.
@@ -14,6 +14,9 @@ final class Encodings {
   private Encodings() {}
 
   static void register(FunctionRegistry registry) {
+    registry
+        .strict("pg_client_encoding() name", (_, site) -> site.context().setting("client_encoding"))
+        .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     registry.strict("convert_to(text,name) bytea", (a, _) -> encode(text(a, 0), text(a, 1)));
     registry.strict("convert_from(bytea,name) text", (a, _) -> decode(bytes(a, 0), text(a, 1)));
     registry.strict(
@@ -24,6 +27,10 @@ final class Encodings {
   }
 
   private static byte[] encode(String text, String encoding) {
+    TextEncoding known = TextEncoding.find(encoding);
+    if (known != null) {
+      return known.encode(text);
+    }
     Charset charset = charset(encoding);
     if (!charset.canEncode() || !charset.newEncoder().canEncode(text)) {
       throw new SqlException(
@@ -34,6 +41,10 @@ final class Encodings {
   }
 
   private static String decode(byte[] bytes, String encoding) {
+    TextEncoding known = TextEncoding.find(encoding);
+    if (known != null) {
+      return known.decode(bytes);
+    }
     String text;
     try {
       text = charset(encoding).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
@@ -52,17 +63,14 @@ final class Encodings {
         "invalid byte sequence for encoding \"" + encoding + "\"");
   }
 
+  /// For the encodings that are no client encodings.
   private static Charset charset(String encoding) {
     String name = encoding.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "");
     try {
-      return switch (name) {
-        case "UTF8", "UNICODE", "SQLASCII" -> StandardCharsets.UTF_8;
-        default ->
-            Charset.forName(
-                name.replaceFirst("^WIN(DOWS)?", "cp")
-                    .replaceFirst("^ISO8859", "ISO-8859-")
-                    .replaceFirst("^(KOI8|EUC)(?=.)", "$1-"));
-      };
+      return Charset.forName(
+          name.replaceFirst("^WIN(DOWS)?", "cp")
+              .replaceFirst("^ISO8859", "ISO-8859-")
+              .replaceFirst("^(KOI8|EUC)(?=.)", "$1-"));
     } catch (IllegalArgumentException _) {
       throw new SqlException(
           SqlState.INVALID_PARAMETER_VALUE, "invalid encoding name \"" + encoding + "\"");

@@ -23,14 +23,15 @@ public final class SqlException extends RuntimeException {
   private final transient int position;
   private final transient Subject subject;
   private final transient @Nullable String routine;
+  private final transient @Nullable String context;
 
   public SqlException(SqlState state, String message) {
-    this(state, message, null, null, 0, Subject.NONE, null);
+    this(state, message, null, null, 0, Subject.NONE, null, null);
   }
 
   public SqlException(
       SqlState state, String message, @Nullable String detail, @Nullable String hint) {
-    this(state, message, detail, hint, 0, Subject.NONE, null);
+    this(state, message, detail, hint, 0, Subject.NONE, null, null);
   }
 
   private SqlException(
@@ -40,7 +41,8 @@ public final class SqlException extends RuntimeException {
       @Nullable String hint,
       int position,
       Subject subject,
-      @Nullable String routine) {
+      @Nullable String routine,
+      @Nullable String context) {
     super(message, null, false, false);
     this.state = state;
     this.detail = detail;
@@ -48,31 +50,37 @@ public final class SqlException extends RuntimeException {
     this.position = position;
     this.subject = subject;
     this.routine = routine;
+    this.context = context;
   }
 
   public SqlException withDetail(String text) {
-    return new SqlException(state, message(), text, hint, position, subject, routine);
+    return new SqlException(state, message(), text, hint, position, subject, routine, context);
   }
 
   public SqlException withHint(String text) {
-    return new SqlException(state, message(), detail, text, position, subject, routine);
+    return new SqlException(state, message(), detail, text, position, subject, routine, context);
   }
 
   /// Points at a place in the statement.
   ///
   /// @param character 1-based, counted in characters
   public SqlException withPosition(int character) {
-    return new SqlException(state, message(), detail, hint, character, subject, routine);
+    return new SqlException(state, message(), detail, hint, character, subject, routine, context);
   }
 
   public SqlException withSubject(Subject about) {
-    return new SqlException(state, message(), detail, hint, position, about, routine);
+    return new SqlException(state, message(), detail, hint, position, about, routine, context);
   }
 
   /// Names the place in PostgreSQL's source that raises the error: drivers tell some errors of one
   /// SQLSTATE apart by it.
   public SqlException withRoutine(String name) {
-    return new SqlException(state, message(), detail, hint, position, subject, name);
+    return new SqlException(state, message(), detail, hint, position, subject, name, context);
+  }
+
+  /// Says where the error arose, such as the line of a COPY.
+  public SqlException withContext(String text) {
+    return new SqlException(state, message(), detail, hint, position, subject, routine, text);
   }
 
   public SqlState state() {
@@ -103,5 +111,9 @@ public final class SqlException extends RuntimeException {
 
   public @Nullable String routine() {
     return routine;
+  }
+
+  public @Nullable String context() {
+    return context;
   }
 }

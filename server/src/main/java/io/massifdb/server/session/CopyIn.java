@@ -1,53 +1,61 @@
 package io.massifdb.server.session;
 
+import io.massifdb.execution.RejectedRows;
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TextParser;
 import io.massifdb.expression.Vector;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.server.backend.StatementProgress;
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
-import java.util.ArrayList;
+import io.massifdb.server.copy.BinaryCopy;
+import io.massifdb.server.copy.CopyOptions;
+import io.massifdb.server.copy.CopyReader;
+import io.massifdb.server.copy.CopyRecords;
+import io.massifdb.server.copy.CopyTarget;
+import io.massifdb.sqlfrontend.protocol.MessageWriter;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** COPY FROM STDIN under way: records become batches of values for a {@link TableLoad}. */
-final class CopyIn implements AutoCloseable {
+final class CopyIn implements CopyReader.Sink, AutoCloseable {
   /** A batch of wide rows ends early. */
   private static final int BATCH_BYTES_MAX = 4 << 20;
 
   private final TableLoad load;
-  private final List<ColumnDescriptor> columns;
+  private final List<String> columns;
   private final List<SqlType> types;
-  private final List<SqlType> typesAsRead;
-  private final EvaluationContext evaluation;
+  private final MessageWriter writer;
   private final StatementProgress progress;
   private final CopyReader records;
+
+  /** Where each row of the batch came from, for the error of a constraint. */
+  private final long[] lines = new long[Batch.CAPACITY];
+
+  private final @Nullable String[] texts = new @Nullable String[Batch.CAPACITY];
   private Vector[] batch;
   private int batchRows;
   private long batchBytes;
 
   CopyIn(
       TableLoad load,
-      List<ColumnDescriptor> columns,
+      CopyTarget target,
       CopyOptions options,
       EvaluationContext evaluation,
+      MessageWriter writer,
       StatementProgress progress) {
     this.load = load;
-    this.columns = columns;
-    this.types = columns.stream().map(it -> it.type().withoutModifiers()).toList();
-    this.typesAsRead = columns.stream().map(it -> it.type().asRead()).toList();
-    this.evaluation = evaluation;
+    this.columns = target.columns();
+    this.types = target.types().stream().map(SqlType::withoutModifiers).toList();
+    this.writer = writer;
     this.progress = progress;
     this.batch = Batch.vectors(types, 16);
     this.records =
         options.binary()
-            ? new BinaryCopy(types, this::add)
-            : new CopyRecords(
-                options, columns.stream().map(ColumnDescriptor::name).toList(), this::row);
+            ? new BinaryCopy(target, options.encoding(), this)
+            : new CopyRecords(options, target, evaluation, this);
   }
 
   int width() {
@@ -72,25 +80,15 @@ final class CopyIn implements AutoCloseable {
     load.close();
   }
 
-  private void row(List<@Nullable String> record) {
-    if (record.size() > columns.size()) {
-      throw new SqlException(
-          SqlState.BAD_COPY_FILE_FORMAT, "extra data after last expected column");
-    }
-    if (record.size() < columns.size()) {
-      throw new SqlException(
-          SqlState.BAD_COPY_FILE_FORMAT,
-          "missing data for column \"" + columns.get(record.size()).name() + "\"");
-    }
-    List<@Nullable Object> values = new ArrayList<>(columns.size());
-    for (int i = 0; i < columns.size(); i++) {
-      String text = record.get(i);
-      values.add(text == null ? null : TextParser.parse(text, typesAsRead.get(i), evaluation));
-    }
-    add(values);
+  @Override
+  public void warn(String message) {
+    writer.notice("WARNING", "01000", message);
   }
 
-  private void add(List<@Nullable Object> values) {
+  @Override
+  public void row(List<@Nullable Object> values, long line, @Nullable String text) {
+    lines[batchRows] = line;
+    texts[batchRows] = text;
     Work.checkpoint();
     for (int i = 0; i < batch.length; i++) {
       batch[i].append(values.get(i));
@@ -104,10 +102,19 @@ final class CopyIn implements AutoCloseable {
     if (batchRows == 0) {
       return;
     }
-    load.add(new Batch(batchRows, batch));
+    load.add(new Batch(batchRows, batch), this::locate);
+    Arrays.fill(texts, 0, batchRows, null);
     progress.addTuples(batchRows);
     batch = Batch.vectors(types, batchRows);
     batchRows = 0;
     batchBytes = 0;
+  }
+
+  private SqlException locate(SqlException error, RejectedRows.Place place) {
+    // PostgreSQL does not show the line of a duplicate key.
+    String text = error.state().equals(SqlState.UNIQUE_VIOLATION) ? null : texts[place.row()];
+    String column = place.column();
+    return records.locate(
+        error, lines[place.row()], text, column == null ? -1 : columns.indexOf(column));
   }
 }

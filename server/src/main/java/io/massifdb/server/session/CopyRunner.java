@@ -1,7 +1,5 @@
 package io.massifdb.server.session;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlException;
@@ -9,6 +7,9 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TextFormat;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.server.copy.BinaryCopy;
+import io.massifdb.server.copy.CopyOptions;
+import io.massifdb.server.copy.CopyTarget;
 import io.massifdb.server.schema.Names;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** COPY FROM STDIN and TO STDOUT, as text, CSV or binary. */
 final class CopyRunner {
+  /** COPY FROM skips a bare one at the start of its data, so a value's own is quoted or escaped. */
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
   private final Session session;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
@@ -51,8 +55,14 @@ final class CopyRunner {
       throw new SqlException(
           SqlState.WRONG_OBJECT_TYPE, "cannot copy to view \"" + table.name() + "\"");
     }
-    CopyOptions options = CopyOptions.of(copy.options());
+    CopyOptions options = CopyOptions.of(copy.options(), writer.encoding());
     List<ColumnDescriptor> columns = columns(copy, table);
+    CopyTarget target =
+        new CopyTarget(
+            table.name(),
+            columns.stream().map(ColumnDescriptor::name).toList(),
+            columns.stream().map(ColumnDescriptor::type).toList());
+    options.requireColumns(target.columns());
     StringBuilder sql =
         new StringBuilder("INSERT INTO ")
             .append(Names.qualified(table, transaction.catalog()))
@@ -75,9 +85,10 @@ final class CopyRunner {
     CopyIn started =
         new CopyIn(
             new TableLoad(statements, insert),
-            columns,
+            target,
             options,
             statements.evaluation(List.of()),
+            writer,
             session.progress());
     writer.copyIn(started.width(), options.formatCode());
     return started;
@@ -120,7 +131,7 @@ final class CopyRunner {
 
   void out(Statement.Copy copy) {
     transaction.ensure();
-    CopyOptions options = CopyOptions.of(copy.options());
+    CopyOptions options = CopyOptions.of(copy.options(), writer.encoding());
     String sql = copy.querySql();
     session.progress().beginCopy(sql.isEmpty() ? table(copy).id() : null, false);
     if (sql.isEmpty()) {
@@ -147,6 +158,7 @@ final class CopyRunner {
     }
     List<SqlType> types = plan.types();
     List<String> names = plan.columns().stream().map(MessageWriter.Column::name).toList();
+    options.requireColumns(names);
     writer.copyOut(types.size(), options.formatCode());
     if (options.binary()) {
       writer.copyData(BinaryCopy.header());
@@ -172,7 +184,7 @@ final class CopyRunner {
       EvaluationContext evaluation) {
     for (int row = 0; row < batch.size(); row++) {
       if (options.binary()) {
-        send(BinaryCopy.row(batch, row, types));
+        send(BinaryCopy.row(batch, row, types, options.encoding()));
         continue;
       }
       List<String> values = new ArrayList<>();
@@ -192,7 +204,8 @@ final class CopyRunner {
   }
 
   private void line(List<String> values, CopyOptions options) {
-    send((String.join(String.valueOf(options.delimiter()), values) + "\n").getBytes(UTF_8));
+    send(
+        options.encoding().encode(String.join(String.valueOf(options.delimiter()), values) + "\n"));
   }
 
   private void send(byte[] row) {
@@ -209,6 +222,7 @@ final class CopyRunner {
         force
             || text.equals(options.nullString())
             || text.equals("\\.")
+            || text.startsWith(BYTE_ORDER_MARK)
             || text.indexOf(options.delimiter()) >= 0
             || text.indexOf(options.quote()) >= 0
             || text.indexOf('\n') >= 0
@@ -228,7 +242,7 @@ final class CopyRunner {
   }
 
   private static String escaped(String text, CopyOptions options) {
-    StringBuilder escaped = new StringBuilder();
+    StringBuilder escaped = new StringBuilder(text.startsWith(BYTE_ORDER_MARK) ? "\\" : "");
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       switch (c) {

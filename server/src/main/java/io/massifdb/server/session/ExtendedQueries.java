@@ -106,7 +106,7 @@ final class ExtendedQueries {
     EvaluationContext evaluation = runner.evaluation(List.of());
     List<@Nullable Object> values =
         ParameterDecoder.decoded(
-            message.parameters(), message.parameterFormats(), types, evaluation);
+            message.parameters(), message.parameterFormats(), types, writer.encoding(), evaluation);
     portals.put(
         message.portal(),
         new Portal(statement, values, message.resultFormats()).createdAt(session.nowMicros()));

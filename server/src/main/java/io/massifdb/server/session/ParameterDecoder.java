@@ -3,6 +3,7 @@ package io.massifdb.server.session;
 import io.massifdb.expression.BinaryFormat;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlType;
+import io.massifdb.expression.TextEncoding;
 import io.massifdb.expression.TextParser;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,20 +17,25 @@ final class ParameterDecoder {
       List<byte @Nullable []> given,
       short[] formats,
       List<SqlType> types,
+      TextEncoding encoding,
       EvaluationContext evaluation) {
     List<@Nullable Object> values = new ArrayList<>();
     for (int i = 0; i < types.size(); i++) {
       byte[] value = given.get(i);
       short format = ResultEncoder.format(formats, i, types.size());
-      values.add(value == null ? null : decode(value, types.get(i), format, evaluation));
+      values.add(value == null ? null : decode(value, types.get(i), format, encoding, evaluation));
     }
     return values;
   }
 
   private static Object decode(
-      byte[] value, SqlType type, short format, EvaluationContext evaluation) {
+      byte[] value,
+      SqlType type,
+      short format,
+      TextEncoding encoding,
+      EvaluationContext evaluation) {
     return format == 1
-        ? BinaryFormat.decode(value, type)
-        : TextParser.parse(BinaryFormat.decodeUtf8(value), type, evaluation);
+        ? BinaryFormat.decode(value, type, encoding)
+        : TextParser.parse(encoding.decode(value), type, evaluation);
   }
 }

@@ -11,7 +11,6 @@ import io.massifdb.expression.TextFormat;
 import io.massifdb.expression.TypeKind;
 import io.massifdb.expression.Vector;
 import io.massifdb.sqlfrontend.protocol.MessageWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Rows of a batch as DataRow messages, each column in text or binary form. */
@@ -77,9 +76,8 @@ final class ResultEncoder {
       }
       writer.value(
           binary[column]
-              ? BinaryFormat.encode(value, types[column])
-              : TextFormat.format(value, types[column], evaluation)
-                  .getBytes(StandardCharsets.UTF_8));
+              ? BinaryFormat.encode(value, types[column], writer.encoding())
+              : writer.encoding().encode(TextFormat.format(value, types[column], evaluation)));
     }
   }
 

@@ -4,6 +4,7 @@ import io.massifdb.expression.DateStyle;
 import io.massifdb.expression.IntervalStyle;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.TextEncoding;
 import io.massifdb.expression.Zones;
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -358,15 +359,7 @@ record SettingDefinition(
   }
 
   private String encoding(String value) {
-    return switch (value.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "")) {
-      case "UTF8", "UNICODE" -> "UTF8";
-      default ->
-          throw new SqlException(
-              SqlState.INVALID_PARAMETER_VALUE,
-              "invalid value for parameter \"client_encoding\": \"" + value + "\"",
-              null,
-              "MassifDB speaks UTF8 only.");
-    };
+    return TextEncoding.named(value, invalid(value).message()).name();
   }
 
   private static String timeZone(String value) {

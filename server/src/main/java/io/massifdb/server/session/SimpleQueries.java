@@ -13,7 +13,6 @@ import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.protocol.FrontendMessage;
 import io.massifdb.sqlfrontend.protocol.MessageWriter;
 import io.massifdb.sqlfrontend.system.CalledFunction;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -109,7 +108,11 @@ final class SimpleQueries {
     }
     List<@Nullable Object> values =
         ParameterDecoder.decoded(
-            call.arguments(), call.argumentFormats(), types, runner.evaluation(List.of()));
+            call.arguments(),
+            call.argumentFormats(),
+            types,
+            writer.encoding(),
+            runner.evaluation(List.of()));
     lifecycle.attempt(
         sql,
         true,
@@ -119,9 +122,12 @@ final class SimpleQueries {
               value == null
                   ? null
                   : call.resultFormat() == 1
-                      ? BinaryFormat.encode(value, function.result())
-                      : TextFormat.format(value, function.result(), runner.evaluation(List.of()))
-                          .getBytes(StandardCharsets.UTF_8));
+                      ? BinaryFormat.encode(value, function.result(), writer.encoding())
+                      : writer
+                          .encoding()
+                          .encode(
+                              TextFormat.format(
+                                  value, function.result(), runner.evaluation(List.of()))));
           if (transaction.inBlock()) {
             transaction.seen();
           }

@@ -3,11 +3,14 @@ package io.massifdb.server.session;
 import io.massifdb.execution.BatchInserter;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.ReferenceEvents;
+import io.massifdb.execution.RejectedRows;
 import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.expression.Batch;
+import io.massifdb.expression.SqlException;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,14 +41,34 @@ final class TableLoad implements AutoCloseable {
 
   /** The columns of the batch are the plan's parameters. */
   void add(Batch batch) {
+    add(batch, null);
+  }
+
+  /**
+   * @param locate adds the origin of a rejected row to its error
+   */
+  void add(
+      Batch batch, @Nullable BiFunction<SqlException, RejectedRows.Place, SqlException> locate) {
     ExecutionContext context =
         ingesting == null ? statements.beginInsert(inserter.plan(), tables) : ingesting;
     try (ReferenceEvents events = context.references()) {
       events.expectRowsOf(inserter.plan().table().tableId());
       inserter.insert(batch, context);
       unchecked.takeFrom(events);
+    } catch (SqlException e) {
+      if (locate == null || !isAboutData(e)) {
+        throw e;
+      }
+      RejectedRows.Place place = inserter.rejected(batch, e, context);
+      throw place == null ? e : locate.apply(e, place);
     }
     rows += batch.size();
+  }
+
+  /** Data exceptions and constraint violations. */
+  private static boolean isAboutData(SqlException error) {
+    String code = error.state().code();
+    return code.startsWith("22") || code.startsWith("23");
   }
 
   /** Returns the number of rows. */

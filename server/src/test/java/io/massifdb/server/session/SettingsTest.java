@@ -53,7 +53,7 @@ class SettingsTest {
         .hasMessage("unrecognized configuration parameter \"no_such_thing\"");
     assertThatThrownBy(() -> settings.set("statement_timeout", "soon", false))
         .hasMessage("invalid value for parameter \"statement_timeout\": \"soon\"");
-    assertThatThrownBy(() -> settings.set("client_encoding", "LATIN1", false))
+    assertThatThrownBy(() -> settings.set("client_encoding", "LATIN99", false))
         .isInstanceOf(SqlException.class);
     assertThatThrownBy(() -> settings.set("server_version", "16", false))
         .hasMessage("parameter \"server_version\" cannot be changed");

@@ -2,11 +2,11 @@ package io.massifdb.sqlfrontend.protocol;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.TextEncoding;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * anything of it is kept: 10,000 bytes at start-up, 64 KiB until the login, then {@link
  * #MESSAGE_BYTES_MAX}. Confined to one thread.
  *
- * <p>Malformed input is an {@link SqlException} with 08P01, after which the connection has to be
- * closed.
+ * <p>Input that loses the boundaries of messages is an {@link SqlException} with 08P01, after which
+ * the connection has to be closed. A request with unreadable content is {@link
+ * FrontendMessage.Malformed}.
  */
 public final class FrontendDecoder {
   public static final int MESSAGE_BYTES_MAX = 64 << 20;
@@ -39,6 +40,7 @@ public final class FrontendDecoder {
   private boolean loggedIn;
   private FrontendMessage.@Nullable Oversized oversized;
   private int bytesToDiscard;
+  private TextEncoding encoding = TextEncoding.UTF8;
 
   /** Adds received bytes. */
   public void feed(ByteBuffer bytes) {
@@ -59,6 +61,11 @@ public final class FrontendDecoder {
   /** Longer messages are allowed from now on. */
   public void loggedIn() {
     loggedIn = true;
+  }
+
+  /** The encoding of the texts in the next messages. */
+  void expect(TextEncoding next) {
+    encoding = next;
   }
 
   /** True when something was received that no message was made of yet. */
@@ -114,13 +121,26 @@ public final class FrontendDecoder {
   }
 
   private static Map<String, String> parameters(ByteBuffer body) {
+    Map<String, byte[]> sent = new LinkedHashMap<>();
+    for (byte[] name = terminated(body); name.length > 0; name = terminated(body)) {
+      sent.put(TextEncoding.UTF8.decode(name), terminated(body));
+    }
+    byte[] named = sent.get(MessageWriter.CLIENT_ENCODING);
+    TextEncoding own = named == null ? null : TextEncoding.find(TextEncoding.UTF8.decode(named));
     Map<String, String> parameters = new LinkedHashMap<>();
-    while (true) {
-      String name = text(body);
-      if (name.isEmpty()) {
-        return parameters;
+    sent.forEach((name, value) -> parameters.put(name, startupValue(value, own)));
+    return parameters;
+  }
+
+  /** PostgreSQL converts nothing at start-up, so clients send UTF-8 or their own encoding. */
+  private static String startupValue(byte[] value, @Nullable TextEncoding own) {
+    try {
+      return TextEncoding.UTF8.decode(value);
+    } catch (SqlException e) {
+      if (own == null) {
+        throw e;
       }
-      parameters.put(name, text(body));
+      return own.decode(value);
     }
   }
 
@@ -148,6 +168,17 @@ public final class FrontendDecoder {
     ByteBuffer body = ByteBuffer.wrap(buffer, start + 5, length - 4).slice();
     start += 1 + length;
     try {
+      return whole(type, body);
+    } catch (SqlException e) {
+      if (loggedIn && "QPBDECFf".indexOf(type) >= 0) {
+        return new FrontendMessage.Malformed(type, e);
+      }
+      throw e;
+    }
+  }
+
+  private FrontendMessage whole(byte type, ByteBuffer body) {
+    try {
       FrontendMessage message = typed(type, body);
       if (body.hasRemaining()) {
         throw violation("invalid message format");
@@ -171,7 +202,7 @@ public final class FrontendDecoder {
     return message;
   }
 
-  private static FrontendMessage typed(byte type, ByteBuffer body) {
+  private FrontendMessage typed(byte type, ByteBuffer body) {
     return switch (type) {
       case 'p' -> new FrontendMessage.Password(rest(body));
       case 'Q' -> new FrontendMessage.Query(text(body));
@@ -193,7 +224,7 @@ public final class FrontendDecoder {
     };
   }
 
-  private static FrontendMessage parse(ByteBuffer body) {
+  private FrontendMessage parse(ByteBuffer body) {
     String name = text(body);
     String sql = text(body);
     int count = body.getShort() & 0xFFFF;
@@ -204,7 +235,7 @@ public final class FrontendDecoder {
     return new FrontendMessage.Parse(name, sql, oids);
   }
 
-  private static FrontendMessage bind(ByteBuffer body) {
+  private FrontendMessage bind(ByteBuffer body) {
     String portal = text(body);
     String statement = text(body);
     return new FrontendMessage.Bind(portal, statement, formats(body), values(body), formats(body));
@@ -256,7 +287,18 @@ public final class FrontendDecoder {
     return bytes;
   }
 
-  private static String text(ByteBuffer body) {
+  private String text(ByteBuffer body) {
+    int from = body.arrayOffset() + body.position();
+    return encoding.decode(body.array(), from, skipText(body));
+  }
+
+  private static byte[] terminated(ByteBuffer body) {
+    int from = body.arrayOffset() + body.position();
+    return Arrays.copyOfRange(body.array(), from, skipText(body));
+  }
+
+  /** Moves past the next zero byte and returns its index in the array. */
+  private static int skipText(ByteBuffer body) {
     int from = body.arrayOffset() + body.position();
     byte[] array = body.array();
     int limit = body.arrayOffset() + body.limit();
@@ -268,19 +310,7 @@ public final class FrontendDecoder {
       throw new BufferUnderflowException();
     }
     body.position(body.position() + to - from + 1);
-    return utf8(array, from, to);
-  }
-
-  private static String utf8(byte[] array, int from, int to) {
-    try {
-      return StandardCharsets.UTF_8
-          .newDecoder()
-          .decode(ByteBuffer.wrap(array, from, to - from))
-          .toString();
-    } catch (CharacterCodingException _) {
-      throw new SqlException(
-          SqlState.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"");
-    }
+    return to;
   }
 
   private static SqlException violation(String message) {

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.protocol;
 
+import io.massifdb.expression.SqlException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,9 @@ public sealed interface FrontendMessage {
 
   /** A message of this type was longer than the limit; its content is discarded. */
   record Oversized(byte type, int length) implements FrontendMessage {}
+
+  /** A whole message of this type has come, but its content cannot be read. */
+  record Malformed(byte type, SqlException error) implements FrontendMessage {}
 
   record Terminate() implements FrontendMessage {}
 }

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlType;
+import io.massifdb.expression.TextEncoding;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * is how a statement is run again without the client noticing. Confined to one thread.
  */
 public final class MessageWriter {
+  static final String CLIENT_ENCODING = "client_encoding";
+
   private static final int FULL_BYTES = 64 << 10;
 
   private final Sink sink;
@@ -23,6 +27,10 @@ public final class MessageWriter {
   private long handedOver;
   private boolean held;
   private long rows;
+  private TextEncoding encoding = TextEncoding.UTF8;
+
+  /** A message is begun and not ended. It stays so when one of its values cannot be written. */
+  private boolean unfinished;
 
   /** Takes finished bytes; may block while the client does not read. */
   @FunctionalInterface
@@ -37,10 +45,16 @@ public final class MessageWriter {
   /** A column of a result as the client is told about it. */
   public record Column(String name, int tableOid, int columnNumber, SqlType type, short format) {}
 
+  /** The {@code client_encoding} that the client was last told by {@link #parameterStatus}. */
+  public TextEncoding encoding() {
+    return encoding;
+  }
+
   // ---- handing over
 
   /** Position to which {@link #rewind} can return. */
   public long mark() {
+    dropUnfinished();
     return handedOver + size;
   }
 
@@ -49,6 +63,7 @@ public final class MessageWriter {
     if (mark < handedOver) {
       return false;
     }
+    unfinished = false;
     size = (int) (mark - handedOver);
     return true;
   }
@@ -63,6 +78,7 @@ public final class MessageWriter {
   }
 
   public void flush() {
+    dropUnfinished();
     if (size > 0) {
       sink.send(buffer, size);
       handedOver += size;
@@ -123,9 +139,12 @@ public final class MessageWriter {
   }
 
   public void parameterStatus(String name, String value) {
+    if (name.equals(CLIENT_ENCODING)) {
+      encoding = Objects.requireNonNull(TextEncoding.find(value));
+    }
     begin('S');
     string(name);
-    string(value);
+    string(encoding.approximate(value));
     end();
   }
 
@@ -290,8 +309,25 @@ public final class MessageWriter {
 
   // ---- errors and notices
 
-  /** {@code severity}: ERROR or FATAL. */
+  /**
+   * As in PostgreSQL, an error that the client's encoding cannot express becomes 22P05.
+   *
+   * @param severity ERROR or FATAL
+   */
   public void error(String severity, SqlException error) {
+    try {
+      errorResponse(severity, error);
+    } catch (SqlException untranslatable) {
+      String original = "The error was %s: %s".formatted(error.state().code(), error.message());
+      String context = error.context();
+      SqlException substitute = untranslatable.withDetail(encoding.approximate(original));
+      errorResponse(
+          severity,
+          context == null ? substitute : substitute.withContext(encoding.approximate(context)));
+    }
+  }
+
+  private void errorResponse(String severity, SqlException error) {
     begin('E');
     fields(
         severity,
@@ -305,6 +341,7 @@ public final class MessageWriter {
     field('t', subject.table());
     field('c', subject.column());
     field('n', subject.constraint());
+    field('W', error.context());
     field('R', error.routine());
     int8(0);
     end();
@@ -317,18 +354,28 @@ public final class MessageWriter {
 
   public void notice(String severity, String sqlState, String message, @Nullable String detail) {
     begin('N');
-    fields(severity, sqlState, message, detail, null, 0);
+    // The statement has had its effect, so a character that the client lacks must not fail it.
+    String shownDetail = detail == null ? null : encoding.approximate(detail);
+    fields(severity, sqlState, encoding.approximate(message), shownDetail, null, 0);
     int8(0);
     end();
   }
 
   /// What another session, or this one, sent by NOTIFY.
   public void notification(int processId, String channel, String payload) {
-    begin('A');
-    int32(processId);
-    string(channel);
-    string(payload);
-    end();
+    try {
+      begin('A');
+      int32(processId);
+      string(channel);
+      string(payload);
+      end();
+    } catch (SqlException untranslatable) {
+      notice(
+          "WARNING",
+          untranslatable.state().code(),
+          untranslatable.message(),
+          "A notification on channel \"" + channel + "\" was not delivered.");
+    }
   }
 
   private void fields(
@@ -361,15 +408,25 @@ public final class MessageWriter {
     end();
   }
 
+  private void dropUnfinished() {
+    if (unfinished) {
+      size = messageStart - 1;
+      unfinished = false;
+    }
+  }
+
   private void begin(char type) {
+    dropUnfinished();
     ensure(5);
     buffer[size] = (byte) type;
     messageStart = size + 1;
     size += 5;
+    unfinished = true;
   }
 
   private void end() {
     putInt(messageStart, size - messageStart);
+    unfinished = false;
     if (size >= FULL_BYTES && !held) {
       flush();
     }
@@ -401,7 +458,7 @@ public final class MessageWriter {
 
   /** Texts of the protocol end with a zero byte, so they cannot contain one. */
   private void string(String text) {
-    bytes((text.indexOf('\0') < 0 ? text : text.replace("\0", "")).getBytes(UTF_8));
+    bytes(encoding.encode(text.indexOf('\0') < 0 ? text : text.replace("\0", "")));
     int8(0);
   }
 

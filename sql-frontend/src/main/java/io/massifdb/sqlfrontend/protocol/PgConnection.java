@@ -79,6 +79,7 @@ public final class PgConnection {
   public Next process() {
     try (var _ = session == null ? null : session.serve(round != null)) {
       while (true) {
+        decoder.expect(writer.encoding());
         FrontendMessage message = decoder.next();
         if (message == null) {
           writer.flush();
@@ -249,7 +250,13 @@ public final class PgConnection {
     exchange = null;
     decoder.loggedIn();
     writer.authenticationOk();
-    opened.reportedSettings().forEach(writer::parameterStatus);
+    Map<String, String> reported = new LinkedHashMap<>(opened.reportedSettings());
+    // First, since the other values are sent in it.
+    String encoding = reported.remove(MessageWriter.CLIENT_ENCODING);
+    if (encoding != null) {
+      writer.parameterStatus(MessageWriter.CLIENT_ENCODING, encoding);
+    }
+    reported.forEach(writer::parameterStatus);
     writer.backendKeyData(opened.processId(), opened.secretKey());
     state = State.READY;
     writer.readyForQuery(opened.transactionStatus());
@@ -272,7 +279,9 @@ public final class PgConnection {
         message instanceof FrontendMessage.Query
             || message instanceof FrontendMessage.FunctionCall
             || (message instanceof FrontendMessage.Oversized big
-                && (big.type() == 'Q' || big.type() == 'F'));
+                && (big.type() == 'Q' || big.type() == 'F'))
+            || (message instanceof FrontendMessage.Malformed bad
+                && (bad.type() == 'Q' || bad.type() == 'F'));
     if (state == State.SKIPPING && !(message instanceof FrontendMessage.Sync)) {
       return Next.CONTINUE;
     }
@@ -320,7 +329,8 @@ public final class PgConnection {
     return message instanceof FrontendMessage.CopyDone
         || message instanceof FrontendMessage.CopyFail
         || message instanceof FrontendMessage.CopyData
-        || (message instanceof FrontendMessage.Oversized big && big.type() == 'd');
+        || (message instanceof FrontendMessage.Oversized big && big.type() == 'd')
+        || (message instanceof FrontendMessage.Malformed bad && bad.type() == 'f');
   }
 
   private static boolean mayComeInCopy(FrontendMessage message) {
@@ -425,6 +435,11 @@ public final class PgConnection {
               SqlState.PROGRAM_LIMIT_EXCEEDED,
               "message is too long: size %d, maximum size %d"
                   .formatted(length, FrontendDecoder.MESSAGE_BYTES_MAX));
+        }
+      }
+      case FrontendMessage.Malformed(byte type, SqlException error) -> {
+        if (type != 'f' || open.isCopying()) {
+          throw error;
         }
       }
       case FrontendMessage.TlsRequest _,

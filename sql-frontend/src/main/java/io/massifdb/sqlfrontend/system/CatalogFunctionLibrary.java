@@ -7,6 +7,7 @@ import io.massifdb.expression.CatalogFunctions;
 import io.massifdb.expression.RecordValue;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.TextEncoding;
 import io.massifdb.expression.TypeKind;
 import io.massifdb.sqlfrontend.catalog.CatalogNames;
 import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
@@ -21,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// Functions about the session itself (`pg_backend_pid`, `inet_client_addr`, advisory locks ...)
 /// are not here: the session answers them before it asks this class. Confined to one statement.
 public final class CatalogFunctionLibrary implements CatalogFunctions {
-  private static final String UTF8 = "UTF8";
-  private static final long UTF8_NUMBER = 6;
 
   private final DatabaseView database;
   private final ObjectDefinitions definitions;
@@ -133,10 +132,13 @@ public final class CatalogFunctionLibrary implements CatalogFunctions {
           database.relation(oid(arguments, 0)).map(RelationView::oid).orElse(null);
       case "pg_relation_is_publishable" ->
           database.table(oid(arguments, 0)).map(table -> !table.isView()).orElse(false);
-      case "pg_encoding_to_char" -> oid(arguments, 0) == UTF8_NUMBER ? UTF8 : "";
+      case "pg_encoding_to_char" ->
+          Optional.ofNullable(TextEncoding.ofNumber(oid(arguments, 0))).map(Enum::name).orElse("");
       case "pg_char_to_encoding" ->
-          text(arguments, 0).replace("-", "").equalsIgnoreCase(UTF8) ? UTF8_NUMBER : -1L;
-      case "getdatabaseencoding", "pg_client_encoding" -> UTF8;
+          Optional.ofNullable(TextEncoding.find(text(arguments, 0)))
+              .map(it -> (long) it.number())
+              .orElse(-1L);
+      case "getdatabaseencoding" -> TextEncoding.UTF8.name();
       case "pg_is_in_recovery", "pg_is_other_temp_schema", "row_security_active" -> false;
       case "pg_my_temp_schema" ->
           database

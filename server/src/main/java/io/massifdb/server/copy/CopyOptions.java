@@ -1,10 +1,12 @@
-package io.massifdb.server.session;
+package io.massifdb.server.copy;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.TextEncoding;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How the lines of a COPY look.
@@ -13,7 +15,7 @@ import java.util.Map;
  * @param forceNotNull columns of which the null string is a string like others
  * @param forceNull columns of which it is NULL even in quotes
  */
-record CopyOptions(
+public record CopyOptions(
     boolean binary,
     boolean csv,
     char delimiter,
@@ -24,9 +26,13 @@ record CopyOptions(
     char escape,
     List<String> forceQuote,
     List<String> forceNotNull,
-    List<String> forceNull) {
+    List<String> forceNull,
+    TextEncoding encoding) {
 
-  static CopyOptions of(Map<String, String> given) {
+  /**
+   * @param client the encoding that holds without the option ENCODING, and always in binary format
+   */
+  public static CopyOptions of(Map<String, String> given, TextEncoding client) {
     String format = given.getOrDefault("format", "text");
     switch (format) {
       case "text", "csv" -> {}
@@ -41,12 +47,7 @@ record CopyOptions(
     boolean csv = format.equals("csv");
     for (String name : given.keySet()) {
       switch (name) {
-        case "format", "freeze", "delimiter", "null", "header" -> {}
-        case "encoding" -> {
-          if (!given.getOrDefault(name, "").matches("(?i)utf.?8|unicode|sql_ascii")) {
-            throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "COPY speaks UTF8 only");
-          }
-        }
+        case "format", "freeze", "delimiter", "null", "header", "encoding" -> {}
         case "quote", "escape", "force_quote", "force_not_null", "force_null" -> {
           if (!csv) {
             throw new SqlException(
@@ -60,26 +61,74 @@ record CopyOptions(
     }
     char delimiter = one(given.getOrDefault("delimiter", csv ? "," : "\t"), "delimiter");
     char quote = one(given.getOrDefault("quote", "\""), "quote");
+    String nullString = given.getOrDefault("null", csv ? "" : "\\N");
+    requireUnambiguous(csv, delimiter, quote, nullString);
+    TextEncoding encoding =
+        TextEncoding.named(
+            given.getOrDefault("encoding", client.name()),
+            "argument to option \"encoding\" must be a valid encoding name");
     return new CopyOptions(
         format.equals("binary"),
         csv,
         delimiter,
-        given.getOrDefault("null", csv ? "" : "\\N"),
+        nullString,
         isTrue(given.getOrDefault("header", "false")),
         "match".equals(given.get("header")),
         quote,
         one(given.getOrDefault("escape", String.valueOf(quote)), "escape"),
         list(given.get("force_quote")),
         list(given.get("force_not_null")),
-        list(given.get("force_null")));
+        list(given.get("force_null")),
+        format.equals("binary") ? client : encoding);
+  }
+
+  /** Refuses the options under which a reader could not tell the values apart. */
+  private static void requireUnambiguous(
+      boolean csv, char delimiter, char quote, String nullString) {
+    if (nullString.contains("\n") || nullString.contains("\r")) {
+      throw invalid("COPY null representation cannot use newline or carriage return");
+    }
+    if (!csv && "\\.abcdefghijklmnopqrstuvwxyz0123456789".indexOf(delimiter) >= 0) {
+      throw invalid("COPY delimiter cannot be \"" + delimiter + "\"");
+    }
+    if (csv && delimiter == quote) {
+      throw invalid("COPY delimiter and quote must be different");
+    }
+    if (nullString.indexOf(delimiter) >= 0) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "COPY delimiter must not appear in the NULL specification");
+    }
+    if (csv && nullString.indexOf(quote) >= 0) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "CSV quote character must not appear in the NULL specification");
+    }
+  }
+
+  /** 42P10 when an option names a column that is not one of these. */
+  public void requireColumns(List<String> copied) {
+    requireColumns("FORCE_QUOTE", forceQuote.equals(List.of("*")) ? List.of() : forceQuote, copied);
+    requireColumns("FORCE_NOT_NULL", forceNotNull, copied);
+    requireColumns("FORCE_NULL", forceNull, copied);
+  }
+
+  private static void requireColumns(String option, List<String> named, List<String> copied) {
+    for (String name : named) {
+      if (!copied.contains(name)) {
+        throw new SqlException(
+            SqlState.INVALID_COLUMN_REFERENCE,
+            option + " column \"" + name + "\" not referenced by COPY");
+      }
+    }
   }
 
   /** As the protocol tells it. */
-  short formatCode() {
+  public short formatCode() {
     return (short) (binary ? 1 : 0);
   }
 
-  private static List<String> list(@org.jspecify.annotations.Nullable String names) {
+  private static List<String> list(@Nullable String names) {
     return names == null ? List.of() : Arrays.asList(names.split(",", -1));
   }
 

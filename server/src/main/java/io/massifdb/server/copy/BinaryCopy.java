@@ -1,30 +1,33 @@
-package io.massifdb.server.session;
+package io.massifdb.server.copy;
 
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.BinaryFormat;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
+import io.massifdb.expression.TextEncoding;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The binary format of COPY: a header; for each row the number of its fields and each field behind
  * its length, -1 for NULL; and -1 for the end. An instance reads it in whatever pieces it comes.
  */
-final class BinaryCopy implements CopyReader {
+public final class BinaryCopy implements CopyReader {
   private static final byte[] SIGNATURE =
       "PGCOPY\n\377\r\n\0".getBytes(StandardCharsets.ISO_8859_1);
   private static final int HEADER_BYTES = SIGNATURE.length + 2 * Integer.BYTES;
 
   /** Far more than a row can hold: a wrong length must not take the node's memory. */
   private static final int FIELD_BYTES_MAX = 64 << 20;
+
+  /** The buffer of a longer field grows as its bytes arrive. */
+  private static final int TRUSTED_BYTES_MAX = 64 << 10;
 
   private enum Part {
     HEADER,
@@ -36,30 +39,37 @@ final class BinaryCopy implements CopyReader {
   }
 
   private final List<SqlType> types;
-  private final Consumer<List<@Nullable Object>> sink;
+  private final CopyTarget target;
+  private final TextEncoding encoding;
+  private final Sink sink;
+  private long line = 1;
   private List<@Nullable Object> row = new ArrayList<>();
   private Part part = Part.HEADER;
+  private int wantedBytes = HEADER_BYTES;
   private ByteBuffer wanted = ByteBuffer.allocate(HEADER_BYTES);
 
-  BinaryCopy(List<SqlType> types, Consumer<List<@Nullable Object>> sink) {
-    this.types = types;
+  public BinaryCopy(CopyTarget target, TextEncoding encoding, Sink sink) {
+    this.types = target.types().stream().map(SqlType::withoutModifiers).toList();
+    this.target = target;
+    this.encoding = encoding;
     this.sink = sink;
   }
 
-  static byte[] header() {
+  public static byte[] header() {
     return Arrays.copyOf(SIGNATURE, HEADER_BYTES);
   }
 
-  static byte[] trailer() {
+  public static byte[] trailer() {
     return new byte[] {-1, -1};
   }
 
-  static byte[] row(Batch batch, int row, List<SqlType> types) {
+  public static byte[] row(Batch batch, int row, List<SqlType> types, TextEncoding encoding) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     bytes.writeBytes(ByteBuffer.allocate(Short.BYTES).putShort((short) types.size()).array());
     for (int column = 0; column < types.size(); column++) {
       Object value = batch.get(row, column);
-      byte[] field = value == null ? new byte[0] : BinaryFormat.encode(value, types.get(column));
+      byte[] field =
+          value == null ? new byte[0] : BinaryFormat.encode(value, types.get(column), encoding);
       bytes.writeBytes(
           ByteBuffer.allocate(Integer.BYTES).putInt(value == null ? -1 : field.length).array());
       bytes.writeBytes(field);
@@ -71,20 +81,51 @@ final class BinaryCopy implements CopyReader {
   public void feed(byte[] bytes) {
     int at = 0;
     while (at < bytes.length) {
-      int taken = Math.min(wanted.remaining(), bytes.length - at);
+      int taken = Math.min(wantedBytes - wanted.position(), bytes.length - at);
+      if (taken > wanted.remaining()) {
+        long capacity = Math.min(wantedBytes, 2L * (wanted.position() + taken));
+        wanted = ByteBuffer.allocate((int) capacity).put(wanted.flip());
+      }
       wanted.put(bytes, at, taken);
       at += taken;
-      while (!wanted.hasRemaining()) {
-        take(wanted.flip());
+      while (wanted.position() == wantedBytes) {
+        takeWanted();
       }
     }
+  }
+
+  private void takeWanted() {
+    try {
+      take(wanted.flip());
+    } catch (SqlException e) {
+      throw located(e);
+    }
+    if (!row.isEmpty() && row.size() == types.size()) {
+      sink.row(row, line++, null);
+      row = new ArrayList<>();
+    }
+  }
+
+  private SqlException located(SqlException error) {
+    return switch (part) {
+      case HEADER, EXTENSION -> error;
+      case COUNT, END -> locate(error, line, null, -1);
+      case LENGTH, FIELD -> locate(error, line, null, row.size());
+    };
+  }
+
+  @Override
+  public SqlException locate(SqlException error, long line, @Nullable String text, int column) {
+    return column < 0
+        ? target.atLine(error, line, null)
+        : target.atColumn(error, line, column, null);
   }
 
   /** As in PostgreSQL the mark of the end may be missing. */
   @Override
   public void finish() {
     if (part != Part.END && (part != Part.COUNT || wanted.position() > 0)) {
-      throw malformed("unexpected EOF in COPY data");
+      throw located(malformed("unexpected EOF in COPY data"));
     }
   }
 
@@ -102,7 +143,9 @@ final class BinaryCopy implements CopyReader {
         }
       }
       case FIELD ->
-          takeField(BinaryFormat.decode(first(whole, whole.remaining()), types.get(row.size())));
+          takeField(
+              BinaryFormat.decode(
+                  first(whole, whole.remaining()), types.get(row.size()), encoding));
       case END -> throw malformed("received copy data after EOF marker");
     }
   }
@@ -131,11 +174,9 @@ final class BinaryCopy implements CopyReader {
     row.add(value);
     if (row.size() < types.size()) {
       expect(Part.LENGTH, Integer.BYTES);
-      return;
+    } else {
+      expect(Part.COUNT, Short.BYTES);
     }
-    sink.accept(row);
-    row = new ArrayList<>();
-    expect(Part.COUNT, Short.BYTES);
   }
 
   private void expect(Part next, int bytes) {
@@ -143,7 +184,8 @@ final class BinaryCopy implements CopyReader {
       throw malformed("invalid field size");
     }
     part = next;
-    wanted = ByteBuffer.allocate(bytes);
+    wantedBytes = bytes;
+    wanted = ByteBuffer.allocate(Math.min(bytes, TRUSTED_BYTES_MAX));
   }
 
   private static byte[] first(ByteBuffer buffer, int count) {
