@@ -36,7 +36,7 @@ final class CallNode extends CompiledExpression {
     for (int i = 0; i < vectors.length; i++) {
       vectors[i] = arguments[i].evaluate(rows, context);
     }
-    Function.CallSite site = new Function.CallSite(context, types, type());
+    Function.CallSite site = new Function.CallSite(context, types, type(), rows.count());
     Vector result = rows.result(type());
     boolean strict = function.isStrict();
     for (int i = 0; i < rows.count(); i++) {

@@ -51,7 +51,13 @@ public record Function(
   /// What a call site knows besides the values.
   ///
   /// @param arguments actual types
-  public record CallSite(EvaluationContext context, List<SqlType> arguments, SqlType result) {}
+  /// @param rows the size of the batch for which the function is being called
+  public record CallSite(
+      EvaluationContext context, List<SqlType> arguments, SqlType result, int rows) {
+    public CallSite(EvaluationContext context, List<SqlType> arguments, SqlType result) {
+      this(context, arguments, result, 1);
+    }
+  }
 
   /// The code of a function.
   public sealed interface Implementation {}

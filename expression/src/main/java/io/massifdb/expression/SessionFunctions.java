@@ -148,7 +148,8 @@ final class SessionFunctions {
   private static void registerSequences(FunctionRegistry registry) {
     registry
         .strict(
-            "nextval(regclass) int8", (a, site) -> site.context().sequences().next(integer(a, 0)))
+            "nextval(regclass) int8",
+            (a, site) -> site.context().sequences().next(integer(a, 0), site.rows()))
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
     registry
         .strict(

@@ -267,8 +267,17 @@ public sealed interface Request {
 
   record MetaScan(KeySpan span, boolean reverse, int limit) implements Request {}
 
-  /** Compare-and-set: applies only if the present value equals {@code expected} (null: absent). */
-  record MetaPut(Key key, byte @Nullable [] value, byte @Nullable [] expected) implements Request {
+  /**
+   * Compare-and-set: applies only if the present value equals {@code expected} (null: absent). If
+   * {@code counter} admits another present value, the answer is that value.
+   */
+  record MetaPut(
+      Key key, byte @Nullable [] value, byte @Nullable [] expected, @Nullable MetaCounter counter)
+      implements Request {
+    public MetaPut(Key key, byte @Nullable [] value, byte @Nullable [] expected) {
+      this(key, value, expected, null);
+    }
+
     @Override
     public KeySpan span() {
       return KeySpan.of(key);

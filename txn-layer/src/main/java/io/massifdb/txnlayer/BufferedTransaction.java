@@ -118,6 +118,11 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public StatementView suspendStatement(boolean locks) {
+    return new StatementView(state, locks);
+  }
+
+  @Override
   public byte @Nullable [] get(Key key) {
     return get(key, LockStrength.NONE, WaitPolicy.WAIT);
   }

@@ -68,6 +68,13 @@ public interface Transaction {
    */
   void restartStatement();
 
+  /**
+   * Keeps what the running statement sees, so that it can read on after other statements.
+   *
+   * @param locks the statement locks or writes rows
+   */
+  StatementView suspendStatement(boolean locks);
+
   // ---- reads
 
   /** The value at S, own earlier statements' writes included; null when absent. */

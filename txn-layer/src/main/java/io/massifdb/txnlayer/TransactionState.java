@@ -58,6 +58,12 @@ final class TransactionState {
   /** The snapshot belongs to a statement that was undone or, at READ COMMITTED, ended. */
   private boolean snapshotStale;
 
+  /** Stands in for S while a {@link StatementView} reads. */
+  @Nullable Timestamp keptSnapshot;
+
+  /** Positions of open {@link StatementView}s, counted. They outlive a rollback to a savepoint. */
+  private final TreeMap<Integer, Integer> pins = new TreeMap<>();
+
   /** Nothing is read or committed at or above it. */
   Supplier<Timestamp> limit = () -> Timestamp.MAX;
 
@@ -143,6 +149,9 @@ final class TransactionState {
   /** S; drawn now if it must be. */
   Timestamp snapshot() {
     id();
+    if (keptSnapshot != null) {
+      return keptSnapshot;
+    }
     if (snapshot == null || snapshotStale) {
       snapshot = withinLimit(draw());
       snapshotStale = false;
@@ -227,9 +236,18 @@ final class TransactionState {
     marks.tailMap(position, false).clear();
   }
 
+  void pin(int position) {
+    pins.merge(position, 1, Integer::sum);
+  }
+
+  void unpin(int position) {
+    pins.computeIfPresent(position, (_, count) -> count == 1 ? null : count - 1);
+  }
+
   /** All positions from which the writes may be seen. */
   NavigableSet<Integer> positions() {
     TreeSet<Integer> positions = new TreeSet<>(marks.keySet());
+    positions.addAll(pins.keySet());
     positions.add(statementStart);
     return positions;
   }

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.MetaCounter;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
@@ -213,7 +214,13 @@ final class RequestCodec {
         yield new Request.MetaPut(
             PartsCodec.key(put.getKey()),
             put.hasValue() ? put.getValue().toByteArray() : null,
-            put.hasExpected() ? put.getExpected().toByteArray() : null);
+            put.hasExpected() ? put.getExpected().toByteArray() : null,
+            put.hasCounter()
+                ? new MetaCounter(
+                    put.getCounter().getLowest(),
+                    put.getCounter().getHighest(),
+                    put.getCounter().getAdds())
+                : null);
       }
       case SPLIT -> new Request.Split(PartsCodec.key(request.getSplit()));
       case SPLIT_BY_SIZE -> new Request.Split(PartsCodec.key(request.getSplitBySize()), false);
@@ -344,6 +351,14 @@ final class RequestCodec {
     byte @Nullable [] expected = put.expected();
     if (expected != null) {
       builder.setExpected(PartsCodec.bytes(expected));
+    }
+    MetaCounter counter = put.counter();
+    if (counter != null) {
+      builder.setCounter(
+          KvProto.MetaCounter.newBuilder()
+              .setLowest(counter.lowest())
+              .setHighest(counter.highest())
+              .setAdds(counter.adds()));
     }
     return builder.build();
   }

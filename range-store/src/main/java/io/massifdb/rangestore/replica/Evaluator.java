@@ -3,6 +3,7 @@ package io.massifdb.rangestore.replica;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.MetaCounter;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.ScanEvaluator;
@@ -205,7 +206,13 @@ final class Evaluator {
   private static Answer metaPut(Turn turn, Request.MetaPut put) {
     byte[] present = turn.reader.meta(put.key());
     if (!Arrays.equals(present, put.expected())) {
-      return turn.discard(new Answer.MetaConflict(present));
+      MetaCounter counter = put.counter();
+      byte[] moved = counter == null || present == null ? null : counter.apply(put, present);
+      if (moved == null) {
+        return turn.discard(new Answer.MetaConflict(present));
+      }
+      turn.writer.meta(put.key(), moved);
+      return new Answer.Value(present, Timestamp.ZERO);
     }
     turn.writer.meta(put.key(), put.value());
     return new Answer.Done();

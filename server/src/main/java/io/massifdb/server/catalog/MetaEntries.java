@@ -6,6 +6,7 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.MetaCounter;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.KvSender;
 import java.time.Duration;
@@ -58,6 +59,20 @@ public final class MetaEntries {
     return switch (sender.send(new Request.MetaPut(key, value, expected), BUDGET)) {
       case Answer.Done _ -> true;
       case Answer.MetaConflict _, Answer.Unknown _ -> false;
+      case Answer other -> throw unavailable(other);
+    };
+  }
+
+  /** {@code found}: the entry that the put met; null also if the answer was lost. */
+  record Outcome(boolean applied, byte @Nullable [] found) {}
+
+  /** As {@link #compareAndSetOnce}, for an entry that begins with a counter. */
+  Outcome update(Key key, byte @Nullable [] expected, byte[] value, @Nullable MetaCounter counter) {
+    return switch (sender.send(new Request.MetaPut(key, value, expected, counter), BUDGET)) {
+      case Answer.Done _ -> new Outcome(true, expected);
+      case Answer.Value(byte[] previous, _) -> new Outcome(true, previous);
+      case Answer.MetaConflict(byte[] present) -> new Outcome(false, present);
+      case Answer.Unknown _ -> new Outcome(false, null);
       case Answer other -> throw unavailable(other);
     };
   }

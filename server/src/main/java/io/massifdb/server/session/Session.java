@@ -1,7 +1,6 @@
 package io.massifdb.server.session;
 
 import io.massifdb.expression.CatalogFunctions;
-import io.massifdb.expression.SequenceAccess;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
@@ -120,7 +119,7 @@ public final class Session implements SessionPort {
     this.sequences =
         new SessionSequences(
             services.sequences(),
-            transaction::catalog,
+            transaction,
             () -> settings.get("transaction_read_only").equals("on"),
             user::rights);
     this.locks = new SessionLocks(transaction, services.transactions(), databaseId);
@@ -130,7 +129,12 @@ public final class Session implements SessionPort {
     this.notifications = new SessionNotifications(services, transaction, databaseId, processId);
     this.state =
         new SessionState(
-            services.system(), this::nowMicros, statements, portals.all(), largeObjects::all);
+            services.system(),
+            this::nowMicros,
+            statements,
+            portals.all(),
+            largeObjects::all,
+            sequences);
     this.runner = new StatementRunner(this, services, writer, transaction);
     StatementLifecycle lifecycle =
         new StatementLifecycle(
@@ -250,7 +254,7 @@ public final class Session implements SessionPort {
     notifications.deliver(writer);
   }
 
-  SequenceAccess sequences() {
+  SessionSequences sequences() {
     return sequences;
   }
 
@@ -422,6 +426,7 @@ public final class Session implements SessionPort {
   @Override
   public void failed() {
     copy.endCopy();
+    sequences.statementEnded();
     boolean block = transaction.inBlock();
     transaction.fail();
     if (!block || !transaction.hasSavepoints()) {
@@ -493,6 +498,7 @@ public final class Session implements SessionPort {
   @Override
   public void copyDone(boolean lastBeforeSync) {
     copy.copyDone(lastBeforeSync);
+    sequences.statementEnded();
   }
 
   @Override

@@ -3,10 +3,11 @@ package io.massifdb.server.session;
 import io.massifdb.expression.SequenceAccess;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.server.catalog.SequenceReservations;
 import io.massifdb.server.catalog.SequenceStore;
-import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
+import io.massifdb.sqlfrontend.catalog.SequencePosition;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** nextval, currval, lastval and setval of one session. */
 final class SessionSequences implements SequenceAccess {
   private final SequenceStore store;
-  private final Supplier<CatalogSnapshot> catalog;
+  private final SessionTransaction transaction;
+  private final SequenceReservations reservations;
   private final BooleanSupplier readOnly;
   private final Supplier<Rights> rights;
   private final Map<Long, Long> obtained = new TreeMap<>();
@@ -25,26 +27,52 @@ final class SessionSequences implements SequenceAccess {
 
   SessionSequences(
       SequenceStore store,
-      Supplier<CatalogSnapshot> catalog,
+      SessionTransaction transaction,
       BooleanSupplier readOnly,
       Supplier<Rights> rights) {
     this.rights = rights;
     this.store = store;
-    this.catalog = catalog;
+    this.transaction = transaction;
+    this.reservations = new SequenceReservations(store);
     this.readOnly = readOnly;
   }
 
   @Override
-  public long next(long sequenceOid) {
+  public long next(long sequenceOid, int expected) {
     requireWritable("nextval");
     SequenceDescriptor sequence = find(sequenceOid);
     if (!mayTakeForIdentity(sequence)) {
       require(sequence, "usage", "update");
     }
-    long value = store.next(sequence);
+    long value = reservations.next(sequence, expected);
     obtained.put(sequenceOid, value);
     last = value;
     return value;
+  }
+
+  SequencePosition position(SequenceDescriptor sequence) {
+    return store.position(sequence);
+  }
+
+  /** Null if the sequence has handed out no value since its start or restart. */
+  @Nullable Long lastValue(long sequenceId) {
+    if (!(transaction.catalog().relation(sequenceId).orElse(null)
+        instanceof SequenceDescriptor sequence)) {
+      return null;
+    }
+    SequencePosition position = position(sequence);
+    return position.called() ? position.value() : null;
+  }
+
+  void statementEnded() {
+    reservations.statementEnded();
+  }
+
+  /** DISCARD SEQUENCES. */
+  void discard() {
+    reservations.discardAll();
+    obtained.clear();
+    last = null;
   }
 
   private void requireWritable(String function) {
@@ -57,7 +85,7 @@ final class SessionSequences implements SequenceAccess {
 
   /** Rows may be added to the table of an identity column without a right on its sequence. */
   private boolean mayTakeForIdentity(SequenceDescriptor sequence) {
-    TableDescriptor table = catalog.get().table(sequence.ownerTableId()).orElse(null);
+    TableDescriptor table = transaction.catalog().table(sequence.ownerTableId()).orElse(null);
     return table != null
         && table
             .findColumn(sequence.ownerColumnId())
@@ -74,10 +102,11 @@ final class SessionSequences implements SequenceAccess {
   }
 
   private SequenceDescriptor find(long oid) {
-    if (catalog.get().relation(oid).orElse(null) instanceof SequenceDescriptor sequence) {
+    if (transaction.catalog().relation(oid).orElse(null) instanceof SequenceDescriptor sequence) {
       return sequence;
     }
-    String name = catalog.get().relation(oid).map(it -> it.name()).orElse(Long.toString(oid));
+    String name =
+        transaction.catalog().relation(oid).map(it -> it.name()).orElse(Long.toString(oid));
     throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + name + "\" is not a sequence");
   }
 
@@ -109,7 +138,9 @@ final class SessionSequences implements SequenceAccess {
     requireWritable("setval");
     SequenceDescriptor sequence = find(sequenceOid);
     require(sequence, "update", "update");
-    store.set(sequence, value, called);
+    SequencePosition position = SequencePosition.checked(sequence, value, called);
+    reservations.discard(sequenceOid);
+    store.set(sequence, position);
     if (called) {
       obtained.put(sequenceOid, value);
     }

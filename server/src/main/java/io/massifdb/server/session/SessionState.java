@@ -1,6 +1,8 @@
 package io.massifdb.server.session;
 
 import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
+import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
+import io.massifdb.sqlfrontend.catalog.SequencePosition;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.system.SystemState;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionState implements SystemState {
   private final SystemState node;
   private final LongSupplier nowMicros;
+  private final SessionSequences sequences;
   private final Map<String, PreparedStatement> statements;
   private final Map<String, Portal> portals;
   private final Supplier<List<LargeObject>> largeObjects;
@@ -32,7 +35,9 @@ final class SessionState implements SystemState {
       LongSupplier nowMicros,
       Map<String, PreparedStatement> statements,
       Map<String, Portal> portals,
-      Supplier<List<LargeObject>> largeObjects) {
+      Supplier<List<LargeObject>> largeObjects,
+      SessionSequences sequences) {
+    this.sequences = sequences;
     this.node = node;
     this.nowMicros = nowMicros;
     this.statements = statements;
@@ -105,7 +110,12 @@ final class SessionState implements SystemState {
 
   @Override
   public @Nullable Long lastSequenceValue(long sequenceId) {
-    return node.lastSequenceValue(sequenceId);
+    return sequences.lastValue(sequenceId);
+  }
+
+  @Override
+  public SequencePosition sequencePosition(SequenceDescriptor sequence) {
+    return sequences.position(sequence);
   }
 
   @Override

@@ -84,6 +84,7 @@ final class StatementLifecycle {
       }
     } finally {
       timeout.cancel();
+      session.sequences().statementEnded();
       services.metrics().statement(failed, services.clock().monotonicNanos() - started);
       interruption.end();
       activity.rests(transaction.protocolStatus());

@@ -2,13 +2,13 @@ package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
+import io.massifdb.sqlfrontend.catalog.SequencePosition;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A sequence as the table of one row that `SELECT ... FROM sequence` sees. Values are taken in
-/// blocks: `last_value` is the last that any node took.
+/// A sequence as the table of one row that `SELECT ... FROM sequence` sees.
 public final class SequenceRow implements SystemTable {
   private static final List<SystemColumn> COLUMNS =
       List.of(
@@ -57,8 +57,7 @@ public final class SequenceRow implements SystemTable {
 
   @Override
   public List<List<@Nullable Object>> rows(SystemContext context) {
-    Long last = context.state().lastSequenceValue(sequence.id());
-    boolean called = last != null && last != sequence.start() - sequence.increment();
-    return List.of(Arrays.asList(called ? last : (Object) sequence.start(), 0L, called));
+    SequencePosition position = context.state().sequencePosition(sequence);
+    return List.of(Arrays.asList(position.value(), 0L, position.called()));
   }
 }

@@ -2,6 +2,8 @@ package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
+import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
+import io.massifdb.sqlfrontend.catalog.SequencePosition;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,12 @@ public interface SystemState {
 
   /// The last value that a sequence handed out, null if none yet.
   @Nullable Long lastSequenceValue(long sequenceId);
+
+  /// What `SELECT last_value, is_called` reads from a sequence.
+  default SequencePosition sequencePosition(SequenceDescriptor sequence) {
+    Long last = lastSequenceValue(sequence.id());
+    return new SequencePosition(last == null ? sequence.start() : last, last != null);
+  }
 
   /// When this node started, in microseconds since 1970; null if unknown.
   default @Nullable Long startedMicros() {

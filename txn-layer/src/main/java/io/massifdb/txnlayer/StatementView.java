@@ -1,0 +1,51 @@
+package io.massifdb.txnlayer;
+
+import io.massifdb.kvapi.Timestamp;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one statement sees, kept for a cursor that reads on after later statements have begun: the
+ * transaction's writes up to that statement and, at READ COMMITTED, its snapshot. Confined to the
+ * transaction's thread.
+ */
+public final class StatementView implements AutoCloseable {
+  private final TransactionState state;
+  private final int position;
+
+  /** Null: the transaction's present snapshot. */
+  private final @Nullable Timestamp snapshot;
+
+  private boolean closed;
+
+  StatementView(TransactionState state, boolean locks) {
+    this.state = state;
+    this.position = state.statementStart;
+    // A lock needs the newest version of its row, which a kept snapshot may not show.
+    Timestamp present = locks ? null : state.snapshot();
+    this.snapshot = state.isolation == IsolationLevel.READ_COMMITTED ? present : null;
+    state.hasRead |= !locks; // no later statement may replace the snapshot unchecked
+    state.pin(position);
+  }
+
+  /** Runs reads of the transaction as part of the statement. */
+  public <T extends @Nullable Object> T read(Supplier<T> reads) {
+    int running = state.statementStart;
+    state.statementStart = position;
+    state.keptSnapshot = snapshot;
+    try {
+      return reads.get();
+    } finally {
+      state.keptSnapshot = null;
+      state.statementStart = Math.max(running, state.statementStart);
+    }
+  }
+
+  @Override
+  public void close() {
+    if (!closed) {
+      closed = true;
+      state.unpin(position);
+    }
+  }
+}
