@@ -68,6 +68,7 @@
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.18</slf4j.version>
     <sql-logic-test.version>0.3</sql-logic-test.version>
+    <stringprep.version>2.2</stringprep.version>
     <tpch.version>1.2</tpch.version>
     <!-- Where shared test data lives; .ci/run sets them from MASSIF_SHARED. Empty means: skip loudly. -->
     <massif.etcd.testdata/>
@@ -106,6 +107,7 @@
       <dependency><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId><version>3.55.1</version></dependency>
       <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>${guava.version}</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
+      <dependency><groupId>com.ongres.stringprep</groupId><artifactId>stringprep</artifactId><version>${stringprep.version}</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>

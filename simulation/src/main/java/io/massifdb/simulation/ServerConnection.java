@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.session.Session;
 import io.massifdb.sqlfrontend.protocol.Authentication;
+import io.massifdb.sqlfrontend.protocol.Authenticator;
 import io.massifdb.sqlfrontend.protocol.ConnectionHost;
 import io.massifdb.sqlfrontend.protocol.FrontendDecoder;
 import io.massifdb.sqlfrontend.protocol.MessageWriter;
@@ -13,7 +14,6 @@ import io.massifdb.sqlfrontend.protocol.SessionPort;
 import io.massifdb.testkit.SeededRandom;
 import java.nio.ByteBuffer;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -65,9 +65,15 @@ final class ServerConnection implements ConnectionHost {
   }
 
   @Override
-  public Optional<String> verifier(String user) {
-    return Optional.empty();
+  public Authenticator authenticator() {
+    throw new AssertionError("simulated clients are trusted");
   }
+
+  @Override
+  public void loginFailed(Map<String, String> parameters, SqlException error) {}
+
+  @Override
+  public void statementFailed(SqlException error) {}
 
   @Override
   public byte[] random(int count) {

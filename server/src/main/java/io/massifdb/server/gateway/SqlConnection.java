@@ -4,12 +4,16 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.server.audit.AuditEvent;
 import io.massifdb.server.backend.LocalBackends;
+import io.massifdb.server.login.ChannelBinding;
+import io.massifdb.server.login.Logins;
+import io.massifdb.server.rpc.PendingSockets;
 import io.massifdb.server.rpc.SocketOutput;
 import io.massifdb.server.session.Session;
 import io.massifdb.server.session.SqlServices;
-import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
 import io.massifdb.sqlfrontend.protocol.Authentication;
+import io.massifdb.sqlfrontend.protocol.Authenticator;
 import io.massifdb.sqlfrontend.protocol.ConnectionHost;
 import io.massifdb.sqlfrontend.protocol.FrontendDecoder;
 import io.massifdb.sqlfrontend.protocol.MessageWriter;
@@ -21,12 +25,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -47,6 +52,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
 
   private final SqlServer server;
   private final Channel channel;
+  private final InetSocketAddress client;
   private final SocketOutput output;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
@@ -64,9 +70,13 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   private int waits;
   private volatile @Nullable Session session;
 
+  /** Gives back the place that the session holds under the connection limits. */
+  private Runnable releaseSlot = () -> {};
+
   SqlConnection(SqlServer server, Channel channel) {
     this.server = server;
     this.channel = channel;
+    this.client = (InetSocketAddress) channel.remoteAddress();
     this.lingering = server.lingering();
     this.output = new SocketOutput(channel, false);
     this.protocol = new PgConnection(this, decoder, new MessageWriter(this::send));
@@ -155,10 +165,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   private boolean proceed() {
     return switch (protocol.process()) {
       case CONTINUE -> true;
-      case START_TLS -> {
-        startTls();
-        yield true;
-      }
+      case START_TLS -> startTls();
       case CLOSE -> false;
     };
   }
@@ -277,19 +284,45 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     }
   }
 
-  private void startTls() {
+  /**
+   * Answers "S" and installs TLS in one task of the event loop, so that no read comes between them.
+   */
+  private boolean startTls() {
     SslContext tls = server.tls();
     if (tls == null) {
       throw new AssertionError("TLS was offered without being configured");
     }
-    output.encrypt();
-    channel
-        .eventLoop()
-        .submit(() -> channel.pipeline().addFirst(tls.newHandler(channel.alloc())))
-        .syncUninterruptibly();
+    SslHandler handler = tls.newHandler(channel.alloc());
+    handler.setHandshakeTimeoutMillis(0); // the login timeout covers it
+    if (channel.eventLoop().submit(() -> install(handler)).syncUninterruptibly().getNow()) {
+      output.encrypt();
+      return true;
+    }
+    // They would pass for bytes of the encrypted stream (CVE-2021-23214).
+    var _ =
+        protocol.fatal(
+            new SqlException(
+                SqlState.PROTOCOL_VIOLATION, "received unencrypted data after SSL request"));
+    return false;
+  }
+
+  /** False when plain bytes came behind the request. */
+  private boolean install(SslHandler handler) {
+    lock.lock();
+    try {
+      if (!inbox.isEmpty()) {
+        return false;
+      }
+    } finally {
+      lock.unlock();
+    }
+    channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[] {'S'}));
+    channel.pipeline().addFirst(handler);
+    return true;
   }
 
   private void end() {
+    releaseSlot.run();
     protocol.close();
     Session open = session;
     SqlServices running = server.services();
@@ -335,14 +368,23 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   }
 
   @Override
-  public Optional<String> verifier(String user) {
-    return services()
-        .catalog()
-        .latest()
-        .role(user)
-        .filter(RoleDescriptor::login)
-        .map(RoleDescriptor::scramVerifier);
+  public Authenticator authenticator() {
+    SslHandler tls = channel.pipeline().get(SslHandler.class);
+    return logins()
+        .authenticator(client, tls == null ? null : ChannelBinding.of(tls.engine().getSession()));
   }
+
+  @Override
+  public void loginFailed(Map<String, String> parameters, SqlException error) {
+    server
+        .audit()
+        .record(
+            Logins.failure("sql", client, parameters.get("user"), error)
+                .with("database", parameters.get("database")));
+  }
+
+  @Override
+  public void statementFailed(SqlException error) {}
 
   @Override
   public byte[] random(int count) {
@@ -355,19 +397,36 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   public SessionPort open(
       Map<String, String> parameters, Authentication authentication, MessageWriter writer) {
     LocalBackends backends = services().backends().local();
+    String user = Objects.requireNonNull(parameters.get("user"));
+    String database = Objects.requireNonNull(parameters.get("database"));
+    releaseSlot = logins().admit(user, database);
     int secretKey = ByteBuffer.wrap(random(Integer.BYTES)).getInt();
     Session opened =
         new Session(
             services(), writer, backends.newProcessId(), secretKey, parameters, authentication);
     session = opened;
     opened.onNotifications(this::notificationsCame);
-    backends.add(
-        new ConnectedBackend(opened, (InetSocketAddress) channel.remoteAddress(), this::shutDown));
+    backends.add(new ConnectedBackend(opened, client, this::shutDown));
+    PendingSockets.loggedIn(channel);
+    server
+        .audit()
+        .record(
+            Logins.event(AuditEvent.Kind.LOGIN, "sql", client, user)
+                .with("database", database)
+                .with("pid", opened.processId())
+                .with("method", trusts() ? "trust" : "password"));
     return opened;
   }
 
   private SqlServices services() {
-    SqlServices running = server.services();
+    return started(server.services());
+  }
+
+  private Logins logins() {
+    return started(server.logins());
+  }
+
+  private static <T> T started(@Nullable T running) {
     if (running == null) {
       throw new SqlException(
           SqlState.CANNOT_CONNECT_NOW, "the cluster is not initialised or still starting");

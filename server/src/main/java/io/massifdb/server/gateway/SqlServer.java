@@ -1,8 +1,13 @@
 package io.massifdb.server.gateway;
 
 import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.server.audit.AuditLog;
+import io.massifdb.server.login.LoginSettings;
+import io.massifdb.server.login.Logins;
+import io.massifdb.server.rpc.FileLimit;
 import io.massifdb.server.rpc.HostAndPort;
 import io.massifdb.server.rpc.NetworkThreads;
+import io.massifdb.server.rpc.PendingSockets;
 import io.massifdb.server.session.SqlServices;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -35,7 +40,10 @@ public final class SqlServer implements AutoCloseable {
   private final EventLoopGroup group;
   private final @Nullable Channel listener;
   private final Set<SqlConnection> connections = ConcurrentHashMap.newKeySet();
+  private final LoginSettings settings;
+  private final AuditLog audit;
   private volatile @Nullable SqlServices services;
+  private volatile @Nullable Logins logins;
 
   /**
    * Binds the port.
@@ -45,6 +53,18 @@ public final class SqlServer implements AutoCloseable {
    * @param tls null: no TLS
    */
   public SqlServer(String listen, boolean trust, @Nullable SslContext tls, RandomSource random) {
+    this(listen, trust, tls, random, LoginSettings.DEFAULT, AuditLog.OFF);
+  }
+
+  public SqlServer(
+      String listen,
+      boolean trust,
+      @Nullable SslContext tls,
+      RandomSource random,
+      LoginSettings settings,
+      AuditLog audit) {
+    this.settings = settings;
+    this.audit = audit;
     this.trust = trust;
     this.tls = tls;
     this.random = random;
@@ -62,9 +82,10 @@ public final class SqlServer implements AutoCloseable {
         .group(group)
         .channel(NioServerSocketChannel.class)
         .option(ChannelOption.SO_REUSEADDR, true)
-        .option(ChannelOption.SO_BACKLOG, 512)
+        .option(ChannelOption.SO_BACKLOG, 4096)
         .childOption(ChannelOption.TCP_NODELAY, true)
         .childOption(ChannelOption.SO_KEEPALIVE, true)
+        .handler(new PendingSockets(FileLimit.OF_PROCESS.pendingSql(), settings.timeout()))
         .childHandler(initializer())
         .bind(HostAndPort.parse(listen).resolve())
         .syncUninterruptibly()
@@ -99,7 +120,25 @@ public final class SqlServer implements AutoCloseable {
 
   /** Clients are served from now on. */
   public void serve(SqlServices running) {
+    Logins gate = new Logins(running.catalog(), running.clock(), random, settings, audit);
+    if (!trust) {
+      gate.prepare();
+    }
     services = running;
+    logins = gate;
+  }
+
+  /** Null until clients are served. */
+  public @Nullable Logins logins() {
+    return logins;
+  }
+
+  LoginSettings settings() {
+    return settings;
+  }
+
+  AuditLog audit() {
+    return audit;
   }
 
   public int connections() {

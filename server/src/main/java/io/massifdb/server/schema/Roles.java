@@ -225,7 +225,8 @@ final class Roles {
         stored,
         memberOf,
         role.version() + 1,
-        role.settings());
+        role.settings(),
+        role.validUntil());
   }
 
   private static boolean or(@Nullable Boolean given, boolean otherwise) {

@@ -18,7 +18,8 @@ public record DatabaseDescriptor(
     long version,
     List<DefaultSetting> settings,
     List<DefaultPrivileges> defaultPrivileges,
-    UserCasts casts) {
+    UserCasts casts,
+    DatabaseLimits limits) {
   private static final UserCasts NO_CASTS = new UserCasts(List.of());
 
   public DatabaseDescriptor {
@@ -31,36 +32,50 @@ public record DatabaseDescriptor(
 
   /// A database on which nothing was granted: everybody may connect and make temporary tables.
   public DatabaseDescriptor(long id, String name, String owner, long version) {
-    this(id, name, owner, Privilege.OF_DATABASES, version, List.of(), List.of(), NO_CASTS);
+    this(
+        id,
+        name,
+        owner,
+        Privilege.OF_DATABASES,
+        version,
+        List.of(),
+        List.of(),
+        NO_CASTS,
+        DatabaseLimits.NONE);
   }
 
   public DatabaseDescriptor withOwner(String newOwner) {
     return new DatabaseDescriptor(
-        id, name, newOwner, privileges, version + 1, settings, defaultPrivileges, casts);
+        id, name, newOwner, privileges, version + 1, settings, defaultPrivileges, casts, limits);
   }
 
   public DatabaseDescriptor withName(String newName) {
     return new DatabaseDescriptor(
-        id, newName, owner, privileges, version + 1, settings, defaultPrivileges, casts);
+        id, newName, owner, privileges, version + 1, settings, defaultPrivileges, casts, limits);
   }
 
   public DatabaseDescriptor withPrivileges(List<Privilege> newPrivileges) {
     return new DatabaseDescriptor(
-        id, name, owner, newPrivileges, version + 1, settings, defaultPrivileges, casts);
+        id, name, owner, newPrivileges, version + 1, settings, defaultPrivileges, casts, limits);
   }
 
   public DatabaseDescriptor withSettings(List<DefaultSetting> newSettings) {
     return new DatabaseDescriptor(
-        id, name, owner, privileges, version + 1, newSettings, defaultPrivileges, casts);
+        id, name, owner, privileges, version + 1, newSettings, defaultPrivileges, casts, limits);
   }
 
   public DatabaseDescriptor withDefaultPrivileges(List<DefaultPrivileges> newDefaults) {
     return new DatabaseDescriptor(
-        id, name, owner, privileges, version + 1, settings, newDefaults, casts);
+        id, name, owner, privileges, version + 1, settings, newDefaults, casts, limits);
   }
 
   public DatabaseDescriptor withCasts(UserCasts newCasts) {
     return new DatabaseDescriptor(
-        id, name, owner, privileges, version + 1, settings, defaultPrivileges, newCasts);
+        id, name, owner, privileges, version + 1, settings, defaultPrivileges, newCasts, limits);
+  }
+
+  public DatabaseDescriptor withLimits(DatabaseLimits newLimits) {
+    return new DatabaseDescriptor(
+        id, name, owner, privileges, version + 1, settings, defaultPrivileges, casts, newLimits);
   }
 }

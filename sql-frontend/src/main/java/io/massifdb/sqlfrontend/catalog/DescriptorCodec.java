@@ -52,7 +52,7 @@ public final class DescriptorCodec {
           text(database.owner(), out);
           list(database.privileges(), DescriptorCodec::writePrivilege, out);
           out.writeLong(database.version());
-          list(database.settings(), DescriptorCodec::writeSetting, out);
+          list(LoginAttributes.stored(database), DescriptorCodec::writeSetting, out);
           list(database.defaultPrivileges(), DescriptorCodec::writeDefaults, out);
           list(database.casts().casts(), DescriptorCodec::writeCast, out);
         });
@@ -92,19 +92,26 @@ public final class DescriptorCodec {
   }
 
   public static DatabaseDescriptor decodeDatabase(byte[] bytes) {
-    return decode(
-        bytes,
-        DATABASE,
-        in ->
-            new DatabaseDescriptor(
-                in.readLong(),
-                requiredText(in),
-                requiredText(in),
-                list(DescriptorCodec::readPrivilege, in),
-                in.readLong(),
-                laterList(DescriptorCodec::readSetting, in),
-                laterList(DescriptorCodec::readDefaults, in),
-                new UserCasts(laterList(DescriptorCodec::readCast, in))));
+    return decode(bytes, DATABASE, DescriptorCodec::readDatabase);
+  }
+
+  private static DatabaseDescriptor readDatabase(DataInputStream in) throws IOException {
+    long id = in.readLong();
+    String name = requiredText(in);
+    String owner = requiredText(in);
+    List<Privilege> privileges = list(DescriptorCodec::readPrivilege, in);
+    long version = in.readLong();
+    List<DefaultSetting> stored = laterList(DescriptorCodec::readSetting, in);
+    return new DatabaseDescriptor(
+        id,
+        name,
+        owner,
+        privileges,
+        version,
+        LoginAttributes.settings(stored),
+        laterList(DescriptorCodec::readDefaults, in),
+        new UserCasts(laterList(DescriptorCodec::readCast, in)),
+        LoginAttributes.limits(stored));
   }
 
   public static SchemaDescriptor decodeSchema(byte[] bytes) {
@@ -443,23 +450,37 @@ public final class DescriptorCodec {
         },
         out);
     out.writeLong(role.version());
-    list(role.settings(), DescriptorCodec::writeSetting, out);
+    list(LoginAttributes.stored(role), DescriptorCodec::writeSetting, out);
   }
 
   private static RoleDescriptor readRole(DataInputStream in) throws IOException {
+    long id = in.readLong();
+    String name = requiredText(in);
+    boolean login = in.readBoolean();
+    boolean superuser = in.readBoolean();
+    boolean createDatabase = in.readBoolean();
+    boolean createRole = in.readBoolean();
+    boolean inherit = in.readBoolean();
+    int connectionLimit = in.readInt();
+    String verifier = text(in);
+    List<Membership> memberOf =
+        list(from -> new Membership(from.readLong(), from.readBoolean(), from.readLong()), in);
+    long version = in.readLong();
+    List<DefaultSetting> stored = laterList(DescriptorCodec::readSetting, in);
     return new RoleDescriptor(
-        in.readLong(),
-        requiredText(in),
-        in.readBoolean(),
-        in.readBoolean(),
-        in.readBoolean(),
-        in.readBoolean(),
-        in.readBoolean(),
-        in.readInt(),
-        text(in),
-        list(from -> new Membership(from.readLong(), from.readBoolean(), from.readLong()), in),
-        in.readLong(),
-        laterList(DescriptorCodec::readSetting, in));
+        id,
+        name,
+        login,
+        superuser,
+        createDatabase,
+        createRole,
+        inherit,
+        connectionLimit,
+        verifier,
+        memberOf,
+        version,
+        LoginAttributes.settings(stored),
+        LoginAttributes.validUntil(stored));
   }
 
   static void text(@Nullable String value, DataOutputStream out) throws IOException {

@@ -8,10 +8,12 @@ import org.jspecify.annotations.Nullable;
 /// A role (user or group). Immutable.
 ///
 /// @param scramVerifier the stored SCRAM-SHA-256 verifier in PostgreSQL's text form
-///   (`SCRAM-SHA-256$iterations:salt$StoredKey:ServerKey`), null if no password was set
+///   (`SCRAM-SHA-256$iterations:salt$StoredKey:ServerKey`) or an MD5 hash, null if no password was
+///   set
 /// @param connectionLimit -1 for none
 /// @param memberOf the roles whose rights this one has
 /// @param settings what its sessions begin with
+/// @param validUntil when its password expires, in microseconds since 1970; null if not set
 public record RoleDescriptor(
     long id,
     String name,
@@ -24,7 +26,8 @@ public record RoleDescriptor(
     @Nullable String scramVerifier,
     List<Membership> memberOf,
     long version,
-    List<DefaultSetting> settings) {
+    List<DefaultSetting> settings,
+    @Nullable Long validUntil) {
 
   /// The role that owns the schema `public` of each database. Whoever owns the database has its
   /// rights there, see {@link Rights#owner}.
@@ -41,13 +44,13 @@ public record RoleDescriptor(
   /// The role that a new cluster starts with.
   public static RoleDescriptor superuser(long id, String name) {
     return new RoleDescriptor(
-        id, name, true, true, true, true, true, -1, null, List.of(), 1, List.of());
+        id, name, true, true, true, true, true, -1, null, List.of(), 1, List.of(), null);
   }
 
   /// A role that has what nobody asked for anything gets.
   public static RoleDescriptor plain(long id, String name) {
     return new RoleDescriptor(
-        id, name, false, false, false, false, true, -1, null, List.of(), 1, List.of());
+        id, name, false, false, false, false, true, -1, null, List.of(), 1, List.of(), null);
   }
 
   /// The role {@link #DATABASE_OWNER}, under PostgreSQL's number.
@@ -68,7 +71,8 @@ public record RoleDescriptor(
         verifier,
         memberOf,
         version,
-        settings);
+        settings,
+        validUntil);
   }
 
   /// Whether the role was made a member of the other, which is not to say through a third.
@@ -89,7 +93,8 @@ public record RoleDescriptor(
         scramVerifier,
         memberships,
         version + 1,
-        settings);
+        settings,
+        validUntil);
   }
 
   public RoleDescriptor withName(String newName) {
@@ -105,7 +110,8 @@ public record RoleDescriptor(
         scramVerifier,
         memberOf,
         version + 1,
-        settings);
+        settings,
+        validUntil);
   }
 
   public RoleDescriptor withSettings(List<DefaultSetting> newSettings) {
@@ -121,6 +127,7 @@ public record RoleDescriptor(
         scramVerifier,
         memberOf,
         version + 1,
-        newSettings);
+        newSettings,
+        validUntil);
   }
 }

@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.protocol;
 
+import io.massifdb.expression.SqlException;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * What a connection needs of its server before there is a session. A port; the server implements
@@ -14,10 +14,20 @@ public interface ConnectionHost {
   /** Whether any user is let in without a password. */
   boolean trusts();
 
-  /** The stored SCRAM verifier of a role that may log in. */
-  Optional<String> verifier(String user);
+  /** Checks passwords; asked for only when the server does not trust. */
+  Authenticator authenticator();
 
-  /** Random bytes for nonces and made-up salts. */
+  /**
+   * The connection is ending with this error before it has a session.
+   *
+   * @param parameters of the start-up message; empty when there was none
+   */
+  void loginFailed(Map<String, String> parameters, SqlException error);
+
+  /** The session's client is about to get this error. */
+  void statementFailed(SqlException error);
+
+  /** Random bytes for nonces. */
   byte[] random(int count);
 
   /**
@@ -25,7 +35,7 @@ public interface ConnectionHost {
    *
    * @param parameters of the start-up message: {@code user}, {@code database} (always there),
    *     settings
-   * @throws io.massifdb.expression.SqlException 3D000 unknown database, 53300, 57P03 ...
+   * @throws SqlException 3D000 unknown database, 53300, 57P03 ...
    */
   SessionPort open(
       Map<String, String> parameters, Authentication authentication, MessageWriter writer);

@@ -88,10 +88,10 @@ public final class MessageWriter {
 
   // ---- login
 
-  /** One byte outside of the message format: S or N in answer to a request for TLS. */
-  public void tlsAnswer(boolean willing) {
+  /** One byte outside of the message format, in answer to a request for TLS or GSSAPI. */
+  public void declineEncryption() {
     ensure(1);
-    buffer[size++] = (byte) (willing ? 'S' : 'N');
+    buffer[size++] = 'N';
   }
 
   public void authenticationOk() {
@@ -100,10 +100,17 @@ public final class MessageWriter {
     end();
   }
 
-  public void authenticationSasl(String mechanism) {
+  public void authenticationMd5(byte[] salt) {
+    begin('R');
+    int32(5);
+    bytes(salt);
+    end();
+  }
+
+  public void authenticationSasl(List<String> mechanisms) {
     begin('R');
     int32(10);
-    string(mechanism);
+    mechanisms.forEach(this::string);
     int8(0);
     end();
   }
@@ -125,7 +132,7 @@ public final class MessageWriter {
   /** Tells a client of a newer protocol which one is spoken. */
   public void negotiateProtocolVersion(List<String> unknownOptions) {
     begin('v');
-    int32(0);
+    int32(3 << 16); // 3.0: clients expect the major version too
     int32(unknownOptions.size());
     unknownOptions.forEach(this::string);
     end();

@@ -1,17 +1,10 @@
 package io.massifdb.sqlfrontend.protocol;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +15,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * STARTUP --Startup, trust--------------------------> READY <--> COPY
- *    |  \--Startup--> SASL_FIRST --> SASL_FINAL --ok--/   \--error in the extended protocol--> SKIPPING --Sync--> READY
+ *    |  \--Startup--> PASSWORD -------------------ok--/   \--error in the extended protocol--> SKIPPING --Sync--> READY
  *    \--TlsRequest: START_TLS, then STARTUP again;  Cancel: CLOSE
  * </pre>
  *
@@ -37,11 +30,7 @@ public final class PgConnection {
   private final MessageWriter writer;
   private State state = State.STARTUP;
   private Map<String, String> parameters = Map.of();
-  private @Nullable ScramExchange exchange;
-
-  /** The stored verifier that the exchange checks against; empty for an unknown user. */
-  private String storedVerifier = "";
-
+  private @Nullable PasswordExchange exchange;
   private @Nullable Round round;
 
   /** Whether the COPY FROM STDIN under way was begun by an Execute, so that Sync ends it. */
@@ -55,8 +44,7 @@ public final class PgConnection {
 
   private enum State {
     STARTUP,
-    SASL_FIRST,
-    SASL_FINAL,
+    PASSWORD,
     READY,
     SKIPPING
   }
@@ -64,7 +52,7 @@ public final class PgConnection {
   /** What the owner of the socket has to do after a message. */
   public enum Next {
     CONTINUE,
-    /** The writer was flushed: switch to TLS, then go on reading. */
+    /** Answer "S" and switch to TLS in one step, then go on reading. */
     START_TLS,
     CLOSE
   }
@@ -101,6 +89,11 @@ public final class PgConnection {
 
   /** Ends the connection with a message, for example at shutdown. */
   public Next fatal(SqlException error) {
+    if (session == null) {
+      host.loginFailed(parameters, error);
+    } else {
+      host.statementFailed(error);
+    }
     writer.error("FATAL", error);
     writer.flush();
     return Next.CLOSE;
@@ -132,7 +125,7 @@ public final class PgConnection {
   private Next receive(FrontendMessage message) {
     return switch (state) {
       case STARTUP -> startup(message);
-      case SASL_FIRST, SASL_FINAL -> authenticate(message);
+      case PASSWORD -> authenticate(message);
       case READY, SKIPPING -> converse(message);
     };
   }
@@ -147,13 +140,14 @@ public final class PgConnection {
           throw new SqlException(
               SqlState.PROTOCOL_VIOLATION, "received unencrypted data after SSL request");
         }
-        boolean willing = host.offersTls();
-        encrypted = willing;
-        writer.tlsAnswer(willing);
-        yield willing ? Next.START_TLS : Next.CONTINUE;
+        encrypted = host.offersTls();
+        if (!encrypted) {
+          writer.declineEncryption();
+        }
+        yield encrypted ? Next.START_TLS : Next.CONTINUE;
       }
       case FrontendMessage.GssRequest _ -> {
-        writer.tlsAnswer(false);
+        writer.declineEncryption();
         yield Next.CONTINUE;
       }
       case FrontendMessage.Cancel(int processId, int secretKey) -> {
@@ -172,10 +166,6 @@ public final class PgConnection {
           SqlState.FEATURE_NOT_SUPPORTED,
           "unsupported frontend protocol %d.%d: server supports 3.0".formatted(major, minor));
     }
-    if (host.offersTls() && !encrypted && !host.trusts()) {
-      throw new SqlException(
-          SqlState.INVALID_AUTHORIZATION_SPECIFICATION, "this server requires TLS");
-    }
     Map<String, String> all = new LinkedHashMap<>(given);
     String user = all.getOrDefault("user", DEFAULT_NAME);
     all.put("user", user);
@@ -183,65 +173,31 @@ public final class PgConnection {
     List<String> unknown = all.keySet().stream().filter(name -> name.startsWith("_pq_.")).toList();
     unknown.forEach(all::remove);
     parameters = all;
+    if (host.offersTls() && !encrypted && !host.trusts()) {
+      throw new SqlException(
+          SqlState.INVALID_AUTHORIZATION_SPECIFICATION, "this server requires TLS");
+    }
     if (minor > 0 || !unknown.isEmpty()) {
       writer.negotiateProtocolVersion(unknown);
     }
     if (host.trusts()) {
       return welcome(new Authentication.Trust());
     }
-    exchange = scram(user);
-    state = State.SASL_FIRST;
-    writer.authenticationSasl(ScramExchange.MECHANISM);
+    exchange = new PasswordExchange(user, host.authenticator(), host::random, writer);
+    state = State.PASSWORD;
     return Next.CONTINUE;
   }
 
-  private ScramExchange scram(String user) {
-    storedVerifier = host.verifier(user).orElse("");
-    Optional<ScramVerifier> verifier = ScramVerifier.parse(storedVerifier);
-    String nonce = Base64.getEncoder().encodeToString(host.random(18));
-    return new ScramExchange(
-        verifier.orElseGet(() ->
-            new ScramVerifier(
-                ScramVerifier.ITERATIONS, host.random(16), host.random(32), host.random(32))),
-        verifier.isPresent(),
-        nonce);
-  }
-
   private Next authenticate(FrontendMessage message) {
-    ScramExchange scram = exchange;
-    if (!(message instanceof FrontendMessage.Password(byte[] content)) || scram == null) {
+    PasswordExchange current = exchange;
+    if (message instanceof FrontendMessage.Terminate) {
+      return Next.CLOSE;
+    }
+    if (!(message instanceof FrontendMessage.Password(byte[] content)) || current == null) {
       throw unexpected(message);
     }
-    if (state == State.SASL_FIRST) {
-      state = State.SASL_FINAL;
-      writer.authenticationSaslContinue(scram.first(initialResponse(content)).getBytes(UTF_8));
-      return Next.CONTINUE;
-    }
-    String user = parameters.getOrDefault("user", DEFAULT_NAME);
-    writer.authenticationSaslFinal(scram.last(utf8(content), user).getBytes(UTF_8));
-    return welcome(new Authentication.Password(storedVerifier));
-  }
-
-  /** Mechanism, zero byte, length, client-first message. */
-  private static String initialResponse(byte[] content) {
-    int zero = 0;
-    while (zero < content.length && content[zero] != 0) {
-      zero++;
-    }
-    String mechanism = utf8(Arrays.copyOf(content, zero));
-    if (!mechanism.equals(ScramExchange.MECHANISM) || content.length < zero + 5) {
-      throw new SqlException(
-          SqlState.PROTOCOL_VIOLATION, "client selected an invalid SASL authentication mechanism");
-    }
-    return utf8(Arrays.copyOfRange(content, zero + 5, content.length));
-  }
-
-  private static String utf8(byte[] content) {
-    try {
-      return UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();
-    } catch (CharacterCodingException _) {
-      throw new SqlException(SqlState.PROTOCOL_VIOLATION, "malformed SASL message");
-    }
+    Authentication proven = current.receive(content);
+    return proven == null ? Next.CONTINUE : welcome(proven);
   }
 
   private Next welcome(Authentication authentication) {
@@ -314,6 +270,7 @@ public final class PgConnection {
 
   private void failed(
       SqlException error, boolean simple, FrontendMessage message, SessionPort open) {
+    host.statementFailed(error);
     open.failed();
     writer.error("ERROR", error);
     boolean copyOfQuery = isCopyEnd(message) && !copyOfExecute;

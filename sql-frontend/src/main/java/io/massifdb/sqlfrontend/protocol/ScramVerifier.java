@@ -3,7 +3,7 @@ package io.massifdb.sqlfrontend.protocol;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.GeneralSecurityException;
-import java.text.Normalizer;
+import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -20,29 +20,51 @@ import javax.crypto.spec.SecretKeySpec;
  */
 record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[] serverKey) {
   static final int ITERATIONS = 4096;
+  private static final int KEY_BYTES = 32;
   private static final Pattern TEXT =
       Pattern.compile(
           "SCRAM-SHA-256\\$(\\d+):([A-Za-z0-9+/=]+)\\$([A-Za-z0-9+/=]+):([A-Za-z0-9+/=]+)");
 
   static ScramVerifier of(String password, byte[] salt) {
-    byte[] salted = saltedPassword(password, salt, ITERATIONS);
-    byte[] clientKey = hmac(salted, "Client Key".getBytes(UTF_8));
-    return new ScramVerifier(
-        ITERATIONS, salt, sha256(clientKey), hmac(salted, "Server Key".getBytes(UTF_8)));
+    return derive(SaslPrep.prepare(password), salt, ITERATIONS);
   }
 
+  /** Stands in for the verifier of a user who has none; no password matches it. */
+  static ScramVerifier mock(byte[] salt) {
+    return new ScramVerifier(ITERATIONS, salt, new byte[KEY_BYTES], new byte[KEY_BYTES]);
+  }
+
+  private static ScramVerifier derive(String prepared, byte[] salt, int iterations) {
+    byte[] salted = saltedPassword(prepared, salt, iterations);
+    byte[] clientKey = hmac(salted, "Client Key".getBytes(UTF_8));
+    return new ScramVerifier(
+        iterations, salt, sha256(clientKey), hmac(salted, "Server Key".getBytes(UTF_8)));
+  }
+
+  /** Empty unless every part is well-formed. */
   static Optional<ScramVerifier> parse(String text) {
     Matcher matcher = TEXT.matcher(text);
     if (!matcher.matches()) {
       return Optional.empty();
     }
     Base64.Decoder base64 = Base64.getDecoder();
-    return Optional.of(
-        new ScramVerifier(
-            Integer.parseInt(matcher.group(1)),
-            base64.decode(matcher.group(2)),
-            base64.decode(matcher.group(3)),
-            base64.decode(matcher.group(4))));
+    try {
+      return Optional.of(
+              new ScramVerifier(
+                  Integer.parseInt(matcher.group(1)),
+                  base64.decode(matcher.group(2)),
+                  base64.decode(matcher.group(3)),
+                  base64.decode(matcher.group(4))))
+          .filter(it -> it.iterations > 0)
+          .filter(it -> it.storedKey.length == KEY_BYTES && it.serverKey.length == KEY_BYTES);
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Whether this was derived from the prepared password. */
+  boolean isOf(String prepared) {
+    return MessageDigest.isEqual(derive(prepared, salt, iterations).storedKey, storedKey);
   }
 
   String text() {
@@ -55,9 +77,7 @@ record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[] serve
             base64.encodeToString(serverKey));
   }
 
-  /** NFKC stands in for SASLprep: the same for every password that SASLprep leaves valid. */
-  private static byte[] saltedPassword(String password, byte[] salt, int iterations) {
-    String prepared = Normalizer.normalize(password, Normalizer.Form.NFKC);
+  private static byte[] saltedPassword(String prepared, byte[] salt, int iterations) {
     try {
       PBEKeySpec spec = new PBEKeySpec(prepared.toCharArray(), salt, iterations, 256);
       return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256").generateSecret(spec).getEncoded();
@@ -78,7 +98,7 @@ record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[] serve
 
   static byte[] sha256(byte[] content) {
     try {
-      return java.security.MessageDigest.getInstance("SHA-256").digest(content);
+      return MessageDigest.getInstance("SHA-256").digest(content);
     } catch (GeneralSecurityException e) {
       throw new AssertionError("every JDK has SHA-256", e);
     }

@@ -37,6 +37,7 @@ final class PgAuthid extends ListedTable {
           .set("rolreplication", role.superuser())
           .set("rolbypassrls", role.superuser())
           .set("rolconnlimit", role.connectionLimit())
+          .set("rolvaliduntil", role.validUntil())
           .set("rolpassword", role.scramVerifier());
     }
   }

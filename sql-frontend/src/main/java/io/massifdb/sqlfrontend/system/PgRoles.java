@@ -21,6 +21,7 @@ final class PgRoles extends ListedTable {
           .set("rolcanlogin", role.login())
           .set("rolreplication", role.superuser())
           .set("rolconnlimit", role.connectionLimit())
+          .set("rolvaliduntil", role.validUntil())
           .set("rolpassword", "********")
           .set("rolconfig", PgDbRoleSetting.everywhere(role))
           .set("rolbypassrls", role.superuser())

@@ -17,6 +17,7 @@ final class PgShadow extends ListedTable {
         rows.add()
             .set("usename", role.name())
             .set("usesysid", role.id())
+            .set("valuntil", role.validUntil())
             .set("usecreatedb", role.createDatabase())
             .set("usesuper", role.superuser())
             .set("useconfig", PgDbRoleSetting.everywhere(role))

@@ -16,6 +16,7 @@ final class PgUser extends ListedTable {
         rows.add()
             .set("usename", role.name())
             .set("usesysid", role.id())
+            .set("valuntil", role.validUntil())
             .set("usecreatedb", role.createDatabase())
             .set("usesuper", role.superuser())
             .set("useconfig", PgDbRoleSetting.everywhere(role))

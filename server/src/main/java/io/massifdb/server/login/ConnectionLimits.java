@@ -1,0 +1,113 @@
+package io.massifdb.server.login;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.sqlfrontend.catalog.DatabaseDescriptor;
+import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the sessions of one node against its limit and those of roles and databases. */
+final class ConnectionLimits {
+  /** A client that closes and reconnects at once may overtake the end of its old session. */
+  private static final Duration PAUSE = Duration.ofMillis(25);
+
+  private static final int PAUSES = 8;
+
+  private final int maxConnections;
+  private final Clock clock;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Map<Long, Integer> byRole = new HashMap<>();
+  private final Map<Long, Integer> byDatabase = new HashMap<>();
+  private int sessions;
+
+  ConnectionLimits(int maxConnections, Clock clock) {
+    this.maxConnections = maxConnections;
+    this.clock = clock;
+  }
+
+  /**
+   * Counts a session until the caller runs the result.
+   *
+   * @param role null for a trusted user without a role, who counts as a superuser
+   * @throws SqlException 53300 when a limit is reached
+   */
+  Runnable acquire(@Nullable RoleDescriptor role, DatabaseDescriptor database) {
+    String refusal = tryAcquire(role, database);
+    for (int i = 0; refusal != null && i < PAUSES && pause(); i++) {
+      refusal = tryAcquire(role, database);
+    }
+    if (refusal != null) {
+      throw new SqlException(SqlState.TOO_MANY_CONNECTIONS, refusal);
+    }
+    return () -> count(role, database, -1);
+  }
+
+  private @Nullable String tryAcquire(@Nullable RoleDescriptor role, DatabaseDescriptor database) {
+    lock.lock();
+    try {
+      String refusal = refusal(role, database);
+      if (refusal == null) {
+        count(role, database, 1);
+      }
+      return refusal;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private @Nullable String refusal(@Nullable RoleDescriptor role, DatabaseDescriptor database) {
+    if (sessions >= maxConnections) {
+      return "sorry, too many clients already";
+    }
+    if (role == null || role.superuser()) {
+      return null;
+    }
+    if (isFull(byRole, role.id(), role.connectionLimit())) {
+      return "too many connections for role \"" + role.name() + "\"";
+    }
+    if (sessions >= maxConnections - LoginSettings.RESERVED_CONNECTIONS) {
+      return "remaining connection slots are reserved for non-replication superuser connections";
+    }
+    if (isFull(byDatabase, database.id(), database.limits().connections())) {
+      return "too many connections for database \"" + database.name() + "\"";
+    }
+    return null;
+  }
+
+  private static boolean isFull(Map<Long, Integer> counts, long id, int limit) {
+    return limit >= 0 && counts.getOrDefault(id, 0) >= limit;
+  }
+
+  private void count(@Nullable RoleDescriptor role, DatabaseDescriptor database, int change) {
+    lock.lock();
+    try {
+      sessions += change;
+      add(byDatabase, database.id(), change);
+      if (role != null) {
+        add(byRole, role.id(), change);
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private static void add(Map<Long, Integer> counts, long id, int change) {
+    counts.merge(id, change, Integer::sum);
+    counts.remove(id, 0);
+  }
+
+  private boolean pause() {
+    try {
+      clock.sleep(PAUSE);
+      return true;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+}

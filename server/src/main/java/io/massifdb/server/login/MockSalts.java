@@ -1,0 +1,57 @@
+package io.massifdb.server.login;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.server.catalog.MetaEntries;
+import io.massifdb.sqlfrontend.protocol.Passwords;
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Salts for users who do not exist. They derive from a random secret in the system range, so that
+ * they look like stored salts on every node and after every restart. Thread-safe.
+ */
+final class MockSalts {
+  private static final Key SECRET = Key.of(0x01, 0x42);
+  private static final String ALGORITHM = "HmacSHA256";
+
+  private final MetaEntries entries;
+  private final RandomSource random;
+  private volatile @Nullable SecretKeySpec secret;
+
+  MockSalts(MetaEntries entries, RandomSource random) {
+    this.entries = entries;
+    this.random = random;
+  }
+
+  byte[] of(String user) {
+    try {
+      Mac mac = Mac.getInstance(ALGORITHM);
+      mac.init(secret());
+      return Arrays.copyOf(mac.doFinal(user.getBytes(UTF_8)), Passwords.SALT_BYTES);
+    } catch (GeneralSecurityException e) {
+      throw new AssertionError("every JDK has " + ALGORITHM, e);
+    }
+  }
+
+  /** Reads the secret once; the first node that needs it makes it. */
+  SecretKeySpec secret() {
+    SecretKeySpec known = secret;
+    if (known == null) {
+      byte[] stored = entries.get(SECRET);
+      while (stored == null) {
+        byte[] fresh = new byte[32];
+        random.nextBytes(fresh);
+        stored = entries.compareAndSet(SECRET, null, fresh) ? fresh : entries.get(SECRET);
+      }
+      known = new SecretKeySpec(stored, ALGORITHM);
+      secret = known;
+    }
+    return known;
+  }
+}

@@ -1,0 +1,5 @@
+/** Who gets a session: password checks, delays after failed logins, and connection limits. */
+@NullMarked
+package io.massifdb.server.login;
+
+import org.jspecify.annotations.NullMarked;
