@@ -18,21 +18,21 @@ services:
       MASSIF_INSECURE_LISTEN: "1"
       MASSIF_JAVA_OPTS: "-Xmx768m"
     command: start --data data --sql n1:7432 --rpc n1:7532 --http n1:7480 --join n1:7532,n2:7532,n3:7532 --insecure
-    ports: ["7432:7432", "7480:7480"]
+    ports: ["127.0.0.1:7432:7432", "127.0.0.1:7480:7480"]
     volumes: ["data1:/var/lib/massif/data"]
   n2:
     <<: *node
     hostname: n2
     environment: *insecure
     command: start --data data --sql n2:7432 --rpc n2:7532 --http n2:7480 --join n1:7532,n2:7532,n3:7532 --insecure
-    ports: ["7433:7432", "7481:7480"]
+    ports: ["127.0.0.1:7433:7432", "127.0.0.1:7481:7480"]
     volumes: ["data2:/var/lib/massif/data"]
   n3:
     <<: *node
     hostname: n3
     environment: *insecure
     command: start --data data --sql n3:7432 --rpc n3:7532 --http n3:7480 --join n1:7532,n2:7532,n3:7532 --insecure
-    ports: ["7434:7432", "7482:7480"]
+    ports: ["127.0.0.1:7434:7432", "127.0.0.1:7482:7480"]
     volumes: ["data3:/var/lib/massif/data"]
 
   # Ends with 0; done again it changes nothing.

@@ -6,7 +6,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Properties;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
+import org.postgresql.PGProperty;
 import org.postgresql.core.BaseConnection;
 
 /** Opens physical connections to whichever host of a URL answers. Thread safe. */
@@ -16,9 +18,22 @@ final class Cluster {
   private final MassifUrl url;
   private final HostSelector selector;
   private final long staggerMillis;
+  private final @Nullable String embeddedServerId;
 
   Cluster(MassifUrl url, List<HostAddress> hosts) throws SQLException {
+    this(url, hosts, null);
+  }
+
+  /** Connects inside this process; the host name appears in messages only. */
+  static Cluster embedded(MassifUrl url, String serverId) throws SQLException {
+    return new Cluster(
+        url, List.of(new HostAddress("embedded", HostAddress.DEFAULT_PORT)), serverId);
+  }
+
+  private Cluster(MassifUrl url, List<HostAddress> hosts, @Nullable String embeddedServerId)
+      throws SQLException {
     this.url = url;
+    this.embeddedServerId = embeddedServerId;
     int together = DriverOption.CONNECTIONS_TOGETHER.number(url.properties());
     this.selector =
         new HostSelector(
@@ -68,6 +83,10 @@ final class Cluster {
     if (DriverOption.ASK_FATE.isTrue(url.properties())) {
       String given = properties.getProperty("options", "");
       properties.setProperty("options", (given + " -c " + CommitFate.REPORT + "=on").strip());
+    }
+    if (embeddedServerId != null) {
+      PGProperty.SOCKET_FACTORY.set(properties, InProcessSocketFactory.class.getName());
+      PGProperty.SOCKET_FACTORY_ARG.set(properties, embeddedServerId);
     }
     String target =
         "jdbc:postgresql://"

@@ -31,7 +31,18 @@ enum DriverOption {
       "250",
       "Try the next host as well when one has not answered for so long; 0: only when it failed"),
   HOST_DOWN_SECONDS(
-      "massif.hostDownSeconds", "5", "How long a host that failed is tried only after the others");
+      "massif.hostDownSeconds", "5", "How long a host that failed is tried only after the others"),
+  SQL_PORT(
+      "massif.sqlPort",
+      "",
+      "Embedded only: also listen for SQL on this loopback port, where any local process is"
+          + " trusted"),
+  HTTP_PORT(
+      "massif.httpPort",
+      "",
+      "Embedded only: serve health, metrics and the page on this loopback port");
+
+  static final List<DriverOption> LISTENERS = List.of(SQL_PORT, HTTP_PORT);
 
   static final String PREFIX = "massif.";
 
@@ -76,6 +87,25 @@ enum DriverOption {
       if (name.toLowerCase(Locale.ROOT).startsWith(PREFIX) && !keys().contains(name)) {
         throw new SQLException(
             "unknown property " + name + "; did you mean " + closest(name) + "?",
+            SqlStates.INVALID_URL);
+      }
+    }
+  }
+
+  /** Refuses a listener's port that is out of range, or that is given for a remote database. */
+  static void checkListeners(Properties properties, boolean embedded) throws SQLException {
+    for (DriverOption option : LISTENERS) {
+      if (!properties.containsKey(option.key)) {
+        continue;
+      }
+      if (!embedded) {
+        throw new SQLException(
+            "property " + option.key + " is for embedded databases only", SqlStates.INVALID_URL);
+      }
+      int port = option.number(properties);
+      if (port == 0 || port > 65_535) {
+        throw new SQLException(
+            "property " + option.key + " must be a port from 1 to 65535, not " + port,
             SqlStates.INVALID_URL);
       }
     }

@@ -2,12 +2,16 @@ package io.massifdb.jdbc;
 
 import io.massifdb.jdbc.spi.EmbeddedServer;
 import io.massifdb.jdbc.spi.EmbeddedServerProvider;
+import java.io.IOException;
+import java.net.Socket;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Properties;
 import java.util.ServiceLoader;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -16,17 +20,28 @@ final class EmbeddedServers {
   private static final ReentrantLock LOCK = new ReentrantLock();
   private static final Map<MassifUrl.Embedded, Shared> OPEN = new HashMap<>();
 
+  /** Apart from the lock, so that a cancel request does not wait while another server starts. */
+  private static final Map<String, EmbeddedServer> BY_ID = new ConcurrentHashMap<>();
+
   private EmbeddedServers() {}
 
-  /** A share in a server; the last one released stops it. */
-  record Lease(int port, Runnable release) {}
+  /**
+   * A share in a server; the last one released stops it.
+   *
+   * @param serverId for {@link #connect}
+   * @param atStart the properties with which the server was started
+   */
+  record Lease(String serverId, Properties atStart, Runnable release) {}
 
   private static final class Shared {
+    final String id = UUID.randomUUID().toString();
     final EmbeddedServer server;
+    final Properties atStart;
     int leases;
 
-    Shared(EmbeddedServer server) {
+    Shared(EmbeddedServer server, Properties atStart) {
       this.server = server;
+      this.atStart = atStart;
     }
   }
 
@@ -35,13 +50,16 @@ final class EmbeddedServers {
     try {
       Shared shared = OPEN.get(which);
       if (shared == null) {
-        shared = new Shared(provider().open(which.kind(), which.location(), properties));
+        shared =
+            new Shared(provider().open(which.kind(), which.location(), properties), properties);
+        BY_ID.put(shared.id, shared.server);
         OPEN.put(which, shared);
       }
       shared.leases++;
       AtomicBoolean released = new AtomicBoolean();
       return new Lease(
-          shared.server.port(),
+          shared.id,
+          shared.atStart,
           () -> {
             if (released.compareAndSet(false, true)) {
               release(which);
@@ -52,12 +70,21 @@ final class EmbeddedServers {
     }
   }
 
+  static Socket connect(String serverId) throws IOException {
+    EmbeddedServer server = BY_ID.get(serverId);
+    if (server == null) {
+      throw new IOException("the embedded database is closed");
+    }
+    return server.connect();
+  }
+
   private static void release(MassifUrl.Embedded which) {
     LOCK.lock();
     try {
       Shared shared = OPEN.get(which);
       if (shared != null && --shared.leases == 0) {
         OPEN.remove(which);
+        BY_ID.remove(shared.id);
         shared.server.close();
       }
     } finally {

@@ -6,12 +6,14 @@ import java.sql.DriverManager;
 import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.sql.SQLWarning;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.jdbc.PgConnection;
 
 /**
  * The driver for {@code jdbc:massif:} URLs, and for no others. Registers itself with {@link
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class MassifDriver implements Driver {
   static final int MAJOR = 0;
   static final int MINOR = 1;
+  private static final Logger LOG = Logger.getLogger("io.massifdb.jdbc");
 
   static {
     try {
@@ -50,8 +53,14 @@ public final class MassifDriver implements Driver {
       throws SQLException {
     EmbeddedServers.Lease lease = EmbeddedServers.acquire(embedded, url.properties());
     try {
-      List<HostAddress> hosts = List.of(new HostAddress("127.0.0.1", lease.port()));
-      return new MassifConnection(new Cluster(url, hosts), url, lease.release());
+      Cluster cluster = Cluster.embedded(url, lease.serverId());
+      MassifConnection connection = new MassifConnection(cluster, url, lease.release());
+      for (String warning : EmbeddedProperties.warnings(url.properties(), lease.atStart())) {
+        // Logged as well, because pools clear the warnings of a connection unread.
+        LOG.warning(warning);
+        connection.unwrap(PgConnection.class).addWarning(new SQLWarning(warning, "01000"));
+      }
+      return connection;
     } catch (SQLException | RuntimeException e) {
       lease.release().run();
       throw e;
@@ -100,7 +109,6 @@ public final class MassifDriver implements Driver {
 
   @Override
   public Logger getParentLogger() throws SQLFeatureNotSupportedException {
-    throw new SQLFeatureNotSupportedException(
-        "no logger: this driver does not log", SqlStates.NOT_SUPPORTED);
+    return LOG;
   }
 }

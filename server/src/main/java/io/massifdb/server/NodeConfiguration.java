@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one node of production runs.
+ * How one node of production runs. It opens no listener for an empty address.
  *
  * @param data its directory; created if absent
  * @param sql {@code host:port} for SQL clients; port 0 takes a free one

@@ -29,8 +29,10 @@ import io.massifdb.server.rpc.TransportConfiguration;
 import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
 import io.massifdb.server.seam.VirtualThreadScheduler;
+import io.massifdb.server.security.PrivateDirectory;
 import io.massifdb.server.session.Version;
 import io.massifdb.server.version.StoreFormat;
+import io.netty.channel.Channel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -39,6 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,6 +79,7 @@ public final class NodeProcess implements AutoCloseable {
       throws IOException {
     this.configuration = configuration;
     Certificates certificates = configuration.certificates();
+    PrivateDirectory.prepare(configuration.data());
     this.disk = new FileDisk(configuration.data());
     this.format = new StoreFormat(disk, configuration.data().toString());
     format.check();
@@ -100,9 +104,9 @@ public final class NodeProcess implements AutoCloseable {
     this.self =
         new NodeDescriptor(
             new NodeId(0),
-            bound(configuration.rpc(), transport.port()),
-            bound(configuration.sql(), sql.port()),
-            bound(configuration.http(), console.port()),
+            bound(configuration.rpc(), transport::port),
+            bound(configuration.sql(), sql::port),
+            bound(configuration.http(), console::port),
             Version.NUMBER);
     this.membership =
         new Membership(
@@ -117,8 +121,10 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /** The address as configured, with the port that was really taken. */
-  private static String bound(String configured, int port) {
-    return new HostAndPort(HostAndPort.parse(configured).host(), port).toString();
+  private static String bound(String configured, IntSupplier port) {
+    return configured.isEmpty()
+        ? ""
+        : new HostAndPort(HostAndPort.parse(configured).host(), port.getAsInt()).toString();
   }
 
   /** Binds the ports and goes on in the background. */
@@ -241,7 +247,9 @@ public final class NodeProcess implements AutoCloseable {
 
   private void fail(String message) {
     failure.complete(message);
-    ready.completeExceptionally(new IllegalStateException(message));
+    IllegalStateException reason = new IllegalStateException(message);
+    membership.fail(reason);
+    ready.completeExceptionally(reason);
   }
 
   /** Completes with the node's number when SQL is served. */
@@ -261,6 +269,11 @@ public final class NodeProcess implements AutoCloseable {
 
   public NodeId nodeId() {
     return ready.join();
+  }
+
+  /** Serves an SQL client of this process. */
+  public void accept(Channel client) {
+    sql.accept(client);
   }
 
   public String sqlAddress() {

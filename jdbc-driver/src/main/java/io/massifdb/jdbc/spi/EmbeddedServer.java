@@ -1,11 +1,22 @@
 package io.massifdb.jdbc.spi;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+
 /** A server that runs inside this process until it is closed. */
 public interface EmbeddedServer extends AutoCloseable {
-  /** The port on the loopback address where it speaks the PostgreSQL protocol. */
+  /**
+   * The port on the loopback address where it speaks the PostgreSQL protocol; -1 if it has none.
+   */
   int port();
 
-  /** Stops the server; returns when its port is free and its files are closed. */
+  /** Opens a connection that speaks the PostgreSQL protocol; by default to {@link #port}. */
+  default Socket connect() throws IOException {
+    return new Socket(InetAddress.getLoopbackAddress(), port());
+  }
+
+  /** Stops the server; returns when its ports are free and its files are closed. */
   @Override
   void close();
 }

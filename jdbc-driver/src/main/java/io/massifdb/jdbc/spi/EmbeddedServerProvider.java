@@ -12,11 +12,12 @@ import java.util.Properties;
  */
 public interface EmbeddedServerProvider {
   /**
-   * Starts a server and returns when it accepts connections on the loopback address.
+   * Starts a server and returns when it accepts connections.
    *
    * @param kind {@code mem} (everything in memory, gone when closed) or {@code file}
    * @param location a name for {@code mem}, a folder for {@code file}
-   * @param properties the properties of the first connection
+   * @param properties the properties of the first connection; {@code massif.sqlPort} and {@code
+   *     massif.httpPort} ask for listeners
    */
   EmbeddedServer open(String kind, String location, Properties properties) throws SQLException;
 }

@@ -104,6 +104,11 @@ public final class Membership {
     service.complete(running);
   }
 
+  /** The node cannot start: whoever waits for it gets the reason. */
+  public void fail(RuntimeException reason) {
+    service.completeExceptionally(reason);
+  }
+
   private void answer(byte[] payload, Reply reply) {
     try {
       reply.ok(ClusterMessageCodec.encode(answer(ClusterMessageCodec.decodeRequest(payload))));

@@ -27,7 +27,7 @@ public final class Console implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Console.class);
   private static final int THREADS_MAX = 32;
 
-  private final HttpServer server;
+  private final @Nullable HttpServer server;
 
   /** Platform threads answer while the virtual ones are stuck; virtual ones take the overflow. */
   private final ExecutorService executor =
@@ -55,6 +55,10 @@ public final class Console implements AutoCloseable {
    */
   public Console(String listen, @Nullable SSLContext tls, Metrics metrics) {
     this.metrics = metrics;
+    if (listen.isEmpty()) {
+      server = null;
+      return;
+    }
     try {
       var address = HostAndPort.parse(listen).resolve();
       if (tls == null) {
@@ -73,7 +77,7 @@ public final class Console implements AutoCloseable {
   }
 
   public int port() {
-    return server.getAddress().getPort();
+    return java.util.Objects.requireNonNull(server).getAddress().getPort();
   }
 
   /** The node runs: from now on the page and {@code /health} speak for it. */
@@ -154,7 +158,9 @@ public final class Console implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    if (server != null) {
+      server.stop(0);
+    }
     executor.shutdownNow();
   }
 }

@@ -5,6 +5,7 @@ import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.rpc.HostAndPort;
+import io.massifdb.server.security.PrivateDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +44,25 @@ public final class EmbeddedCluster implements AutoCloseable {
   /** As above, with the memory that the nodes share with each other and with the application. */
   public static EmbeddedCluster start(
       int count, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
+    return start(count, OptionalInt.of(sqlPort), OptionalInt.of(httpPort), true, data, memory);
+  }
+
+  /** One node that has no RPC listener, and listens for SQL and HTTP only on the ports given. */
+  static EmbeddedCluster startAlone(
+      OptionalInt sqlPort, OptionalInt httpPort, @Nullable Path data) {
+    return start(1, sqlPort, httpPort, false, data, ProcessMemory.ofThisProcess());
+  }
+
+  private static EmbeddedCluster start(
+      int count,
+      OptionalInt sqlPort,
+      OptionalInt httpPort,
+      boolean rpc,
+      @Nullable Path data,
+      ProcessMemory memory) {
     Path root = data == null ? temporaryDirectory() : data;
     Path temporary = data == null ? root : null;
-    List<String> join = rpcAddresses(count, root);
+    List<String> join = rpcAddresses(count, rpc, root);
     List<NodeProcess> nodes = new ArrayList<>();
     try {
       for (int i = 0; i < count; i++) {
@@ -52,10 +70,10 @@ public final class EmbeddedCluster implements AutoCloseable {
             NodeProcess.start(
                 new NodeConfiguration(
                     root.resolve("node" + (i + 1)),
-                    "127.0.0.1:" + (sqlPort == 0 ? 0 : sqlPort + i),
-                    join.get(i),
-                    "127.0.0.1:" + (httpPort == 0 ? 0 : httpPort + i),
-                    join,
+                    address(sqlPort, i),
+                    rpc ? join.get(i) : "",
+                    address(httpPort, i),
+                    rpc ? join : List.of(),
                     true,
                     null,
                     NodeConfiguration.RANGE_SPLIT_BYTES,
@@ -75,6 +93,13 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
   }
 
+  private static String address(OptionalInt firstPort, int node) {
+    if (firstPort.isEmpty()) {
+      return "";
+    }
+    return "127.0.0.1:" + (firstPort.getAsInt() == 0 ? 0 : firstPort.getAsInt() + node);
+  }
+
   private static Path temporaryDirectory() {
     try {
       return Files.createTempDirectory("massif-");
@@ -84,10 +109,11 @@ public final class EmbeddedCluster implements AutoCloseable {
   }
 
   /** A cluster that is started again has to find itself under the addresses of its first start. */
-  private static List<String> rpcAddresses(int count, Path root) {
+  private static List<String> rpcAddresses(int count, boolean rpc, Path root) {
     Path file = root.resolve("rpc-addresses");
     try {
       if (Files.exists(file)) {
+        protect(root);
         List<String> known = Files.readAllLines(file);
         if (known.size() != count) {
           throw new IllegalArgumentException(
@@ -95,12 +121,23 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
         return known;
       }
-      List<String> addresses = FreePorts.addresses(count);
+      List<String> addresses = rpc ? FreePorts.addresses(count) : List.of("127.0.0.1:0");
       Files.createDirectories(root);
       Files.write(file, addresses);
+      protect(root);
       return addresses;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot use " + root + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** A root that also holds the application's files is left alone; each node protects its own. */
+  private static void protect(Path root) throws IOException {
+    try (Stream<Path> entries = Files.list(root)) {
+      if (entries.allMatch(
+          entry -> String.valueOf(entry.getFileName()).matches("rpc-addresses|node\\d+"))) {
+        PrivateDirectory.prepare(root);
+      }
     }
   }
 

@@ -49,6 +49,7 @@ public final class NettyTransport implements Transport {
 
   private final io.netty.channel.@Nullable Channel listener;
   private final Handshake handshake = new Handshake(VersionRange.THIS_BUILD);
+  private final SelfCalls selfCalls = new SelfCalls();
   private volatile boolean closed;
 
   /**
@@ -134,6 +135,9 @@ public final class NettyTransport implements Transport {
   @Override
   public CompletableFuture<byte[]> call(
       NodeId to, Channel channel, byte[] payload, Duration timeout) {
+    if (isSelfWithoutListener(to)) {
+      return selfCalls.call(loop(channel.lane()), to, handler(channel), payload, timeout);
+    }
     return addresses
         .rpcAddress(to)
         .map(address -> call(address, channel, payload, timeout))
@@ -154,11 +158,17 @@ public final class NettyTransport implements Transport {
 
   @Override
   public void send(NodeId to, Channel channel, byte[] payload) {
-    if (!closed) {
+    if (isSelfWithoutListener(to)) {
+      selfCalls.send(loop(channel.lane()), to, handler(channel), payload);
+    } else if (!closed) {
       addresses
           .rpcAddress(to)
           .ifPresent(address -> peer(address, channel.lane()).send(channel, payload));
     }
+  }
+
+  private boolean isSelfWithoutListener(NodeId node) {
+    return listener == null && node.value() != 0 && node.value() == handshake.node();
   }
 
   private Peer peer(String address, Lane lane) {
@@ -196,6 +206,7 @@ public final class NettyTransport implements Transport {
       listener.close().awaitUninterruptibly();
     }
     peers.values().forEach(Peer::close);
+    selfCalls.close();
     // An event loop that stops between two looks at its state leaves its sockets open for ever.
     incoming.close();
     group.shutdownGracefully(0, 500, java.util.concurrent.TimeUnit.MILLISECONDS);

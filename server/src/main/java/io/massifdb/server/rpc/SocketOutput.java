@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The way out of a connection. Whoever has something to send writes it into the socket itself:
@@ -27,16 +28,19 @@ public final class SocketOutput {
   private static final int BYTES_PER_WRITE = 64 << 10;
 
   private final Channel channel;
-  private final SocketChannel socket;
+  private final @Nullable SocketChannel socket;
   private final Queue<ByteBuffer> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean writing = new AtomicBoolean();
   private final AtomicInteger leftToLoop = new AtomicInteger();
   private volatile boolean encrypted;
 
-  /** For a connected socket of Netty's NIO transport. */
+  /** For a connected channel. The event loop writes everything unless it is an NIO socket. */
   public SocketOutput(Channel channel, boolean encrypted) {
     this.channel = channel;
-    this.socket = (SocketChannel) ((AbstractNioChannel.NioUnsafe) channel.unsafe()).ch();
+    this.socket =
+        channel.unsafe() instanceof AbstractNioChannel.NioUnsafe nio
+            ? (SocketChannel) nio.ch()
+            : null;
     this.encrypted = encrypted;
   }
 
@@ -89,7 +93,7 @@ public final class SocketOutput {
   private void writeNow(ByteBuffer bytes) throws IOException {
     boolean taken = !encrypted && leftToLoop.get() == 0;
     int end = bytes.limit();
-    while (taken && bytes.position() < end) {
+    while (taken && socket != null && bytes.position() < end) {
       // The JDK keeps a buffer outside of the heap as large as the largest write of each thread.
       bytes.limit(Math.min(end, bytes.position() + BYTES_PER_WRITE));
       socket.write(bytes);
