@@ -72,7 +72,8 @@ final class RowConstraints {
       return new SqlException(
               SqlState.WITH_CHECK_OPTION_VIOLATION,
               "new row violates check option for view \"" + check.name() + "\"")
-          .withDetail(failingRow(rows, i));
+          .withDetail(failingRow(rows, i))
+          .withSubject(new Subject(table.schemaName(), table.name(), null, null));
     }
     return new SqlException(
             SqlState.CHECK_VIOLATION,

@@ -60,7 +60,11 @@ final class DefaultGrants {
         all = changed(all, owner, id, kind, statement.grant(), context);
       }
     }
-    return SchemaChange.of(context.catalog().with(database.withDefaultPrivileges(all)));
+    CatalogSnapshot changed = context.catalog().with(database.withDefaultPrivileges(all));
+    // Users cannot create functions, so default privileges on functions never apply.
+    return kind == Kind.TYPE && statement.grant().revoke()
+        ? UnenforcedGrants.warning("types", context.with(changed))
+        : SchemaChange.of(changed);
   }
 
   private static List<DefaultPrivileges> changed(

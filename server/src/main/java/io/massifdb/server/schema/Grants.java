@@ -4,6 +4,7 @@ import static io.massifdb.server.schema.SchemaContext.last;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.catalog.CatalogNames;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.DatabaseDescriptor;
 import io.massifdb.sqlfrontend.catalog.Privilege;
@@ -22,8 +23,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 
 /**
  * GRANT and REVOKE on objects. What an owner or a superuser grants counts as granted by the owner,
- * whoever that is then. On functions, types and the like it is accepted and forgotten: everybody
- * may use them.
+ * whoever that is then. {@link UnenforcedGrants} handles functions, types and the like.
  */
 final class Grants {
   private static final List<String> OF_TABLES =
@@ -124,7 +124,7 @@ final class Grants {
                           "database \"" + last(name) + "\" does not exist")),
               catalog);
       case "all tables", "all sequences" -> everything(name, catalog);
-      default -> SchemaChange.of(catalog);
+      default -> UnenforcedGrants.apply(statement, name, context.with(catalog));
     };
   }
 
@@ -173,6 +173,9 @@ final class Grants {
   }
 
   private SchemaChange schema(SchemaDescriptor schema, CatalogSnapshot catalog) {
+    if (CatalogNames.isTemporary(schema.name())) {
+      context.requireOwner(schema);
+    }
     Held held =
         held(
             new Held("schema", schema.name(), context.rights().owner(schema), schema.privileges()),

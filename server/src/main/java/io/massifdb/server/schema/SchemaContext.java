@@ -75,18 +75,18 @@ public record SchemaContext(
   }
 
   /** What the user may do. */
-  Rights rights() {
+  public Rights rights() {
     return Rights.of(catalog, user, trusted);
   }
 
-  DatabaseDescriptor database() {
+  public DatabaseDescriptor database() {
     return catalog
         .database(databaseId)
         .orElseThrow(() -> new AssertionError("the database of the session is gone"));
   }
 
   /** CREATE on the database, say, for CREATE SCHEMA. */
-  void requireOnDatabase(String privilege) {
+  public void requireOnDatabase(String privilege) {
     if (!rights().may(privilege, database())) {
       throw Rights.denied("database", database().name());
     }
@@ -94,13 +94,19 @@ public record SchemaContext(
 
   /** The right to make something in a schema; that of temporary tables is the session's own. */
   private SchemaDescriptor creatable(SchemaDescriptor schema) {
+    if (isForeignTemporary(schema)) {
+      requireUsable(schema);
+      throw new SqlException(
+          SqlState.INVALID_TABLE_DEFINITION,
+          "cannot create relations in temporary schemas of other sessions");
+    }
     if (!CatalogNames.isTemporary(schema.name()) && !rights().may("create", schema)) {
       throw Rights.denied("schema", schema.name());
     }
     return schema;
   }
 
-  void requireOwner(String kind, String name, String owner) {
+  public void requireOwner(String kind, String name, String owner) {
     if (!rights().owns(owner)) {
       throw new SqlException(
           SqlState.INSUFFICIENT_PRIVILEGE, "must be owner of " + kind + " " + name);
@@ -108,18 +114,23 @@ public record SchemaContext(
   }
 
   /** Whom a statement may make an owner: oneself, or a role that one is a member of. */
-  void requireMember(String role) {
+  public void requireMember(String role) {
     if (!role.equals(user()) && !rights().isMember(role(role))) {
       throw new SqlException(
           SqlState.INSUFFICIENT_PRIVILEGE, "must be member of role \"" + role + "\"");
     }
   }
 
-  void requireOwner(Relation relation) {
+  public void requireOwner(Relation relation) {
     requireOwner(relation.kindName(), relation.name(), relation.owner());
   }
 
-  void requireOwner(SchemaDescriptor schema) {
+  public void requireOwner(SchemaDescriptor schema) {
+    // As in PostgreSQL, only superusers may alter or drop a temporary schema.
+    if (CatalogNames.isTemporary(schema.name()) && !rights().isUnrestricted()) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE, "must be owner of schema " + schema.name());
+    }
     requireOwner("schema", schema.name(), rights().owner(schema));
   }
 
@@ -134,7 +145,7 @@ public record SchemaContext(
     return findRelation(name).orElseThrow(() -> undefinedTable(name));
   }
 
-  RoleDescriptor role(String name) {
+  public RoleDescriptor role(String name) {
     return catalog
         .role(name)
         .orElseThrow(() ->
@@ -166,7 +177,7 @@ public record SchemaContext(
   }
 
   /** The schema in which an object of this name is created. */
-  SchemaDescriptor targetSchema(SqlIdentifier name) {
+  public SchemaDescriptor targetSchema(SqlIdentifier name) {
     List<String> parts = CatalogNames.withoutDatabase(name.names, catalog, databaseId);
     if (parts.size() == 1) {
       if (searchPath.isEmpty()) {
@@ -196,11 +207,35 @@ public record SchemaContext(
   }
 
   SchemaDescriptor schemaNamed(String schemaName) {
+    SchemaDescriptor schema = schema(schemaName);
+    requireUsable(schema);
+    return schema;
+  }
+
+  /** The schema to which SET SCHEMA moves the relation. */
+  SchemaDescriptor destination(Relation relation, String schemaName) {
+    if (CatalogNames.meansTemporary(schemaName)
+        || CatalogNames.isTemporary(schemaNamed(schemaName).name())
+        || CatalogNames.isTemporary(catalog.schema(relation.schemaId()).orElseThrow().name())) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "cannot move objects into or out of temporary schemas");
+    }
     return schema(schemaName);
   }
 
+  private boolean isForeignTemporary(SchemaDescriptor schema) {
+    return CatalogNames.isForeignTemporary(schema.name(), searchPath);
+  }
+
+  /** Keeps roles out of other sessions' temporary schemas; a superuser may have to clean one up. */
+  public void requireUsable(SchemaDescriptor schema) {
+    if (isForeignTemporary(schema) && !rights().isUnrestricted()) {
+      throw Rights.denied("schema", schema.name());
+    }
+  }
+
   /** A role that must exist; CURRENT_USER and its kin mean the user. */
-  String roleName(SqlIdentifier role) {
+  public String roleName(SqlIdentifier role) {
     String name = last(role);
     boolean self =
         name.equalsIgnoreCase("current_user")
@@ -227,11 +262,11 @@ public record SchemaContext(
   }
 
   /** A table, view or sequence. */
-  Optional<Relation> findRelation(SqlIdentifier name) {
+  public Optional<Relation> findRelation(SqlIdentifier name) {
     return find(name).filter(found -> !(found instanceof TypeDescriptor));
   }
 
-  Optional<TypeDescriptor> findType(SqlIdentifier name) {
+  public Optional<TypeDescriptor> findType(SqlIdentifier name) {
     return find(name)
         .flatMap(
             found -> found instanceof TypeDescriptor type ? Optional.of(type) : Optional.empty());
@@ -266,6 +301,7 @@ public record SchemaContext(
   }
 
   private void requireUsage(SchemaDescriptor schema) {
+    requireUsable(schema);
     if (!rights().mayUse(schema)) {
       throw Rights.denied("schema", schema.name());
     }
@@ -302,12 +338,13 @@ public record SchemaContext(
   }
 
   /** The table and index of this index name. */
-  Optional<FoundIndex> findIndex(SqlIdentifier name) {
+  public Optional<FoundIndex> findIndex(SqlIdentifier name) {
     List<String> schemas =
         name.names.size() == 1 ? searchPath : List.of(name.names.get(name.names.size() - 2));
     for (String schemaName : schemas) {
       Optional<SchemaDescriptor> schema = catalog.schema(databaseId, schemaName);
       if (schema.isPresent()) {
+        requireUsage(schema.get());
         Optional<TableDescriptor> table = catalog.tableOfIndex(schema.get().id(), last(name));
         if (table.isPresent()) {
           return Optional.of(
@@ -318,7 +355,8 @@ public record SchemaContext(
     return Optional.empty();
   }
 
-  record FoundIndex(TableDescriptor table, IndexDescriptor index) {}
+  /** An index with its table. */
+  public record FoundIndex(TableDescriptor table, IndexDescriptor index) {}
 
   /** Tables, views, sequences and indexes share one name space in a schema. */
   boolean isTaken(long schemaId, String name) {

@@ -11,6 +11,7 @@ import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
 import io.massifdb.sqlfrontend.catalog.Relation;
 import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
 import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
+import io.massifdb.sqlfrontend.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.catalog.TypeDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement;
@@ -103,7 +104,16 @@ final class TableAlterations {
     SchemaDescriptor changed =
         switch (action) {
           case AlterAction.RenameTo(var newName) -> {
-            if (context.catalog().schema(context.databaseId(), last(newName)).isPresent()) {
+            // A schema named pg_temp_N would pass for a session's temporary schema.
+            if (last(newName).startsWith("pg_")) {
+              throw new SqlException(
+                  SqlState.RESERVED_NAME,
+                  "unacceptable schema name \"" + last(newName) + "\"",
+                  "The prefix \"pg_\" is reserved for system schemas.",
+                  null);
+            }
+            if (SystemSchemas.isSystem(last(newName))
+                || context.catalog().schema(context.databaseId(), last(newName)).isPresent()) {
               throw new SqlException(
                   SqlState.DUPLICATE_SCHEMA, "schema \"" + last(newName) + "\" already exists");
             }
@@ -158,7 +168,7 @@ final class TableAlterations {
           SchemaChange.of(
               context.catalog().with(sequence.withOwner(Owners.newOwner(owner, context))));
       case AlterAction.SetSchema(var schema) -> {
-        long target = context.schemaNamed(last(schema)).id();
+        long target = context.destination(sequence, last(schema)).id();
         context.requireFree(target, sequence.name());
         yield SchemaChange.of(context.catalog().with(sequence.withSchema(target)));
       }
@@ -229,9 +239,9 @@ final class TableAlterations {
         yield store(table.withName(last(newName)), context);
       }
       case AlterAction.SetOwner(var owner) ->
-          store(table.withOwner(Owners.newOwner(owner, context)), context);
+          withOwner(table, Owners.newOwner(owner, context), context);
       case AlterAction.SetSchema(var schema) -> {
-        long target = context.schemaNamed(last(schema)).id();
+        long target = context.destination(table, last(schema)).id();
         if (target == table.schemaId()) {
           yield SchemaChange.of(context.catalog());
         }
@@ -241,6 +251,18 @@ final class TableAlterations {
       case AlterAction.Ignored _ -> SchemaChange.of(context.catalog());
       case AlterAction.SplitAt _, AlterAction.Unsplit _ -> throw unsupported(action);
     };
+  }
+
+  /** The sequences of the table's columns change their owner with it. */
+  private static SchemaChange withOwner(
+      TableDescriptor table, String owner, SchemaContext context) {
+    CatalogSnapshot catalog = context.catalog();
+    for (SequenceDescriptor sequence : context.catalog().sequences(table.databaseId())) {
+      if (sequence.ownerTableId() == table.id()) {
+        catalog = catalog.with(sequence.withOwner(owner));
+      }
+    }
+    return store(table.withOwner(owner), context.with(catalog));
   }
 
   private static void requireOfView(TableDescriptor view, AlterAction action) {

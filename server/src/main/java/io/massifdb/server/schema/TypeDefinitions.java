@@ -35,7 +35,7 @@ final class TypeDefinitions {
       }
       case TypeChange.SetSchema(var name, boolean domain, var schema) -> {
         TypeDescriptor type = type(name, domain, context);
-        long target = context.schemaNamed(last(schema)).id();
+        long target = context.destination(type, last(schema)).id();
         requireFree(target, type.name(), context);
         yield store(type, type.name(), target, type.owner(), context);
       }

@@ -1,8 +1,10 @@
 package io.massifdb.server.session;
 
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
+import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement;
+import io.massifdb.sqlfrontend.protocol.MessageWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +24,10 @@ final class AnalyzeCommand {
     this.catalog = transaction.catalog();
   }
 
-  void run(Statement.Analyze analyze) {
+  /**
+   * Skips, with a warning, the tables that belong neither to the user nor to the user's database.
+   */
+  void run(Statement.Analyze analyze, MessageWriter writer) {
     List<TableDescriptor> tables = new ArrayList<>();
     for (SqlIdentifier name : analyze.tables()) {
       tables.add(session.searchPath().table(name));
@@ -30,7 +35,17 @@ final class AnalyzeCommand {
     if (analyze.tables().isEmpty()) {
       tables.addAll(catalog.tables(session.databaseId()));
     }
+    Rights rights = session.rights();
+    boolean ownsDatabase =
+        catalog.database(session.databaseId()).filter(it -> rights.owns(it.owner())).isPresent();
     for (TableDescriptor table : tables) {
+      if (!ownsDatabase && !rights.owns(table.owner())) {
+        writer.notice(
+            "WARNING",
+            "01000",
+            "skipping \"" + table.name() + "\" --- only table or database owner can analyze it");
+        continue;
+      }
       transaction.touch(Set.of(table.id()), session::checkCancelled);
       services
           .statistics()

@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TextParser;
 import io.massifdb.server.catalog.SchemaJob;
+import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.parser.AsOf;
 import io.massifdb.sqlfrontend.parser.ParsedStatement;
 import io.massifdb.sqlfrontend.parser.SqlParser;
@@ -53,6 +54,7 @@ final class CommandRunner {
   }
 
   private void run(ParsedStatement parsed) {
+    statements.authorize(parsed.statement());
     switch (parsed.statement()) {
       case Statement.Begin begin -> begin(begin, parsed.asOf());
       case Statement.Commit(boolean chain) -> end(/* commit= */ true, chain);
@@ -131,7 +133,7 @@ final class CommandRunner {
       }
       case Statement.Analyze analyze -> {
         transaction.ensure();
-        new AnalyzeCommand(session, services, transaction).run(analyze);
+        new AnalyzeCommand(session, services, transaction).run(analyze, writer);
         writer.commandComplete("ANALYZE");
       }
       case Statement.CheckTable check -> checkTable(check);
@@ -332,7 +334,17 @@ final class CommandRunner {
 
   private void showJobs() {
     describe(jobColumns());
+    Rights rights = session.rights();
     for (SchemaJob job : services.catalog().jobs().all()) {
+      // The statement and the error of a job can hold values of its table.
+      if (!rights.isUnrestricted()
+          && rights
+              .catalog()
+              .table(job.tableId())
+              .filter(it -> rights.owns(it.owner()))
+              .isEmpty()) {
+        continue;
+      }
       row(
           Long.toString(job.id()),
           job.kind().name().replace('_', ' '),

@@ -73,11 +73,12 @@ final class OwnStatements {
     return plans.under(catalog, sql).types();
   }
 
-  /** The one value of a query. */
+  /** The one value of a query that holds an expression of the user's, so privileges apply. */
   @Nullable Object value(String sql, CatalogSnapshot catalog) {
     transaction.ensure();
-    try (ResultCursor cursor =
-        statements.open(plans.under(catalog, sql), evaluation(), /* guards= */ false)) {
+    PlannedStatement plan = plans.under(catalog, sql);
+    statements.requireRights(plan);
+    try (ResultCursor cursor = statements.open(plan, evaluation(), /* guards= */ false)) {
       Batch batch = cursor.next();
       return batch == null ? null : batch.get(0, 0);
     }

@@ -7,6 +7,8 @@ import io.massifdb.execution.TransactionAccess;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
+import io.massifdb.server.authorization.AccessCheck;
+import io.massifdb.server.authorization.Authorizer;
 import io.massifdb.server.catalog.SchemaJob;
 import io.massifdb.server.schema.ChangedTables;
 import io.massifdb.server.schema.IndexIds;
@@ -140,6 +142,7 @@ final class SchemaRunner {
     CatalogSnapshot before = transaction.catalogForChange();
     session.sessionUser().requireRole(before);
     SchemaContext context = context(before);
+    Authorizer.check(statement, () -> context);
     SchemaChange change = SchemaStatements.withDefaultGrants(change(statement, context), context);
     if (statement instanceof Statement.Drop drop && drop.kind() == Statement.ObjectKind.DATABASE) {
       databaseUse.end(before, change.catalog(), drop.cascade());
@@ -149,7 +152,12 @@ final class SchemaRunner {
     }
     change
         .notices()
-        .forEach(it -> writer.notice("NOTICE", it.sqlState(), it.message(), it.detail()));
+        .forEach(it ->
+            writer.notice(
+                it.sqlState().startsWith("01") ? "WARNING" : "NOTICE",
+                it.sqlState(),
+                it.message(),
+                it.detail()));
     if (change.catalog() == before) {
       return;
     }
@@ -202,7 +210,7 @@ final class SchemaRunner {
                 || alter.actions().getFirst() instanceof Statement.AlterAction.AddColumn));
   }
 
-  private SchemaContext context(CatalogSnapshot catalog) {
+  SchemaContext context(CatalogSnapshot catalog) {
     return new SchemaContext(
         catalog,
         session.databaseId(),
@@ -527,6 +535,7 @@ final class SchemaRunner {
     transaction.open().beginStatement();
     CatalogSnapshot before = transaction.catalogForChange();
     SchemaContext context = context(before);
+    Authorizer.check(statement, () -> context);
     CatalogSnapshot after = before;
     for (TableDescriptor table : Truncation.tables(statement, context)) {
       after = after.with(Truncation.emptied(after.table(table.id()).orElseThrow()));
@@ -549,9 +558,7 @@ final class SchemaRunner {
 
   private void split(Statement.Alter alter) {
     SplitPoints points = new SplitPoints(session, statements);
-    if (!session.rights().isUnrestricted()) {
-      throw new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, "must be superuser to split a table");
-    }
+    statements.authorize(alter);
     if (alter.actions().getFirst() instanceof Statement.AlterAction.Unsplit(var which)) {
       if (which.isEmpty()) {
         services.ranges().unsplitAll(points.all(alter));

@@ -73,7 +73,8 @@ final class SearchPath {
       boolean exists =
           SystemSchemas.isSystem(schema)
               || catalog.schema(databaseId, schema).filter(user.rights()::mayUse).isPresent();
-      if (exists && !existing.contains(schema)) {
+      boolean foreign = CatalogNames.isTemporary(schema) && !schema.equals(temporarySchema);
+      if (exists && !foreign && !existing.contains(schema)) {
         existing.add(schema);
       }
     }

@@ -18,7 +18,11 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TextParser;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.server.authorization.AccessCheck;
+import io.massifdb.server.authorization.Authorizer;
+import io.massifdb.server.authorization.ErrorDetails;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
+import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.parser.AsOf;
 import io.massifdb.sqlfrontend.parser.Fingerprint;
 import io.massifdb.sqlfrontend.parser.ParsedStatement;
@@ -26,6 +30,8 @@ import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.protocol.MessageWriter;
 import io.massifdb.sqlfrontend.protocol.MessageWriter.Column;
+import io.massifdb.sqlfrontend.validate.Access;
+import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.PointWriteResult;
 import io.massifdb.txnlayer.StatementRetryException;
 import io.massifdb.txnlayer.Transaction;
@@ -336,9 +342,26 @@ final class StatementRunner {
 
   /** 42501 unless the user may do what the statement does. */
   void requireRights(PlannedStatement plan) {
+    requireRights(plan.accesses());
+  }
+
+  void requireRights(List<Access> accesses) {
     CatalogSnapshot catalog = transaction.catalog();
     CatalogSnapshot now = transaction.readsPast() ? services.catalog().latest() : catalog;
-    AccessCheck.require(plan.accesses(), catalog, now, session.rights());
+    Rights rights = session.rights();
+    AccessCheck.requireOwnTemporary(
+        accesses, catalog, session.searchPath().temporarySchema(), rights);
+    AccessCheck.require(accesses, catalog, now, rights);
+  }
+
+  /** 42501 unless the user may run a statement that is neither planned nor a definition. */
+  void authorize(Statement statement) {
+    Authorizer.check(
+        statement,
+        () -> {
+          transaction.ensure();
+          return schema.context(transaction.catalog());
+        });
   }
 
   private void runPlanned(Portal portal, PlannedStatement plan, int maxRows, boolean describeRows) {
@@ -621,6 +644,21 @@ final class StatementRunner {
 
   /** Commits; what definitions left to do is done before it returns. */
   void commit() {
+    // A failed commit undoes SET LOCAL ROLE, so its error is filtered for the role noted here.
+    String user = session.user();
+    boolean trusted = session.sessionUser().isTrusted();
+    try {
+      commitAndPublish();
+    } catch (SqlException | ConditionFailedException e) {
+      CatalogSnapshot catalog = services.catalog().latest();
+      throw ErrorDetails.visible(
+          StatementErrors.sql(e, catalog, EvaluationContext.NONE),
+          session.databaseId(),
+          () -> Rights.of(catalog, user, trusted));
+    }
+  }
+
+  private void commitAndPublish() {
     session.commitBegins();
     List<NotificationRequests.Request> requests;
     boolean readOnly = transaction.isReadOnly();

@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.server.schema.Names;
 import io.massifdb.sqlfrontend.parser.Statement;
+import io.massifdb.sqlfrontend.validate.Access;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -22,13 +23,16 @@ record TableLocks(
     boolean excludes = excludesWriters(lock.mode());
     Set<Long> tables = new TreeSet<>();
     for (SqlIdentifier name : lock.tables()) {
-      // The tables below views and the privileges are those of this query.
+      // This query finds the tables below views. Authorizer has checked the named relation.
       String table = name.names.stream().map(Names::quoted).collect(Collectors.joining("."));
       PlannedStatement read =
           statements
               .plans()
               .of("SELECT 1 FROM " + table + (excludes ? " FOR UPDATE" : ""), List.of());
-      statements.requireRights(read);
+      statements.requireRights(
+          read.accesses().stream()
+              .filter(it -> !(it instanceof Access.OnRelation on && on.owner() == null))
+              .toList());
       tables.addAll(read.tables());
     }
     Runnable patience = patience(lock.nowait());

@@ -24,6 +24,12 @@ public final class CatalogNames {
     return schemaName.startsWith(TEMPORARY + "_");
   }
 
+  /// Whether the schema holds the temporary tables of another session. A search path holds no
+  /// temporary schema but its session's own.
+  public static boolean isForeignTemporary(String schemaName, List<String> searchPath) {
+    return isTemporary(schemaName) && !searchPath.contains(schemaName);
+  }
+
   /// Whether the name means the session's own schema of temporary tables, whatever that is called.
   public static boolean meansTemporary(String given) {
     return given.equals(TEMPORARY);

@@ -67,6 +67,11 @@ public final class Rights {
     return reached;
   }
 
+  /// The catalog from which these rights come.
+  public CatalogSnapshot catalog() {
+    return catalog;
+  }
+
   public String user() {
     return user;
   }
@@ -189,7 +194,8 @@ public final class Rights {
     return may(privilege, owner(schema), schema.privileges());
   }
 
-  /// Whether the user may look into the schema, as everybody may into those of temporary tables.
+  /// Whether the user may look into the schema. A temporary schema belongs to a session, not to a
+  /// role, so the caller must check that it is the session's own.
   public boolean mayUse(SchemaDescriptor schema) {
     return CatalogNames.isTemporary(schema.name()) || may("usage", schema);
   }

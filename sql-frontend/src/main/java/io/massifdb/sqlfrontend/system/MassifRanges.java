@@ -1,11 +1,19 @@
 package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.expression.ArrayValue;
+import io.massifdb.expression.KeyCodec;
 import io.massifdb.expression.SqlType;
+import io.massifdb.sqlfrontend.catalog.Relation;
+import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.catalog.SystemSchemas;
+import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.system.SystemState.RangeStatus;
+import java.util.HexFormat;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 
-/// `massif_internal.massif_ranges`: the ranges of the cluster and where their copies are.
+/// `massif_internal.massif_ranges`: the ranges of the cluster and where their copies are. A key
+/// holds values of a row, so it is NULL for a role that may not read the table in which it lies.
 final class MassifRanges extends ListedTable {
   MassifRanges() {
     super(SystemSchemas.MASSIF_INTERNAL, "massif_ranges");
@@ -14,15 +22,33 @@ final class MassifRanges extends ListedTable {
   @Override
   void fill(RowSet rows, DatabaseView database) {
 
+    Predicate<String> visible = visibleKeys(database.context().rights());
     for (RangeStatus range : database.state().ranges()) {
       rows.add()
           .set("range_id", range.rangeId())
-          .set("start_key", range.startKey())
-          .set("end_key", range.endKey())
+          .set("start_key", visible.test(range.startKey()) ? range.startKey() : null)
+          .set("end_key", visible.test(range.endKey()) ? range.endKey() : null)
           .set("table_name", range.tableName())
           .set("leaseholder", range.leaseholder())
           .set("replicas", ArrayValue.of(SqlType.INT8, range.replicas()))
           .set("size_bytes", range.sizeBytes());
     }
+  }
+
+  /// A key outside of all tables can be that of a dropped one, so only superusers see it.
+  private static Predicate<String> visibleKeys(Rights rights) {
+    if (rights.isUnrestricted()) {
+      return _ -> true;
+    }
+    TreeSet<String> prefixes = new TreeSet<>();
+    for (Relation relation : rights.catalog().relations()) {
+      if (relation instanceof TableDescriptor table && rights.may("select", table)) {
+        prefixes.add(HexFormat.of().formatHex(KeyCodec.tablePrefix(table.id())));
+      }
+    }
+    return key -> {
+      String prefix = prefixes.floor(key);
+      return prefix != null && key.startsWith(prefix);
+    };
   }
 }

@@ -1,5 +1,8 @@
-package io.massifdb.server.session;
+package io.massifdb.server.authorization;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.catalog.CatalogNames;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.Relation;
 import io.massifdb.sqlfrontend.catalog.Rights;
@@ -14,7 +17,7 @@ import java.util.List;
  * Whether a user may do what a plan does. Plans are shared by all users, so each use of one is
  * checked, under the catalog of the transaction.
  */
-final class AccessCheck {
+public final class AccessCheck {
   private AccessCheck() {}
 
   /**
@@ -24,7 +27,7 @@ final class AccessCheck {
    * @param now another one if that is in the past: what was granted then counts only for what is
    *     gone now
    */
-  static void require(
+  public static void require(
       List<Access> accesses, CatalogSnapshot catalog, CatalogSnapshot now, Rights user) {
     for (Access access : accesses) {
       switch (access) {
@@ -34,6 +37,32 @@ final class AccessCheck {
                 .ifPresent(schema -> requireUsage(schema, user));
         case Access.OnRelation onRelation -> requireOne(onRelation, catalog, now, user);
       }
+    }
+  }
+
+  /** Refuses a plan that uses a temporary schema other than {@code ownSchema}. */
+  public static void requireOwnTemporary(
+      List<Access> accesses, CatalogSnapshot catalog, String ownSchema, Rights user) {
+    long checked = 0;
+    for (Access access : accesses) {
+      if (access instanceof Access.OnRelation it && it.relationId() != checked) {
+        checked = it.relationId();
+        catalog
+            .relation(checked)
+            .ifPresent(relation -> requireOwnTemporary(relation, catalog, ownSchema, user));
+      }
+    }
+  }
+
+  /** Refuses a relation in a temporary schema other than {@code ownSchema}. */
+  public static void requireOwnTemporary(
+      Relation relation, CatalogSnapshot catalog, String ownSchema, Rights user) {
+    String schema = catalog.schema(relation.schemaId()).map(SchemaDescriptor::name).orElse("");
+    if (CatalogNames.isTemporary(schema) && !schema.equals(ownSchema)) {
+      throw user.isUnrestricted()
+          ? new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED, "cannot access temporary tables of other sessions")
+          : Rights.denied("schema", schema);
     }
   }
 

@@ -1,0 +1,360 @@
+package io.massifdb.server.authorization;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.server.schema.SchemaContext;
+import io.massifdb.server.schema.Truncation;
+import io.massifdb.sqlfrontend.catalog.CatalogNames;
+import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
+import io.massifdb.sqlfrontend.catalog.Relation;
+import io.massifdb.sqlfrontend.catalog.Rights;
+import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
+import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
+import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.sqlfrontend.parser.Statement;
+import io.massifdb.sqlfrontend.parser.Statement.AlterAction;
+import io.massifdb.sqlfrontend.parser.Statement.TableConstraint;
+import io.massifdb.sqlfrontend.parser.TypeChange;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/**
+ * The checks that {@link Authorizer} applies to a role that is no superuser, after PostgreSQL 15.
+ * They cover the objects that a statement names as its target. A name that means nothing passes, so
+ * that the statement can report it or honor IF EXISTS.
+ */
+final class Requirements {
+  private final SchemaContext context;
+  private final CatalogSnapshot catalog;
+  private final Rights rights;
+
+  Requirements(SchemaContext context) {
+    this.context = context;
+    this.catalog = context.catalog();
+    this.rights = context.rights();
+  }
+
+  private static SqlException refusal(String message) {
+    return new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, message);
+  }
+
+  private static String last(SqlIdentifier name) {
+    return name.names.getLast();
+  }
+
+  void superuser(String action) {
+    if (!rights.isUnrestricted()) {
+      throw refusal("must be superuser to " + action);
+    }
+  }
+
+  // ---- rows
+
+  void lock(Statement.LockTable lock) {
+    List<String> anyOf =
+        switch (lock.mode()) {
+          case "access share" -> List.of("select");
+          case "row exclusive" -> List.of("insert", "update", "delete", "truncate");
+          default -> List.of("update", "delete", "truncate");
+        };
+    for (SqlIdentifier name : lock.tables()) {
+      if (context.findRelation(name).orElse(null) instanceof TableDescriptor table
+          && anyOf.stream().noneMatch(privilege -> rights.may(privilege, table))) {
+        throw Rights.denied(table.kindName(), table.name());
+      }
+    }
+  }
+
+  void truncate(Statement.Truncate truncate) {
+    // Truncation checks the TRUNCATE privilege while it follows CASCADE.
+    for (TableDescriptor table : Truncation.tables(truncate, context)) {
+      if (truncate.restartIdentity()) {
+        catalog.sequences(table.databaseId()).stream()
+            .filter(sequence -> sequence.ownerTableId() == table.id())
+            .forEach(context::requireOwner);
+      }
+    }
+  }
+
+  // ---- CREATE
+
+  void create(SqlIdentifier name, boolean temporary) {
+    if (temporary) {
+      context.requireOnDatabase("temporary");
+    } else {
+      var _ = context.targetSchema(name);
+    }
+  }
+
+  void createIndex(SqlIdentifier table) {
+    ownRelation(table);
+    context.findRelation(table).ifPresent(found -> createIn(schemaOf(found), rights));
+  }
+
+  void createInDatabase() {
+    context.requireOnDatabase("create");
+  }
+
+  void createDatabase() {
+    if (!rights.mayCreateDatabases()) {
+      throw refusal("permission denied to create database");
+    }
+  }
+
+  private void createIn(SchemaDescriptor schema, Rights role) {
+    boolean allowed =
+        CatalogNames.isTemporary(schema.name())
+            ? role.may("temporary", context.database())
+            : role.may("create", schema);
+    if (!allowed) {
+      throw Rights.denied("schema", schema.name());
+    }
+  }
+
+  private SchemaDescriptor schemaOf(Relation relation) {
+    return catalog.schema(relation.schemaId()).orElseThrow();
+  }
+
+  // ---- ownership
+
+  void ownRelation(SqlIdentifier name) {
+    context.findRelation(name).ifPresent(context::requireOwner);
+  }
+
+  private void ownIndex(SqlIdentifier name) {
+    context
+        .findIndex(name)
+        .ifPresent(found -> context.requireOwner("index", last(name), found.table().owner()));
+  }
+
+  private void ownType(SqlIdentifier name) {
+    context.findType(name).ifPresent(context::requireOwner);
+  }
+
+  private void ownSchema(SqlIdentifier name) {
+    schema(name).ifPresent(context::requireOwner);
+  }
+
+  private Optional<SchemaDescriptor> schema(SqlIdentifier name) {
+    return catalog.schema(context.databaseId(), last(name));
+  }
+
+  private void ownDatabase(SqlIdentifier name) {
+    catalog
+        .database(last(name))
+        .ifPresent(database -> context.requireOwner("database", last(name), database.owner()));
+  }
+
+  private boolean ownsSchemaOf(Relation relation) {
+    SchemaDescriptor schema = schemaOf(relation);
+    return !CatalogNames.isTemporary(schema.name()) && rights.owns(rights.owner(schema));
+  }
+
+  void reindex(Statement.Reindex reindex) {
+    SqlIdentifier name = reindex.name();
+    if (name == null) {
+      context.requireOwner("database", context.database().name(), context.database().owner());
+      return;
+    }
+    switch (reindex.scope()) {
+      case INDEX -> ownIndex(name);
+      case TABLE -> ownRelation(name);
+      case SCHEMA -> ownSchema(name);
+      case DATABASE, SYSTEM -> ownDatabase(name);
+    }
+  }
+
+  // ---- ALTER
+
+  void alter(Statement.Alter alter) {
+    SqlIdentifier name = alter.name();
+    if (alter.actions().stream()
+        .anyMatch(it -> it instanceof AlterAction.SplitAt || it instanceof AlterAction.Unsplit)) {
+      superuser("split a table");
+    }
+    Runnable check =
+        switch (alter.kind()) {
+          case TABLE, VIEW, MATERIALIZED_VIEW, SEQUENCE ->
+              () -> context.findRelation(name).ifPresent(it -> alterRelation(it, alter.actions()));
+          case INDEX ->
+              () -> {
+                ownIndex(name);
+                context.findIndex(name).ifPresent(it -> alterRelation(it.table(), alter.actions()));
+              };
+          case SCHEMA ->
+              () -> {
+                ownSchema(name);
+                schema(name).ifPresent(_ -> createInDatabase());
+              };
+          case DATABASE -> () -> ownDatabase(name);
+          case ROLE -> () -> manageRoles("rename role");
+          case FUNCTION, PROCEDURE, ROUTINE, AGGREGATE, EXTENSION ->
+              () -> superuser("alter a built-in object");
+        };
+    check.run();
+  }
+
+  private void alterRelation(Relation relation, List<AlterAction> actions) {
+    context.requireOwner(relation);
+    for (AlterAction action : actions) {
+      switch (action) {
+        case AlterAction.SetOwner(var owner) -> giveAway(relation, owner);
+        case AlterAction.SetSchema(var target) -> moveTo(target);
+        case AlterAction.RenameTo _ -> createIn(schemaOf(relation), rights);
+        case AlterAction.AddConstraint add
+            when add.constraint() instanceof TableConstraint.PrimaryKey
+                || add.constraint() instanceof TableConstraint.Unique ->
+            createIn(schemaOf(relation), rights);
+        default -> {} // ownership is enough
+      }
+    }
+  }
+
+  /** The new owner must be a role that could have created the object there. */
+  private void giveAway(Relation relation, SqlIdentifier name) {
+    String owner = context.roleName(name);
+    if (!owner.equals(relation.owner())) {
+      context.requireMember(owner);
+      createIn(schemaOf(relation), Rights.of(catalog, owner, false));
+    }
+  }
+
+  private void moveTo(SqlIdentifier target) {
+    schema(target)
+        .ifPresent(schema -> {
+          context.requireUsable(schema);
+          createIn(schema, rights);
+        });
+  }
+
+  // ---- DROP
+
+  void drop(Statement.Drop drop) {
+    for (SqlIdentifier name : drop.names()) {
+      Runnable check =
+          switch (drop.kind()) {
+            case TABLE, VIEW, MATERIALIZED_VIEW, SEQUENCE ->
+                () -> context.findRelation(name).ifPresent(this::dropRelation);
+            case INDEX -> () -> ownIndex(name);
+            case SCHEMA -> () -> ownSchema(name);
+            case DATABASE -> () -> ownDatabase(name);
+            case ROLE -> () -> manageRoles("drop role");
+            // Users cannot create these, and DROP finds none.
+            case FUNCTION, PROCEDURE, ROUTINE, AGGREGATE, EXTENSION -> () -> {};
+          };
+      check.run();
+    }
+  }
+
+  private void dropRelation(Relation relation) {
+    if (!ownsSchemaOf(relation)) {
+      context.requireOwner(relation);
+    }
+  }
+
+  // ---- types and comments
+
+  void defineType(TypeChange change) {
+    switch (change) {
+      case TypeChange.CreateEnum it -> create(it.name(), false);
+      case TypeChange.CreateComposite it -> create(it.name(), false);
+      case TypeChange.CreateDomain it -> create(it.name(), false);
+      case TypeChange.AddLabel it -> ownType(it.name());
+      case TypeChange.RenameLabel it -> ownType(it.name());
+      case TypeChange.AlterFields it -> ownType(it.name());
+      case TypeChange.Rename it -> ownType(it.name());
+      case TypeChange.SetDomainDefault it -> ownType(it.name());
+      case TypeChange.SetDomainNotNull it -> ownType(it.name());
+      case TypeChange.AddDomainCheck it -> ownType(it.name());
+      case TypeChange.DropDomainCheck it -> ownType(it.name());
+      case TypeChange.RenameDomainCheck it -> ownType(it.name());
+      case TypeChange.ValidateDomainCheck it -> ownType(it.name());
+      case TypeChange.SetSchema it -> {
+        ownType(it.name());
+        moveTo(it.schema());
+      }
+      case TypeChange.SetOwner it -> {
+        ownType(it.name());
+        context.findType(it.name()).ifPresent(type -> giveAway(type, it.owner()));
+      }
+      case TypeChange.Drop it ->
+          it.names().forEach(name -> context.findType(name).ifPresent(this::dropRelation));
+      // CastDefinitions resolves both types and requires the owner of one.
+      case TypeChange.CreateCast _, TypeChange.DropCast _ -> {}
+    }
+  }
+
+  void comment(Statement.Comment comment) {
+    SqlIdentifier name = comment.name();
+    switch (comment.objectKind()) {
+      case "table", "view", "materialized view", "sequence" -> ownRelation(name);
+      case "column", "constraint" -> {
+        if (!name.isSimple()) {
+          ownRelation(name.skipLast(1));
+        }
+      }
+      case "index" -> ownIndex(name);
+      case "type", "domain" -> ownType(name);
+      case "schema" -> ownSchema(name);
+      case "database" -> ownDatabase(name);
+      case "role" -> manageRoles("comment on role");
+      // Dumps comment on the extensions that they create, and restores run as any role.
+      case "extension" -> {}
+      default -> superuser("comment on " + comment.objectKind() + " " + last(name));
+    }
+  }
+
+  // ---- roles
+
+  void manageRoles(String action) {
+    if (!rights.mayCreateRoles()) {
+      throw refusal("permission denied to " + action);
+    }
+  }
+
+  /** Roles limits what a role may change about itself, and protects superusers. */
+  void alterRole(SqlIdentifier name) {
+    if (!context.roleName(name).equals(context.user()) && !rights.mayCreateRoles()) {
+      throw refusal("permission denied");
+    }
+  }
+
+  void alterSettings(Statement.AlterSettings alter) {
+    SqlIdentifier role = alter.role();
+    if (role == null) {
+      ownDatabase(Objects.requireNonNull(alter.database()));
+    } else {
+      alterRole(role);
+    }
+  }
+
+  void administer(List<SqlIdentifier> roles) {
+    for (SqlIdentifier name : roles) {
+      RoleDescriptor role = context.role(last(name));
+      if (!rights.mayCreateRoles() && !rights.administers(role)) {
+        throw refusal("must have admin option on role \"" + role.name() + "\"");
+      }
+    }
+  }
+
+  void memberOf(List<SqlIdentifier> roles) {
+    roles.forEach(role -> context.requireMember(context.roleName(role)));
+  }
+
+  void owned(Statement.Owned owned) {
+    SqlIdentifier newOwner = owned.newOwner();
+    owned.roles().forEach(role -> privilegesOf(role, newOwner == null ? "drop" : "reassign"));
+    if (newOwner != null) {
+      // A view reads with its owner's rights, so giving one away would borrow those rights.
+      privilegesOf(newOwner, "reassign");
+    }
+  }
+
+  private void privilegesOf(SqlIdentifier role, String verb) {
+    if (!rights.has(context.role(context.roleName(role)).id())) {
+      throw refusal("permission denied to " + verb + " objects");
+    }
+  }
+}
