@@ -3,6 +3,8 @@ package io.massifdb.server;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.allocator.AllocatorSettings;
+import io.massifdb.server.audit.AuditSettings;
+import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.NodeMemory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +41,9 @@ public record NodeConfiguration(
     Duration deadAfter,
     LeaseSettings leases,
     boolean acceptsClock,
-    NodeMemory memory) {
+    NodeMemory memory,
+    LoginSettings logins,
+    AuditSettings audit) {
   public static final long RANGE_SPLIT_BYTES = 64L << 20;
   public static final Duration GC_TTL = MvccSettings.DEFAULT.gcTtl();
   public static final Duration DEAD_AFTER = AllocatorSettings.DEFAULT.deadAfter();
@@ -52,5 +56,38 @@ public record NodeConfiguration(
     if (deadAfter.isNegative() || deadAfter.isZero()) {
       throw new IllegalArgumentException("the silence of dead nodes must be positive");
     }
+  }
+
+  /** With the default limits on logins, and the audit log in the data directory. */
+  public NodeConfiguration(
+      Path data,
+      String sql,
+      String rpc,
+      String http,
+      List<String> join,
+      boolean trust,
+      @Nullable Certificates certificates,
+      long rangeSplitBytes,
+      Duration gcTtl,
+      Duration deadAfter,
+      LeaseSettings leases,
+      boolean acceptsClock,
+      NodeMemory memory) {
+    this(
+        data,
+        sql,
+        rpc,
+        http,
+        join,
+        trust,
+        certificates,
+        rangeSplitBytes,
+        gcTtl,
+        deadAfter,
+        leases,
+        acceptsClock,
+        memory,
+        LoginSettings.DEFAULT,
+        AuditSettings.DEFAULT);
   }
 }

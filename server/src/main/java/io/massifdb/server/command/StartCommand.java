@@ -4,6 +4,9 @@ import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.Certificates;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
+import io.massifdb.server.audit.AuditSettings;
+import io.massifdb.server.console.HttpLimits;
+import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.MemoryOptions;
 import io.massifdb.server.memory.MemoryPlan;
 import io.massifdb.server.memory.NodeMemory;
@@ -107,12 +110,34 @@ public final class StartCommand implements Callable<Integer> {
       description = "the date is right, though the cluster last ran more than a year before it")
   private boolean acceptsClock;
 
+  @Option(
+      names = "--max-connections",
+      paramLabel = "COUNT",
+      description = "SQL sessions of this node (default 10000, or 5/8 of a lower file limit)")
+  private int maxConnections = LoginSettings.DEFAULT.maxConnections();
+
+  @Option(
+      names = "--login-timeout",
+      description = "close an SQL socket that has not logged in by then (default PT30S)")
+  private Duration loginTimeout = LoginSettings.DEFAULT.timeout();
+
+  @Option(
+      names = "--audit-dir",
+      description = "directory of this node's audit log (default: audit in the data directory)")
+  private @Nullable Path auditDirectory;
+
+  @Option(
+      names = "--audit-bytes",
+      description = "size of all audit files together; 0 turns the log off (default 256 MiB)")
+  private long auditBytes = AuditSettings.DEFAULT.bytesMax();
+
   @Mixin private MemoryOptions memory = new MemoryOptions();
 
   @Override
   public Integer call() throws InterruptedException {
     MEMORY_LOG.setLevel(Level.INFO);
     NodeConfiguration configuration = configuration();
+    HttpLimits.applyToProcess();
     CountDownLatch stopped = new CountDownLatch(1);
     NodeProcess node = NodeProcess.start(configuration);
     Runtime.getRuntime()
@@ -158,7 +183,9 @@ public final class StartCommand implements Callable<Integer> {
           deadAfter,
           new LeaseSettings(leaseMode(), leaseDrift),
           acceptsClock,
-          memory.budget(MemoryPlan.NODE_PERCENT).forOneNode());
+          memory.budget(MemoryPlan.NODE_PERCENT).forOneNode(),
+          new LoginSettings(maxConnections, loginTimeout),
+          new AuditSettings(auditDirectory, auditBytes));
     } catch (IllegalArgumentException e) {
       throw usage(String.valueOf(e.getMessage()));
     }

@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.server.audit.AuditEvent;
+import io.massifdb.server.audit.SessionAudit;
 import io.massifdb.server.backend.LocalBackends;
 import io.massifdb.server.login.ChannelBinding;
 import io.massifdb.server.login.Logins;
@@ -69,6 +70,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   private @Nullable SqlException idleFor;
   private int waits;
   private volatile @Nullable Session session;
+  private @Nullable SessionAudit audit;
 
   /** Gives back the place that the session holds under the connection limits. */
   private Runnable releaseSlot = () -> {};
@@ -384,7 +386,11 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   }
 
   @Override
-  public void statementFailed(SqlException error) {}
+  public void statementFailed(SqlException error) {
+    if (audit != null) {
+      audit.statementFailed(error);
+    }
+  }
 
   @Override
   public byte[] random(int count) {
@@ -405,6 +411,13 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
         new Session(
             services(), writer, backends.newProcessId(), secretKey, parameters, authentication);
     session = opened;
+    audit = opened.auditTo(server.audit(), client.getAddress().getHostAddress());
+    opened.fixSettings(
+        Map.of(
+            "max_connections",
+            String.valueOf(server.settings().maxConnections()),
+            "ssl",
+            offersTls() ? "on" : "off"));
     opened.onNotifications(this::notificationsCame);
     backends.add(new ConnectedBackend(opened, client, this::shutDown));
     PendingSockets.loggedIn(channel);

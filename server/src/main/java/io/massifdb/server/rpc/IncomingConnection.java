@@ -76,6 +76,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     String reason = transport.handshake().refusal(greeting);
     if (reason == null) {
       peer = new NodeId(greeting.node());
+      PendingSockets.loggedIn(context.channel());
       reply.ok(new byte[0]);
       return;
     }

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings(
     "FutureReturnValueIgnored") // Netty's futures end in listeners or in channel closing
 public final class NettyTransport implements Transport {
+  private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(10);
+
   private final TransportConfiguration configuration;
   private final Clock clock;
   private final AddressBook addresses;
@@ -76,6 +78,7 @@ public final class NettyTransport implements Transport {
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
+            .handler(new PendingSockets(FileLimit.OF_PROCESS.pendingRpc(), GREETING_TIMEOUT))
             .childHandler(
                 new ChannelInitializer<SocketChannel>() {
                   @Override

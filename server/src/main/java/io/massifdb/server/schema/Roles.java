@@ -10,6 +10,7 @@ import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.parser.Statement.RoleOptions;
+import io.massifdb.sqlfrontend.protocol.Passwords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -127,8 +128,13 @@ final class Roles {
     if (context.catalog().role(newName).isPresent()) {
       throw new SqlException(SqlState.DUPLICATE_OBJECT, "role \"" + newName + "\" already exists");
     }
-    return SchemaChange.of(
-        Owners.renamed(name, newName, context.catalog().with(role.withName(newName))));
+    // The name is the salt of an MD5 hash.
+    boolean md5 = Passwords.isMd5(role.scramVerifier());
+    RoleDescriptor renamed = (md5 ? role.withScramVerifier(null) : role).withName(newName);
+    CatalogSnapshot catalog = Owners.renamed(name, newName, context.catalog().with(renamed));
+    return md5
+        ? SchemaChange.nothing(catalog, "00000", "MD5 password cleared because of role rename")
+        : SchemaChange.of(catalog);
   }
 
   static SchemaChange drop(RoleDescriptor role, SchemaContext context) {
@@ -181,6 +187,7 @@ final class Roles {
         && options.createRole() == null
         && options.inherit() == null
         && options.connectionLimit() == null
+        && options.validUntil() == null
         && options.memberOf().isEmpty();
   }
 
@@ -203,7 +210,10 @@ final class Roles {
     String password = options.password();
     String stored = role.scramVerifier();
     if (options.passwordGiven()) {
-      stored = password == null || password.isEmpty() ? null : verifier.apply(password);
+      stored =
+          password == null || Passwords.isEmpty(password, role.name())
+              ? null
+              : verifier.apply(password);
     }
     List<Membership> memberOf = new ArrayList<>(role.memberOf());
     for (SqlIdentifier group : options.memberOf()) {
@@ -213,6 +223,7 @@ final class Roles {
       memberOf.add(new Membership(found.id(), false, context.rights().id()));
     }
     Integer limit = options.connectionLimit();
+    String until = options.validUntil();
     return new RoleDescriptor(
         role.id(),
         role.name(),
@@ -221,12 +232,12 @@ final class Roles {
         or(options.createDatabase(), role.createDatabase()),
         or(options.createRole(), role.createRole()),
         or(options.inherit(), role.inherit()),
-        limit == null ? role.connectionLimit() : limit,
+        limit == null ? role.connectionLimit() : LoginOptions.connectionLimit(limit),
         stored,
         memberOf,
         role.version() + 1,
         role.settings(),
-        role.validUntil());
+        until == null ? role.validUntil() : Long.valueOf(LoginOptions.validUntil(until, context)));
   }
 
   private static boolean or(@Nullable Boolean given, boolean otherwise) {

@@ -7,6 +7,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.DatabaseDescriptor;
+import io.massifdb.sqlfrontend.catalog.DatabaseLimits;
 import io.massifdb.sqlfrontend.catalog.Privilege;
 import io.massifdb.sqlfrontend.catalog.Relation;
 import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
@@ -295,7 +296,9 @@ public final class SchemaStatements {
     return SchemaChange.of(
         context
             .catalog()
-            .with(new DatabaseDescriptor(id, name, owner, 1))
+            .with(
+                new DatabaseDescriptor(id, name, owner, 0)
+                    .withLimits(LoginOptions.limits(statement.options(), DatabaseLimits.NONE)))
             .with(
                 new SchemaDescriptor(
                     context.newId().getAsLong(),

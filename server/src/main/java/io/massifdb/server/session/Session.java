@@ -5,6 +5,8 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.server.audit.AuditLog;
+import io.massifdb.server.audit.SessionAudit;
 import io.massifdb.server.backend.StatementProgress;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.CatalogTypes;
@@ -242,6 +244,33 @@ public final class Session implements SessionPort {
 
   SessionNotifications notifications() {
     return notifications;
+  }
+
+  /** From now on the session records into this log; its connection reports errors to the result. */
+  public SessionAudit auditTo(AuditLog log, String client) {
+    SessionAudit audit = transaction.audit();
+    audit.start(
+        log,
+        event ->
+            event
+                .with("client", client)
+                .with("user", login)
+                .with("role", user.current())
+                .with(
+                    "database",
+                    services
+                        .catalog()
+                        .latest()
+                        .database(databaseId)
+                        .map(it -> it.name())
+                        .orElse(null))
+                .with("pid", processId));
+    return audit;
+  }
+
+  /** Sets read-only settings that describe the server and the connection. */
+  public void fixSettings(Map<String, String> values) {
+    values.forEach(settings::fix);
   }
 
   /** {@code action} is run, on a foreign thread, when a notification has come. */

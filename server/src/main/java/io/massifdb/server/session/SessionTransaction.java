@@ -6,6 +6,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.layout.TableLayout;
+import io.massifdb.server.audit.SessionAudit;
 import io.massifdb.server.catalog.CatalogLease;
 import io.massifdb.server.catalog.CatalogStore;
 import io.massifdb.server.catalog.TableFence;
@@ -43,6 +44,7 @@ final class SessionTransaction {
   private final CatalogStore catalogStore;
   private final SessionSettings settings;
   private final List<NamedSavepoint> savepoints = new ArrayList<>();
+  private final SessionAudit audit = new SessionAudit();
   private Status status = Status.IDLE;
   private volatile @Nullable Transaction transaction;
   private @Nullable CatalogLease lease;
@@ -85,6 +87,7 @@ final class SessionTransaction {
       @Nullable CatalogSnapshot catalog,
       int schemaWork,
       int notifications,
+      int audited,
       Runnable settings) {}
 
   SessionTransaction(
@@ -376,6 +379,10 @@ final class SessionTransaction {
     return deferredReferences;
   }
 
+  SessionAudit audit() {
+    return audit;
+  }
+
   NotificationRequests notifications() {
     return notifications;
   }
@@ -410,6 +417,7 @@ final class SessionTransaction {
             changedCatalog,
             schemaWork.size(),
             notifications.mark(),
+            audit.mark(),
             settings.restorer()));
     seen();
   }
@@ -431,6 +439,7 @@ final class SessionTransaction {
     }
     schemaWork = new ArrayList<>(schemaWork.subList(0, savepoint.schemaWork()));
     notifications.rollbackTo(savepoint.notifications());
+    audit.rolledBackTo(savepoint.audited());
     savepoint.settings().run();
     readOnly = isOn("transaction_read_only");
     savepoints.subList(at + 1, savepoints.size()).clear();
@@ -479,6 +488,7 @@ final class SessionTransaction {
 
   /** It may yet commit: what it holds is held until it cannot any more. */
   private void fateIsUnknown() {
+    audit.commitIsAmbiguous();
     CatalogLease held = lease;
     if (held != null) {
       held.abandon();
@@ -511,10 +521,12 @@ final class SessionTransaction {
     if (open != null) {
       open.rollback();
     }
+    audit.transactionEnded(false);
     forget();
   }
 
   private void end(boolean committed) {
+    audit.transactionEnded(committed);
     forget();
     status = Status.IDLE;
     beganMicros = 0;

@@ -78,6 +78,7 @@ final class StatementLifecycle {
     try {
       attempts.run(alone, body);
       failed = false;
+      transaction.audit().statementSucceeded();
       tokens.report();
       if (transaction.inBlock()) {
         var _ = transaction.beganMicros(session.nowMicros());
@@ -96,6 +97,7 @@ final class StatementLifecycle {
 
   /** Parsing and planning outside of a running statement obey cancel requests and timeouts too. */
   <T extends @Nullable Object> T stoppable(String sql, Supplier<T> step) {
+    transaction.audit().statementBegins(sql);
     transaction.clearCancel();
     interruption.begin(sql);
     Clock.Timer timeout = startTimeout();
@@ -113,6 +115,7 @@ final class StatementLifecycle {
   }
 
   void begin(String sql) {
+    transaction.audit().statementBegins(sql);
     transaction.clearCancel();
     interruption.begin(sql);
     activity.begins(sql);

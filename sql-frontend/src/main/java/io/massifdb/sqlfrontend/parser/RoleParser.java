@@ -20,6 +20,7 @@ final class RoleParser {
   private @Nullable Boolean createRole;
   private @Nullable Boolean inherit;
   private @Nullable Integer connectionLimit;
+  private @Nullable String validUntil;
   private boolean passwordGiven;
   private @Nullable String password;
   private final List<SqlIdentifier> memberOf = new ArrayList<>();
@@ -85,6 +86,7 @@ final class RoleParser {
         createRole,
         inherit,
         connectionLimit,
+        validUntil,
         passwordGiven,
         password,
         List.copyOf(memberOf),
@@ -113,11 +115,15 @@ final class RoleParser {
       case "password" -> password();
       case "connection" -> {
         in.expect("limit");
-        connectionLimit = (int) statements.integer();
+        long limit = statements.integer();
+        if (limit != (int) limit) {
+          throw in.syntaxError(word);
+        }
+        connectionLimit = (int) limit;
       }
       case "valid" -> {
         in.expect("until");
-        statements.string();
+        validUntil = statements.string();
       }
       case "in" -> {
         if (!in.accept("role")) {

@@ -372,6 +372,7 @@ public sealed interface Statement {
       @Nullable Boolean createRole,
       @Nullable Boolean inherit,
       @Nullable Integer connectionLimit,
+      @Nullable String validUntil,
       boolean passwordGiven,
       @Nullable String password,
       List<SqlIdentifier> memberOf,
