@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.DatabaseDescriptor;
+import io.massifdb.sqlfrontend.catalog.DatabaseLimits;
 import io.massifdb.sqlfrontend.catalog.DefaultSetting;
 import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement;
@@ -37,6 +38,14 @@ final class Databases {
         String newOwner = Owners.newOwner(owner, context);
         requireCreator("change owner of database", context);
         yield SchemaChange.of(context.catalog().with(database.withOwner(newOwner)));
+      }
+      case AlterAction.SetLimits(var options) -> {
+        DatabaseLimits limits = LoginOptions.limits(options, database.limits());
+        if (!limits.allowConnections() && database.id() == context.databaseId()) {
+          throw new SqlException(
+              SqlState.INVALID_PARAMETER_VALUE, "cannot disallow connections for current database");
+        }
+        yield SchemaChange.of(context.catalog().with(database.withLimits(limits)));
       }
       default -> throw TableAlterations.unsupported(action);
     };

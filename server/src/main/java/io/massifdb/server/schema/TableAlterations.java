@@ -249,7 +249,8 @@ final class TableAlterations {
         yield SchemaChange.of(moved(table, target, context.catalog()));
       }
       case AlterAction.Ignored _ -> SchemaChange.of(context.catalog());
-      case AlterAction.SplitAt _, AlterAction.Unsplit _ -> throw unsupported(action);
+      case AlterAction.SplitAt _, AlterAction.Unsplit _, AlterAction.SetLimits _ ->
+          throw unsupported(action);
     };
   }
 

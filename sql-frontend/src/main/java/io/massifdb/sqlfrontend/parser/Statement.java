@@ -466,6 +466,9 @@ public sealed interface Statement {
 
     record SetOwner(SqlIdentifier owner) implements AlterAction {}
 
+    /// ALLOW_CONNECTIONS and CONNECTION LIMIT of a database, named as in {@link CreateDatabase}.
+    record SetLimits(Map<String, String> options) implements AlterAction {}
+
     /// SPLIT AT VALUES (a, b), (c, d): split points of the primary key, or of the index.
     record SplitAt(List<List<SqlNode>> points) implements AlterAction {}
 
