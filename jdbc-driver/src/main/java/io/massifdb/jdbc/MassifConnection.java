@@ -19,7 +19,7 @@ import java.util.concurrent.Executor;
  * <table>
  * <caption>What happens when the host dies</caption>
  * <tr><td>between transactions</td><td>the next call connects to another host, restores autocommit,
- *     isolation, read-only, schema, SET variables, client info and network timeout; statements are
+ *     isolation, read-only, schema, role, settings, client info and network timeout; statements are
  *     prepared again when used. Nobody notices.</td></tr>
  * <tr><td>while a query runs in autocommit mode</td><td>it runs again elsewhere; no row was seen
  *     yet.</td></tr>
@@ -34,6 +34,8 @@ import java.util.concurrent.Executor;
  *     may not have happened. Never repeated in silence.</td></tr>
  * <tr><td>while the session holds temporary tables, LISTEN, session locks, cursors WITH
  *     HOLD</td><td>08006, and the connection stays dead.</td></tr>
+ * <tr><td>when the role or a setting is not known or cannot be restored</td><td>08006; the session
+ *     never goes on under another role.</td></tr>
  * </table>
  *
  * <p>Used by one thread at a time, as every JDBC connection; {@code cancel}, {@code abort} and
@@ -62,8 +64,8 @@ final class MassifConnection extends ForwardingConnection {
   }
 
   /** Runs a call that sends {@code traits}' statement, with the rules of this class. */
-  <T> T run(StatementTraits traits, String sql, Call<T> call) throws SQLException {
-    return link.run(traits, sql, call);
+  <T> T run(StatementTraits traits, Call<T> call) throws SQLException {
+    return link.run(traits, call);
   }
 
   // Transactions
@@ -121,14 +123,14 @@ final class MassifConnection extends ForwardingConnection {
   public void setTransactionIsolation(int level) throws SQLException {
     physical().setTransactionIsolation(level);
     state.isolation = level;
+    state.variables.setByDriver("default_transaction_isolation");
   }
 
   @Override
   public void setSchema(String schema) throws SQLException {
-    Connection connection = physical();
-    connection.setSchema(schema);
-    String value = schema == null ? "DEFAULT" : "'" + schema.replace("'", "''") + "'";
-    state.variables.put("search_path", "SET SESSION search_path TO " + value, link.inTransaction());
+    physical().setSchema(schema);
+    state.variables.sent(SessionEffects.setting("search_path"));
+    link.refreshVariables();
   }
 
   @Override
@@ -153,14 +155,14 @@ final class MassifConnection extends ForwardingConnection {
   @Override
   public void setClientInfo(String name, String value) throws SQLClientInfoException {
     clientInfoTarget().setClientInfo(name, value);
-    state.clientInfo.put(name, value);
+    state.putClientInfo(name, value);
   }
 
   @Override
   public void setClientInfo(Properties properties) throws SQLClientInfoException {
     clientInfoTarget().setClientInfo(properties);
     for (String name : properties.stringPropertyNames()) {
-      state.clientInfo.put(name, properties.getProperty(name));
+      state.putClientInfo(name, properties.getProperty(name));
     }
   }
 

@@ -63,27 +63,27 @@ class MassifPreparedStatement extends ForwardingPreparedStatement {
 
   @Override
   public void addBatch() throws SQLException {
-    batched(s -> ((PreparedStatement) s).addBatch());
+    batched(traits, s -> ((PreparedStatement) s).addBatch());
   }
 
   @Override
   public boolean execute() throws SQLException {
-    return run(traits, sql, s -> ((PreparedStatement) s).execute());
+    return run(traits, s -> ((PreparedStatement) s).execute());
   }
 
   @Override
   public ResultSet executeQuery() throws SQLException {
-    return wrapRows(run(traits, sql, s -> ((PreparedStatement) s).executeQuery()));
+    return wrapRows(run(traits, s -> ((PreparedStatement) s).executeQuery()));
   }
 
   @Override
   public int executeUpdate() throws SQLException {
-    return run(traits, sql, s -> ((PreparedStatement) s).executeUpdate());
+    return run(traits, s -> ((PreparedStatement) s).executeUpdate());
   }
 
   @Override
   public long executeLargeUpdate() throws SQLException {
-    return run(traits, sql, s -> ((PreparedStatement) s).executeLargeUpdate());
+    return run(traits, s -> ((PreparedStatement) s).executeLargeUpdate());
   }
 
   @Override

@@ -67,11 +67,11 @@ class MassifStatement extends ForwardingStatement {
   }
 
   final <T> T run(String sql, SqlCall<T> call) throws SQLException {
-    return run(StatementTraits.of(sql), sql, call);
+    return run(StatementTraits.of(sql), call);
   }
 
-  final <T> T run(StatementTraits traits, String sql, SqlCall<T> call) throws SQLException {
-    return connection.run(traits, sql, () -> call.on(delegate()));
+  final <T> T run(StatementTraits traits, SqlCall<T> call) throws SQLException {
+    return connection.run(traits, () -> call.on(delegate()));
   }
 
   /** An execution, given the statement to run it on. */
@@ -157,20 +157,13 @@ class MassifStatement extends ForwardingStatement {
 
   @Override
   public void addBatch(String sql) throws SQLException {
-    batched(s -> s.addBatch(sql));
-    StatementTraits traits = StatementTraits.of(sql);
-    batchTraits =
-        new StatementTraits(
-            false,
-            batchTraits.mayCommit() || traits.mayCommit(),
-            false,
-            batchTraits.leavesSessionState() || traits.leavesSessionState(),
-            false);
+    batched(StatementTraits.of(sql), s -> s.addBatch(sql));
   }
 
-  final void batched(Setter<Statement> addition) throws SQLException {
+  final void batched(StatementTraits traits, Setter<Statement> addition) throws SQLException {
     addition.apply(delegate());
     batchPending = true;
+    batchTraits = batchTraits.batchedWith(traits);
   }
 
   @Override
@@ -191,11 +184,8 @@ class MassifStatement extends ForwardingStatement {
   }
 
   private <T> T runBatch(SqlCall<T> call) throws SQLException {
-    StatementTraits traits =
-        new StatementTraits(
-            false, batchTraits.mayCommit(), false, batchTraits.leavesSessionState(), false);
     try {
-      return run(traits, "", call);
+      return run(batchTraits, call);
     } finally {
       batchPending = false;
       batchTraits = StatementTraits.EMPTY;

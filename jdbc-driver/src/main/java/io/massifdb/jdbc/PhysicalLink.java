@@ -70,6 +70,7 @@ final class PhysicalLink {
     }
     if (!lossReported && ServerTransaction.isOpen(current)) {
       transactionLost = true;
+      lossReported = true;
       throw lost(null);
     }
     return reconnect().connection();
@@ -77,7 +78,7 @@ final class PhysicalLink {
 
   private Cluster.Physical reconnect() throws SQLException {
     cluster.failed(physical.host());
-    if (!failover || state.unrestorable) {
+    if (!failover || !state.canBeRestored()) {
       throw new SQLException(
           "connection to "
               + physical.host()
@@ -90,7 +91,9 @@ final class PhysicalLink {
       state.restore(fresh.connection());
     } catch (SQLException e) {
       fresh.connection().abort(Runnable::run);
-      throw e;
+      throw new SQLException(
+          "connection to " + physical.host() + " was lost, and its role and settings cannot be restored: " + e.getMessage(),
+          SqlStates.CONNECTION_LOST, e);
     }
     physical = fresh;
     lossReported = false;
@@ -98,15 +101,14 @@ final class PhysicalLink {
   }
 
   /** Runs a call that sends {@code traits}' statement, with the rules of this class. */
-  <T> T run(StatementTraits traits, String sql, Call<T> call) throws SQLException {
+  <T> T run(StatementTraits traits, Call<T> call) throws SQLException {
     if (transactionLost && traits.rollsBack()) {
       transactionLost = false;
     }
     physical();
     boolean inTransaction = ServerTransaction.isOpen(physical);
-    T result;
     try {
-      result = call.call();
+      return attempt(traits, call);
     } catch (SQLException e) {
       if (!isLoss(e)) {
         throw e;
@@ -115,15 +117,41 @@ final class PhysicalLink {
       if (!mayRepeat(traits, inTransaction, e)) {
         throw afterLoss(traits, inTransaction, e);
       }
-      result = call.call();
+      return attempt(traits, call);
     }
-    executed(traits, sql);
+  }
+
+  /** A text that fails may still have committed a part of itself. */
+  private <T> T attempt(StatementTraits traits, Call<T> call) throws SQLException {
+    state.variables.sent(traits.effects());
+    if (traits.mayCommit()) {
+      state.variables.mayHaveCommitted();
+      state.unrestorable |= traits.leavesSessionState();
+    }
+    T result;
+    try {
+      result = call.call();
+    } catch (SQLException e) {
+      if (!isLoss(e)) {
+        refreshVariables();
+      }
+      throw e;
+    }
+    state.unrestorable |= traits.leavesSessionState();
+    refreshVariables();
     return result;
+  }
+
+  /** Between transactions, reads the settings that may have changed. */
+  void refreshVariables() {
+    if (failover && !inTransaction()) {
+      state.variables.refresh(physical.connection());
+    }
   }
 
   private boolean mayRepeat(StatementTraits traits, boolean inTransaction, SQLException failure) {
     boolean harmless = state.autoCommit ? retryReads && traits.readOnly() : !traits.mayCommit();
-    if (inTransaction || !failover || state.unrestorable || !harmless) {
+    if (inTransaction || !failover || !state.canBeRestored() || !harmless) {
       return false;
     }
     try {
@@ -142,19 +170,6 @@ final class PhysicalLink {
     }
     transactionLost = (inTransaction || !state.autoCommit) && !traits.rollsBack();
     return lost(failure);
-  }
-
-  private void executed(StatementTraits traits, String sql) {
-    boolean open = ServerTransaction.isOpen(physical);
-    if (traits.setsVariable()) {
-      state.variables.executed(sql, open);
-    }
-    state.unrestorable |= traits.leavesSessionState();
-    if (traits.rollsBack()) {
-      state.variables.transactionRolledBack();
-    } else if (traits.mayCommit() && !open) {
-      state.variables.transactionCommitted();
-    }
   }
 
   /** The server reports some errors of a statement as protocol violations, and goes on. */
@@ -197,37 +212,39 @@ final class PhysicalLink {
     Connection connection = physical();
     try {
       connection.commit();
+      refreshVariables();
     } catch (SQLException e) {
       if (!isLoss(e)) {
+        refreshVariables();
         throw e;
       }
       String token = askFate ? CommitFate.token(physical) : null;
       dropPhysical();
       CommitFate fate = token == null ? CommitFate.UNKNOWN : CommitFate.ask(cluster, token, e);
       switch (fate) {
-        case COMMITTED -> {}
-        case ABORTED -> {
-          state.variables.transactionRolledBack();
-          throw lost(e);
+        case COMMITTED -> state.variables.mayHaveCommitted();
+        case ABORTED -> throw lost(e);
+        case UNKNOWN -> {
+          state.variables.mayHaveCommitted();
+          throw unknownOutcome(e);
         }
-        case UNKNOWN -> throw unknownOutcome(e);
       }
     }
-    state.variables.transactionCommitted();
   }
 
   void rollback() throws SQLException {
     requireOpen();
-    state.variables.transactionRolledBack();
     if (transactionLost || !physical.isOpen()) {
       transactionLost = false; // A dead session has rolled back.
-      if (state.unrestorable || !failover) {
+      lossReported = true;
+      if (!state.canBeRestored() || !failover) {
         throw lost(null);
       }
       return;
     }
     try {
       physical.connection().rollback();
+      refreshVariables();
     } catch (SQLException e) {
       if (!isLoss(e)) {
         throw e;

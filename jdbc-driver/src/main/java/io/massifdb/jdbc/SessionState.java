@@ -1,9 +1,8 @@
 package io.massifdb.jdbc;
 
-import java.sql.Connection;
+import org.postgresql.core.BaseConnection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -21,20 +20,26 @@ final class SessionState {
   @Nullable Integer isolation;
   @Nullable Executor timeoutExecutor;
   int networkTimeoutMillis;
-  final Map<String, String> clientInfo = new LinkedHashMap<>();
+  private final Map<String, String> clientInfo = new LinkedHashMap<>();
   @Nullable Map<String, Class<?>> typeMap;
 
   /** Something in the server's session cannot be made again: temporary tables, locks, LISTEN. */
   boolean unrestorable;
 
-  void restore(Connection connection) throws SQLException {
+  boolean canBeRestored() {
+    return !unrestorable && variables.areKnown();
+  }
+
+  void putClientInfo(String name, String value) {
+    clientInfo.put(name, value);
+    if (name.equals("ApplicationName")) {
+      variables.setByDriver("application_name");
+    }
+  }
+
+  void restore(BaseConnection connection) throws SQLException {
     if (timeoutExecutor != null) {
       connection.setNetworkTimeout(timeoutExecutor, networkTimeoutMillis);
-    }
-    try (Statement statement = connection.createStatement()) {
-      for (String sql : variables.statements()) {
-        statement.execute(sql);
-      }
     }
     if (readOnly != null) {
       connection.setReadOnly(readOnly);
@@ -48,6 +53,8 @@ final class SessionState {
     if (typeMap != null) {
       connection.setTypeMap(typeMap);
     }
+    // After the setters, whose values a later SET or RESET has replaced.
+    variables.restore(connection);
     connection.setHoldability(holdability);
     connection.setAutoCommit(autoCommit);
   }

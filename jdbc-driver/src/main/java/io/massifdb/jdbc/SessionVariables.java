@@ -1,70 +1,143 @@
 package io.massifdb.jdbc;
 
-import java.util.Collection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Objects;
+import java.util.Set;
+import java.util.StringJoiner;
+import org.postgresql.core.BaseConnection;
 
 /**
- * The SET statements that a new session needs to be like the old one. What is set inside a
- * transaction counts from its commit on and is forgotten with its rollback, as in the server.
- * Confined to the thread that uses the connection.
+ * The settings and the role that a new session needs to be like the old one. After a transaction
+ * that may have changed any, the values are read from the server, which alone knows what rollbacks,
+ * savepoints and failed statements have left. Confined to the thread that uses the connection.
  */
 final class SessionVariables {
-  private static final Pattern SET =
-      Pattern.compile(
-          "\\A\\s*(?<verb>set|reset|discard)\\s+(?<scope>session\\s+characteristics|session\\s+authorization"
-              + "|session(?=\\s)|local(?=\\s))?\\s*(?<name>time\\s+zone|[\\w.\"]*)",
-          Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+  /** In the order in which they are set: the first resets the second. */
+  private static final List<String> IDENTITY = List.of("session_authorization", "role");
 
-  private final Map<String, String> committed = new LinkedHashMap<>();
-  private final Map<String, String> pending = new LinkedHashMap<>();
+  private final Set<String> names = new LinkedHashSet<>(IDENTITY);
+  private Map<String, String> values = new LinkedHashMap<>();
 
-  /** Remembers a SET, RESET or DISCARD statement that the server accepted. */
-  void executed(String sql, boolean inTransaction) {
-    Matcher matcher = SET.matcher(sql);
-    if (!matcher.find()) {
+  /** A statement was sent since the values were read that may have changed them. */
+  private boolean stale;
+
+  /** That change may have been committed. */
+  private boolean unknown;
+
+  void sent(SessionEffects effects) {
+    if (effects.changesSettings()) {
+      names.addAll(effects.names());
+      stale = true;
+    }
+  }
+
+  /** A setter of the connection has changed the setting, and will do so in a new session. */
+  void setByDriver(String name) {
+    names.add(name);
+    values.remove(name);
+  }
+
+  void mayHaveCommitted() {
+    unknown |= stale;
+  }
+
+  /** False when a new session might differ from the old one. */
+  boolean areKnown() {
+    return !unknown;
+  }
+
+  /** Reads the values if they are stale. No transaction may be open. */
+  void refresh(BaseConnection connection) {
+    if (!stale) {
       return;
     }
-    String verb = matcher.group("verb").toLowerCase(Locale.ROOT);
-    String scope = matcher.group("scope") == null ? "" : normal(matcher.group("scope"));
-    String name = normal(matcher.group("name"));
-    if (verb.equals("discard") || (verb.equals("reset") && name.equals("all"))) {
-      committed.clear();
-      pending.clear();
-    } else if (scope.contains(" ")) {
-      put(scope, sql, inTransaction);
-    } else if (!scope.equals("local")
-        && !name.equals("transaction")
-        && !name.equals("constraints")) {
-      put(name, sql, inTransaction);
+    try {
+      values = read(connection);
+      stale = false;
+      unknown = false;
+    } catch (SQLException e) {
+      // The caller's statement has its own outcome. Until a later read works, there is no failover.
+      unknown = true;
     }
   }
 
-  void put(String name, String sql, boolean inTransaction) {
-    Map<String, String> target = inTransaction ? pending : committed;
-    target.remove(name);
-    target.put(name, sql);
+  /** Makes a new session in autocommit mode like the old one, or throws. */
+  void restore(BaseConnection connection) throws SQLException {
+    if (!values.isEmpty()) {
+      Map<String, String> fresh = read(connection);
+      List<String> needRole = new ArrayList<>();
+      for (Map.Entry<String, String> setting : values.entrySet()) {
+        String name = setting.getKey();
+        if (!IDENTITY.contains(name) && !setting.getValue().equals(fresh.get(name))) {
+          try {
+            set(connection, name);
+          } catch (SQLException e) {
+            if (!SqlStates.INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
+              throw e;
+            }
+            needRole.add(name);
+          }
+        }
+      }
+      if (!hasIdentity(fresh)) {
+        restoreIdentity(connection);
+      }
+      for (String name : needRole) {
+        set(connection, name);
+      }
+    }
+    stale = false;
   }
 
-  void transactionCommitted() {
-    pending.forEach((name, sql) -> put(name, sql, false));
-    pending.clear();
+  private void restoreIdentity(BaseConnection connection) throws SQLException {
+    for (String name : IDENTITY) {
+      set(connection, name);
+    }
+    if (!hasIdentity(read(connection))) {
+      throw new SQLException("the new session has another role", SqlStates.INSUFFICIENT_PRIVILEGE);
+    }
   }
 
-  void transactionRolledBack() {
-    pending.clear();
+  private boolean hasIdentity(Map<String, String> session) {
+    return IDENTITY.stream().allMatch(name -> Objects.equals(values.get(name), session.get(name)));
   }
 
-  /** The statements in the order in which they were given. */
-  Collection<String> statements() {
-    return List.copyOf(committed.values());
+  private void set(BaseConnection connection, String name) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement("SELECT pg_catalog.set_config(?, ?, false)")) {
+      statement.setString(1, name);
+      statement.setString(2, values.get(name));
+      statement.execute();
+    }
   }
 
-  private static String normal(String name) {
-    return name.strip().replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
+  /** Begins no transaction, also when autocommit is off. */
+  private Map<String, String> read(BaseConnection connection) throws SQLException {
+    StringJoiner query = new StringJoiner(", ", "SELECT ", "");
+    for (String name : names) {
+      query.add("pg_catalog.current_setting('" + connection.escapeString(name) + "', true)");
+    }
+    Map<String, String> read = new LinkedHashMap<>();
+    try (ResultSet row = connection.execSQLQuery(query.toString());
+        Statement owner = row.getStatement()) {
+      if (!row.next()) {
+        throw new SQLException("the server did not tell its settings");
+      }
+      int column = 1;
+      for (String name : names) {
+        String value = row.getString(column++);
+        if (value != null) {
+          read.put(name, value);
+        }
+      }
+    }
+    return read;
   }
 }

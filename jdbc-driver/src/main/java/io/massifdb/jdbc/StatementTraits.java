@@ -13,16 +13,16 @@ import java.util.regex.Pattern;
  * @param rollsBack it ends the transaction without a trace
  * @param leavesSessionState it creates something that lives in the server's session and that cannot
  *     be made again elsewhere (temporary table, LISTEN, advisory lock, cursor WITH HOLD, ...)
- * @param setsVariable it is a SET or RESET of session variables
+ * @param effects the settings that it may change
  */
 record StatementTraits(
     boolean readOnly,
     boolean mayCommit,
     boolean rollsBack,
     boolean leavesSessionState,
-    boolean setsVariable) {
+    SessionEffects effects) {
 
-  static final StatementTraits EMPTY = new StatementTraits(true, false, false, false, false);
+  static final StatementTraits EMPTY = new StatementTraits(true, false, false, false, SessionEffects.NONE);
 
   private static final int FLAGS = Pattern.CASE_INSENSITIVE | Pattern.DOTALL;
   private static final Pattern LEADING_NOISE =
@@ -34,7 +34,7 @@ record StatementTraits(
           FLAGS);
   private static final Pattern SESSION_STATE =
       Pattern.compile(
-          "\\bpg_advisory_lock|\\bpg_try_advisory_lock|\\bset_config\\b|\\bwith\\s+hold\\b"
+          "\\bpg_advisory_lock|\\bpg_try_advisory_lock|\\bwith\\s+hold\\b"
               + "|\\b(temp|temporary|unlogged)\\s+(table|view|sequence)\\b|\\binto\\s+temp",
           FLAGS);
   private static final Pattern COMMITS =
@@ -56,15 +56,16 @@ record StatementTraits(
           case "commit", "end", "call", "do", "prepare" -> true;
           default -> several && COMMITS.matcher(text).find();
         };
-    boolean variable = word.equals("set") || word.equals("reset") || word.equals("discard");
-    boolean state =
-        switch (word) {
-          case "listen", "prepare", "load", "declare" ->
-              !word.equals("declare") || SESSION_STATE.matcher(text).find();
-          default -> variable ? several : SESSION_STATE.matcher(text).find();
-        };
+    SessionEffects effects = SessionEffects.of(sql);
+    boolean state = effects.untracked() || SESSION_STATE.matcher(text).find();
     boolean rollsBack = !several && isWholeRollback(word, text);
-    return new StatementTraits(reads, commits, rollsBack, state, variable && !several);
+    return new StatementTraits(reads, commits, rollsBack, state, effects);
+  }
+
+  /** The traits of a batch that gets another statement. A batch is never repeated as a read. */
+  StatementTraits batchedWith(StatementTraits next) {
+    return new StatementTraits(
+        false, mayCommit || next.mayCommit, false, leavesSessionState || next.leavesSessionState, effects.and(next.effects));
   }
 
   private static boolean isWholeRollback(String word, String text) {

@@ -52,8 +52,8 @@ class StatementTraitsTest {
         "LISTEN news",
         "select pg_advisory_lock(1)",
         "declare c cursor with hold for select 1",
-        "select set_config('search_path', 'x', false)",
-        "set a = 1; set b = 2"
+        "select set_config(?, 'x', false)",
+        "select 1; listen news"
       })
   void leavesSessionState(String sql) {
     assertThat(StatementTraits.of(sql).leavesSessionState()).isTrue();
