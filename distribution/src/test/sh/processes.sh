@@ -388,6 +388,8 @@ tls() {
   "$massif" node status --rpc "${rpc[1]}" >"$work/status.log" 2>&1 && fail "status without a certificate"
   [ "$("$massif" node status --rpc "${rpc[1]}" --certs "$work/certs" | grep -c ' live ')" = 3 ] ||
     fail "node status over TLS"
+  http_get "${http[1]}" /health/live | grep ' 200 ' >/dev/null || fail "plain probe of a secure node"
+  http_get "${http[1]}" / | grep -E '^HTTP/1.1 (307|403) ' >/dev/null || fail "page without a login"
   for i in "${nodes[@]}"; do stop_node "$i"; done
   passed "psql with verify-full and SCRAM; wrong password and missing certificate refused"
 }

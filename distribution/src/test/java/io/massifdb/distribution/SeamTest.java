@@ -43,6 +43,7 @@ class SeamTest {
           "io.massifdb.server.gateway",
           "io.massifdb.server.console",
           "io.massifdb.server.embedded",
+          "io.massifdb.server.security",
           "io.massifdb.server.command");
 
   private static final Set<String> EXEMPT_TYPES =

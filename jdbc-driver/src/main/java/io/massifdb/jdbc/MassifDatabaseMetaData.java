@@ -19,8 +19,7 @@ final class MassifDatabaseMetaData extends ForwardingDatabaseMetaData {
 
   @Override
   <T> T ask(Question<DatabaseMetaData, T> question) throws SQLException {
-    return connection.run(
-        CATALOG_QUERY, () -> question.of(connection.physical().getMetaData()));
+    return connection.run(CATALOG_QUERY, () -> question.of(connection.physical().getMetaData()));
   }
 
   @Override

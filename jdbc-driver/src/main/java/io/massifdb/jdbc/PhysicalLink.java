@@ -92,8 +92,12 @@ final class PhysicalLink {
     } catch (SQLException e) {
       fresh.connection().abort(Runnable::run);
       throw new SQLException(
-          "connection to " + physical.host() + " was lost, and its role and settings cannot be restored: " + e.getMessage(),
-          SqlStates.CONNECTION_LOST, e);
+          "connection to "
+              + physical.host()
+              + " was lost, and its role and settings cannot be restored: "
+              + e.getMessage(),
+          SqlStates.CONNECTION_LOST,
+          e);
     }
     physical = fresh;
     lossReported = false;

@@ -51,7 +51,8 @@ record SessionEffects(boolean changesSettings, Set<String> names, boolean untrac
       both = new HashSet<>(names);
       both.addAll(other.names);
     }
-    return new SessionEffects(changesSettings || other.changesSettings, both, untracked || other.untracked);
+    return new SessionEffects(
+        changesSettings || other.changesSettings, both, untracked || other.untracked);
   }
 
   private static SessionEffects ofStatement(List<String> tokens) {
@@ -78,7 +79,9 @@ record SessionEffects(boolean changesSettings, Set<String> names, boolean untrac
       case "xml" -> setting("xmloption");
       case "characteristics" ->
           setting(
-              "default_transaction_isolation", "default_transaction_read_only", "default_transaction_deferrable");
+              "default_transaction_isolation",
+              "default_transaction_read_only",
+              "default_transaction_deferrable");
       default -> named(name.toString());
     };
   }

@@ -1,12 +1,12 @@
 package io.massifdb.jdbc;
 
-import org.postgresql.core.BaseConnection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.core.BaseConnection;
 
 /**
  * Everything that was set on a connection and that a new physical connection must be given so that

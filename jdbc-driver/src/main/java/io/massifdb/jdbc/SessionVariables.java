@@ -111,7 +111,8 @@ final class SessionVariables {
   }
 
   private void set(BaseConnection connection, String name) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement("SELECT pg_catalog.set_config(?, ?, false)")) {
+    try (PreparedStatement statement =
+        connection.prepareStatement("SELECT pg_catalog.set_config(?, ?, false)")) {
       statement.setString(1, name);
       statement.setString(2, values.get(name));
       statement.execute();

@@ -22,7 +22,8 @@ record StatementTraits(
     boolean leavesSessionState,
     SessionEffects effects) {
 
-  static final StatementTraits EMPTY = new StatementTraits(true, false, false, false, SessionEffects.NONE);
+  static final StatementTraits EMPTY =
+      new StatementTraits(true, false, false, false, SessionEffects.NONE);
 
   private static final int FLAGS = Pattern.CASE_INSENSITIVE | Pattern.DOTALL;
   private static final Pattern LEADING_NOISE =
@@ -65,7 +66,11 @@ record StatementTraits(
   /** The traits of a batch that gets another statement. A batch is never repeated as a read. */
   StatementTraits batchedWith(StatementTraits next) {
     return new StatementTraits(
-        false, mayCommit || next.mayCommit, false, leavesSessionState || next.leavesSessionState, effects.and(next.effects));
+        false,
+        mayCommit || next.mayCommit,
+        false,
+        leavesSessionState || next.leavesSessionState,
+        effects.and(next.effects));
   }
 
   private static boolean isWholeRollback(String word, String text) {

@@ -1,5 +1,8 @@
 package io.massifdb.server;
 
+import io.massifdb.server.audit.RotatingAuditLog;
+import io.massifdb.server.audit.AuditSettings;
+import java.nio.file.Files;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Engine;
@@ -10,12 +13,14 @@ import io.massifdb.rangestore.log.FileDisk;
 import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.server.allocator.AllocatorSettings;
+import io.massifdb.server.audit.AuditLog;
 import io.massifdb.server.cluster.Identity;
 import io.massifdb.server.cluster.IdentityFile;
 import io.massifdb.server.cluster.KnownClusterFile;
 import io.massifdb.server.cluster.Membership;
 import io.massifdb.server.cluster.NodeAddresses;
 import io.massifdb.server.console.Console;
+import io.massifdb.server.console.HttpLogin;
 import io.massifdb.server.console.Metrics;
 import io.massifdb.server.gateway.SqlServer;
 import io.massifdb.server.memory.NodeMemory;
@@ -30,6 +35,7 @@ import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
 import io.massifdb.server.seam.VirtualThreadScheduler;
 import io.massifdb.server.security.PrivateDirectory;
+import io.massifdb.server.security.RpcAccess;
 import io.massifdb.server.session.Version;
 import io.massifdb.server.version.StoreFormat;
 import io.netty.channel.Channel;
@@ -38,6 +44,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
@@ -61,6 +68,7 @@ public final class NodeProcess implements AutoCloseable {
   private final SecureRandomSource random = new SecureRandomSource();
   private final NodeAddresses addresses = new NodeAddresses();
   private final Metrics metrics = new Metrics();
+  private final AuditLog audit;
   private final FileDisk disk;
   private final StoreFormat format;
   private final NettyTransport transport;
@@ -83,13 +91,16 @@ public final class NodeProcess implements AutoCloseable {
     this.disk = new FileDisk(configuration.data());
     this.format = new StoreFormat(disk, configuration.data().toString());
     format.check();
+    this.audit = openAuditLog(configuration, clock, metrics);
     this.transport =
         new NettyTransport(
             new TransportConfiguration(
                 configuration.rpc(),
                 CONNECT_TIMEOUT,
                 certificates == null ? null : certificates.rpcServer(),
-                certificates == null ? null : certificates.rpcClient()),
+                certificates == null ? null : certificates.rpcClient(),
+                new RpcAccess(
+                    certificates == null ? null : certificates.roles(), audit, scheduler)),
             clock,
             routes == null ? addresses : routes);
     this.sql =
@@ -97,10 +108,12 @@ public final class NodeProcess implements AutoCloseable {
             configuration.sql(),
             configuration.trust(),
             certificates == null ? null : certificates.sqlServer(),
-            random);
+            random,
+            configuration.logins(),
+            audit);
     this.console =
         new Console(
-            configuration.http(), certificates == null ? null : certificates.http(), metrics);
+            configuration.http(), certificates == null ? null : certificates.sqlServer(), metrics);
     this.self =
         new NodeDescriptor(
             new NodeId(0),
@@ -118,6 +131,23 @@ public final class NodeProcess implements AutoCloseable {
             random,
             self,
             configuration.join());
+  }
+
+  private static AuditLog openAuditLog(
+      NodeConfiguration configuration, SystemClock clock, Metrics metrics) throws IOException {
+    AuditSettings settings = configuration.audit();
+    if (settings.bytesMax() == 0) {
+      return AuditLog.OFF;
+    }
+    Path directory = settings.directoryFor(configuration.data());
+    // An existing directory may be shared with other programs, as /var/log is.
+    if (!Files.exists(directory)) {
+      PrivateDirectory.prepare(directory);
+    }
+    RotatingAuditLog log = new RotatingAuditLog(new FileDisk(directory), clock, settings.bytesMax());
+    metrics.gauge(
+        "massif_audit_lost_events", "Audit events that could not be written", log::lostEvents);
+    return log;
   }
 
   /** The address as configured, with the port that was really taken. */
@@ -164,7 +194,8 @@ public final class NodeProcess implements AutoCloseable {
       member.awaitReady();
       sql.serve(member.services());
       NodeDescriptor numbered = numbered(identity.self());
-      console.show(new Console.View(numbered, identity.clusterId(), member::status));
+      HttpLogin login = new HttpLogin(Objects.requireNonNull(sql.logins())::checkPassword, audit);
+      console.show(new Console.View(numbered, identity.clusterId(), member::status, login));
       ready.complete(identity.self());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -328,6 +359,7 @@ public final class NodeProcess implements AutoCloseable {
     if (engine != null) {
       close(engine);
     }
+    audit.close();
     clock.close();
   }
 

@@ -25,19 +25,21 @@ final class AdminConnection {
       description = "RPC address of a node (default ${DEFAULT-VALUE})")
   private String rpc = "127.0.0.1:7532";
 
-  @Option(names = "--certs", description = "directory with ca.crt, node.crt, node.key")
+  @Option(
+      names = "--certs",
+      description =
+          "directory with ca.crt and either client.massif.crt and .key, or node.crt and .key")
   private @Nullable Path certs;
 
   /** Asks the node; a refusal or a lost connection is an exception with a clear message. */
   ClusterReply call(ClusterRequest request, Duration timeout) throws InterruptedException {
     HostAndPort.parse(rpc);
-    Certificates certificates = certs == null ? null : new Certificates(certs);
     TransportConfiguration configuration =
         new TransportConfiguration(
             "",
             Duration.ofSeconds(5),
             null,
-            certificates == null ? null : certificates.rpcClient());
+            certs == null ? null : Certificates.administrator(certs));
     try (NettyTransport transport =
         new NettyTransport(configuration, new SystemClock(), _ -> Optional.empty())) {
       byte[] answer =

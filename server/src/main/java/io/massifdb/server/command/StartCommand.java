@@ -5,7 +5,6 @@ import io.massifdb.server.Certificates;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
 import io.massifdb.server.audit.AuditSettings;
-import io.massifdb.server.console.HttpLimits;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.MemoryOptions;
 import io.massifdb.server.memory.MemoryPlan;
@@ -137,7 +136,6 @@ public final class StartCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     MEMORY_LOG.setLevel(Level.INFO);
     NodeConfiguration configuration = configuration();
-    HttpLimits.applyToProcess();
     CountDownLatch stopped = new CountDownLatch(1);
     NodeProcess node = NodeProcess.start(configuration);
     Runtime.getRuntime()

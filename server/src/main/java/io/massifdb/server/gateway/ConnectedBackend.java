@@ -24,7 +24,10 @@ record ConnectedBackend(Session session, InetSocketAddress client, Runnable end)
 
   @Override
   public SessionActivity activity() {
-    return session.activity(client.getAddress().getHostAddress(), client.getPort());
+    // A client in this process has no port. It is shown as PostgreSQL shows a Unix socket.
+    return client.getPort() == 0
+        ? session.activity(null, -1)
+        : session.activity(client.getAddress().getHostAddress(), client.getPort());
   }
 
   @Override

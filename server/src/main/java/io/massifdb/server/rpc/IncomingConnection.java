@@ -8,8 +8,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,9 +33,11 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   private final NettyTransport transport;
   private final SocketOutput output;
-  private @Nullable NodeId peer;
+  private @Nullable Caller peer;
   private @Nullable String refusal;
   private boolean reading;
+
+  private record Caller(NodeId node, CallerPolicy.Granted access) {}
 
   IncomingConnection(NettyTransport transport, SocketOutput output) {
     this.transport = transport;
@@ -47,7 +54,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
       }
       return;
     }
-    NodeId from = peer;
+    Caller from = peer;
     if (from == null) {
       greet(context, body);
       return;
@@ -58,7 +65,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
       case Frame.Send(var channel, var payload) -> {
         Handler handler = transport.handler(channel);
         if (handler != null) {
-          handler.handle(from, payload, NoReply.INSTANCE);
+          from.access().dispatch(channel, handler, from.node(), payload, NoReply.INSTANCE);
         }
       }
       case Frame.Greeting _, Frame.Reply _, Frame.Failure _ -> context.close();
@@ -73,13 +80,36 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
       return;
     }
     Reply reply = new ConnectionReply(context.channel().eventLoop(), Handshake.GREETING_ID);
-    String reason = transport.handshake().refusal(greeting);
-    if (reason == null) {
-      peer = new NodeId(greeting.node());
-      PendingSockets.loggedIn(context.channel());
-      reply.ok(new byte[0]);
-      return;
+    InetSocketAddress address = (InetSocketAddress) context.channel().remoteAddress();
+    switch (transport.configuration().callers().decide(certificates(context), address)) {
+      case CallerPolicy.Refused(String reason) -> refuse(context, reply, reason);
+      case CallerPolicy.Granted access -> {
+        String reason = transport.handshake().refusal(greeting);
+        if (reason == null) {
+          peer = new Caller(new NodeId(greeting.node()), access);
+          PendingSockets.loggedIn(context.channel());
+          reply.ok(new byte[0]);
+        } else {
+          refuse(context, reply, reason);
+        }
+      }
     }
+  }
+
+  private static List<X509Certificate> certificates(ChannelHandlerContext context) {
+    SslHandler tls = context.pipeline().get(SslHandler.class);
+    try {
+      return tls == null
+          ? List.of()
+          : Stream.of(tls.engine().getSession().getPeerCertificates())
+              .map(X509Certificate.class::cast)
+              .toList();
+    } catch (SSLPeerUnverifiedException _) {
+      return List.of();
+    }
+  }
+
+  private void refuse(ChannelHandlerContext context, Reply reply, String reason) {
     refusal = reason;
     reply.error(reason);
     String host = ((InetSocketAddress) context.channel().remoteAddress()).getHostString();
@@ -89,12 +119,12 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
         .schedule(() -> context.close(), REFUSED_LINGER_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private void dispatch(NodeId from, Frame.Call call, Reply reply) {
+  private void dispatch(Caller from, Frame.Call call, Reply reply) {
     Handler handler = transport.handler(call.channel());
     if (handler == null) {
       reply.error("channel " + call.channel() + " is not served yet");
     } else {
-      handler.handle(from, call.payload(), reply);
+      from.access().dispatch(call.channel(), handler, from.node(), call.payload(), reply);
     }
   }
 

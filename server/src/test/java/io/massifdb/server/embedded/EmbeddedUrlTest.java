@@ -41,7 +41,7 @@ class EmbeddedUrlTest {
           .isEqualTo("1");
       assertThat(value(connection, "SELECT count(*) > 0 FROM massif_internal.massif_ranges"))
           .isEqualTo("t");
-      assertThat(value(connection, "SELECT count(*) FROM pg_stat_activity")).isEqualTo("1");
+      assertThat(value(connection, "SELECT client_port FROM pg_stat_activity")).isEqualTo("-1");
 
       statement.setQueryTimeout(1);
       assertThatThrownBy(() -> statement.execute("SELECT pg_sleep(100)"))

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.sql.Connection;
-import org.junit.jupiter.params.provider.ValueSource;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 import org.postgresql.jdbc.PgConnection;
 
@@ -25,7 +25,8 @@ import org.postgresql.jdbc.PgConnection;
 @Timeout(120)
 class ReconnectTest {
   private static final String STATE =
-      "SELECT session_user || ' ' || current_user || ' ' || coalesce(nullif(current_setting('my.x', true), ''), '-')";
+      "SELECT session_user || ' ' || current_user || ' ' || coalesce(nullif(current_setting('my.x',"
+          + " true), ''), '-')";
 
   @TempDir static Path directory;
   private static SecureNodes nodes;
@@ -96,7 +97,8 @@ class ReconnectTest {
       connection.rollback(savepoint);
       connection.setAutoCommit(true);
       assertSurvives(connection, "massif a 3");
-      assertThat(connection.getTransactionIsolation()).isEqualTo(Connection.TRANSACTION_READ_COMMITTED);
+      assertThat(connection.getTransactionIsolation())
+          .isEqualTo(Connection.TRANSACTION_READ_COMMITTED);
 
       connection.setAutoCommit(false);
       execute(connection, "RESET ROLE");
@@ -119,7 +121,11 @@ class ReconnectTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"BEGIN; SET ROLE a; COMMIT AND CHAIN", "SELECT set_config('ro' || 'le', 'a', false)"})
+  @ValueSource(
+      strings = {
+        "BEGIN; SET ROLE a; COMMIT AND CHAIN",
+        "SELECT set_config('ro' || 'le', 'a', false)"
+      })
   void aRoleThatIsNotKnownEndsTheConnection(String sql) throws SQLException {
     try (Connection connection = nodes.connect()) {
       execute(connection, sql);
@@ -141,7 +147,8 @@ class ReconnectTest {
   private static void assertStaysDead(Connection connection) throws SQLException {
     for (int i = 0; i < 2; i++) {
       assertThatThrownBy(() -> value(connection))
-          .isInstanceOfSatisfying(SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("08006"));
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("08006"));
     }
     assertThat(connection.isValid(5)).isFalse();
   }

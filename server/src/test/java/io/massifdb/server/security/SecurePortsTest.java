@@ -1,0 +1,140 @@
+package io.massifdb.server.security;
+
+import io.massifdb.server.audit.AuditSettings;
+import java.nio.file.Files;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.massifdb.kvapi.NodeDescriptor;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.server.cluster.ClusterReply;
+import io.massifdb.server.cluster.ClusterRequest;
+import io.massifdb.server.rpc.HostAndPort;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.Base64;
+import java.util.List;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The RPC and HTTP ports of a secure cluster whose two nodes have different certificates. */
+@Timeout(120)
+class SecurePortsTest {
+  private static final SocketFactory PLAIN = SocketFactory.getDefault();
+
+  @TempDir static Path directory;
+  private static SecureNodes nodes;
+  private static SocketFactory tls;
+
+  @BeforeAll
+  static void start() throws Exception {
+    nodes = new SecureNodes(directory, TestAuthority.NODE, "subjectAltName=IP:127.0.0.1");
+    try (Connection connection = nodes.connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE ROLE alice LOGIN PASSWORD 'a'");
+      statement.execute("CREATE ROLE locked SUPERUSER NOLOGIN PASSWORD 'l'");
+    }
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(null, new TrustManager[] {nodes.authority.trust()}, null);
+    tls = context.getSocketFactory();
+  }
+
+  @AfterAll
+  static void stop() {
+    if (nodes != null) {
+      nodes.close();
+    }
+  }
+
+  @Test
+  void administratorsAndNodesRunAdminCommands() throws Exception {
+    for (Path certs :
+        List.of(nodes.adminCerts, nodes.authority.issue("node", "third", TestAuthority.NODE))) {
+      assertThat(nodes.ask(certs, new ClusterRequest.Status()))
+          .isInstanceOf(ClusterReply.StatusReport.class);
+    }
+  }
+
+  @Test
+  void adminCommandsAreAuditedWithoutThePassword() throws IOException {
+    Path log = AuditSettings.DEFAULT.directoryFor(directory.resolve("node0")).resolve("audit.log");
+    assertThat(Files.readString(log))
+        .contains("\"certificate\":\"CN=massif\",\"command\":\"init\",\"outcome\":\"ok\"")
+        .doesNotContain(SecureNodes.PASSWORD);
+  }
+
+  @Test
+  void anAdministratorIsNoNode() {
+    NodeDescriptor node = new NodeDescriptor(new NodeId(0), "127.0.0.1:0", "", "", "");
+    for (ClusterRequest request :
+        List.of(new ClusterRequest.Join(node), new ClusterRequest.Bootstrap("x", List.of(node)))) {
+      assertThatThrownBy(() -> nodes.ask(nodes.adminCerts, request))
+          .hasMessageContaining("is not a node's");
+    }
+    for (Channel channel : List.of(Channel.KV, Channel.RAFT, Channel.CLUSTER)) {
+      assertThatThrownBy(() -> nodes.call(nodes.adminCerts, channel, new byte[0]))
+          .hasMessageContaining("is not a node's");
+    }
+  }
+
+  @Test
+  void anotherClientCertificateMayDoNothing() throws Exception {
+    Path certs = nodes.authority.issue("node", "alice", TestAuthority.CLIENT);
+    assertThatThrownBy(() -> nodes.ask(certs, new ClusterRequest.Status()))
+        .hasMessageContaining("CN=alice is neither a node's nor an administrator's");
+    assertThatThrownBy(() -> nodes.call(certs, Channel.KV, new byte[0]))
+        .hasMessageContaining("neither a node's");
+  }
+
+  @Test
+  void probesNeedNoLoginAndNoTls() throws IOException {
+    for (SocketFactory sockets : List.of(PLAIN, tls)) {
+      assertThat(get(sockets, "/health", "")).contains("{\"status\":");
+      assertThat(get(sockets, "/health/live", "")).startsWith("HTTP/1.1 200 ");
+      assertThat(get(sockets, "/metrics", "")).startsWith("HTTP/1.1 200 ").contains("massif_");
+    }
+  }
+
+  @Test
+  void otherRoutesNeedASuperuserOverTls() throws IOException {
+    assertThat(get(tls, "/", "massif:se:cret")).startsWith("HTTP/1.1 200 ").contains("<html");
+    assertThat(get(tls, "/other", "massif:se:cret")).startsWith("HTTP/1.1 404 ");
+    assertThat(get(tls, "/", "alice:a")).startsWith("HTTP/1.1 403 ").doesNotContain("<html");
+    for (String credentials : List.of("", "massif", "massif:", "nobody:x", "locked:l")) {
+      assertThat(get(tls, "/", credentials)).startsWith("HTTP/1.1 401 ").contains("Basic realm");
+    }
+    assertThat(get(tls, "/health/other", "")).startsWith("HTTP/1.1 401 ");
+    assertThat(get(PLAIN, "/", "massif:se:cret"))
+        .startsWith("HTTP/1.1 307 ")
+        .contains("Location: https://" + nodes.first().httpAddress() + "/\r\n")
+        .doesNotContain("Basic realm", "<html");
+    assertThat(get(PLAIN, "/%zz", "")).startsWith("HTTP/1.1 400 ");
+  }
+
+  private static String get(SocketFactory sockets, String path, String credentials)
+      throws IOException {
+    HostAndPort address = HostAndPort.parse(nodes.first().httpAddress());
+    String login =
+        credentials.isEmpty()
+            ? ""
+            : "Authorization: Basic "
+                + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8))
+                + "\r\n";
+    try (Socket socket = sockets.createSocket(address.host(), address.port())) {
+      String request = "GET " + path + " HTTP/1.0\r\nHost: " + address + "\r\n" + login + "\r\n";
+      socket.getOutputStream().write(request.getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
+  }
+}
