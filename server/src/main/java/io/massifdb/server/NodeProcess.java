@@ -1,8 +1,5 @@
 package io.massifdb.server;
 
-import io.massifdb.server.audit.RotatingAuditLog;
-import io.massifdb.server.audit.AuditSettings;
-import java.nio.file.Files;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Engine;
@@ -14,6 +11,8 @@ import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.server.allocator.AllocatorSettings;
 import io.massifdb.server.audit.AuditLog;
+import io.massifdb.server.audit.AuditSettings;
+import io.massifdb.server.audit.RotatingAuditLog;
 import io.massifdb.server.cluster.Identity;
 import io.massifdb.server.cluster.IdentityFile;
 import io.massifdb.server.cluster.KnownClusterFile;
@@ -41,6 +40,7 @@ import io.massifdb.server.version.StoreFormat;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -144,7 +144,8 @@ public final class NodeProcess implements AutoCloseable {
     if (!Files.exists(directory)) {
       PrivateDirectory.prepare(directory);
     }
-    RotatingAuditLog log = new RotatingAuditLog(new FileDisk(directory), clock, settings.bytesMax());
+    RotatingAuditLog log =
+        new RotatingAuditLog(new FileDisk(directory), clock, settings.bytesMax());
     metrics.gauge(
         "massif_audit_lost_events", "Audit events that could not be written", log::lostEvents);
     return log;

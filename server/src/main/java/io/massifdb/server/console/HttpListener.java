@@ -1,8 +1,8 @@
 package io.massifdb.server.console;
 
-import io.massifdb.server.rpc.FileLimit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.server.rpc.FileLimit;
 import io.massifdb.server.rpc.HostAndPort;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;

@@ -1,7 +1,5 @@
 package io.massifdb.server.security;
 
-import io.massifdb.server.audit.AuditSettings;
-import java.nio.file.Files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.server.audit.AuditSettings;
 import io.massifdb.server.cluster.ClusterReply;
 import io.massifdb.server.cluster.ClusterRequest;
 import io.massifdb.server.rpc.HostAndPort;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
