@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,15 +22,23 @@ import org.junit.jupiter.api.Test;
 class GeneratedStatementsTest {
   @Test
   void areAnsweredAsByPostgresql() {
+    compareWithPostgresql("300");
+  }
+
+  @Test
+  void changeRowsAsInPostgresql() {
+    compareWithPostgresql("200", "--dml");
+  }
+
+  private static void compareWithPostgresql(String cases, String... options) {
     Optional<ThrowawayPostgres> started = ThrowawayPostgres.start();
     assumeTrue(started.isPresent(), "PostgreSQL 15 is not installed");
     ByteArrayOutputStream report = new ByteArrayOutputStream();
     try (ThrowawayPostgres postgres = started.orElseThrow();
         EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null);
         PrintStream out = new PrintStream(report, true, StandardCharsets.UTF_8)) {
-      int exit =
-          Fuzz.run(
-              out,
+      Stream<String> common =
+          Stream.of(
               "--url",
               "jdbc:massif://127.0.0.1:" + cluster.sqlPort(0) + "/massif?user=massif",
               "--postgres-url",
@@ -37,7 +46,8 @@ class GeneratedStatementsTest {
               "--seed",
               System.getProperty("massif.fuzz.seed", "1"),
               "--queries",
-              System.getProperty("massif.fuzz.queries", "300"));
+              System.getProperty("massif.fuzz.queries", cases));
+      int exit = Fuzz.run(out, Stream.concat(common, Stream.of(options)).toArray(String[]::new));
       check(exit, report);
     }
   }

@@ -134,6 +134,7 @@ final class ConflictResolver {
       }
     }
     writer.insert(row);
+    references.written(null, row);
     return row;
   }
 
@@ -159,6 +160,7 @@ final class ConflictResolver {
     writer.removeOld(present, row);
     writer.addNew(present, row);
     references.removed(present, row);
+    references.written(present, row);
     changed.add(table, present);
     arbiterKeys(present).forEach(holders::remove);
     return row;

@@ -66,6 +66,7 @@ final class InsertOperator extends WritingOperator {
     for (int i = 0; i < batch.size(); i++) {
       @Nullable Object[] inserted = rows.row(i);
       writer.insert(inserted);
+      references.written(null, inserted);
       changed.add(table, inserted);
     }
     writer.flush();

@@ -15,10 +15,17 @@ public final class KeyEvents implements AutoCloseable {
   public enum Kind {
     /// A referencing row got it, and the referenced table lacked it then.
     MISSING,
+    /// A referencing row got it from one part of a statement, and a later part may remove it.
+    WRITTEN,
     /// The referenced row is gone.
     DELETED,
     /// The referenced row has another key, whose values follow those of the old one.
-    UPDATED
+    UPDATED;
+
+    /// Whether the referenced table lost the key.
+    public boolean removes() {
+      return this == DELETED || this == UPDATED;
+    }
   }
 
   private final long keyOid;

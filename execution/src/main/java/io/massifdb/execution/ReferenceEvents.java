@@ -1,5 +1,7 @@
 package io.massifdb.execution;
 
+import java.util.TreeMap;
+import java.util.SortedMap;
 import io.massifdb.execution.KeyEvents.Kind;
 import io.massifdb.expression.SqlType;
 import java.util.ArrayList;
@@ -13,12 +15,39 @@ import org.jspecify.annotations.Nullable;
 /// and references whose row may still come. Large numbers of them are on disk until [#close].
 public final class ReferenceEvents implements AutoCloseable {
   private static final Comparator<KeyEvents> ORDER =
-      Comparator.comparing((KeyEvents events) -> events.kind() != Kind.MISSING)
+      Comparator.comparing((KeyEvents events) -> events.kind().removes())
           .thenComparingLong(KeyEvents::keyOid)
           .thenComparing(KeyEvents::kind);
 
   private final List<KeyEvents> groups = new ArrayList<>();
   private final Set<Long> growingTables = new TreeSet<>();
+
+  /// The events of each part of a statement with data-modifying CTEs, by the part's position.
+  private final SortedMap<Integer, ReferenceEvents> parts = new TreeMap<>();
+
+  private @Nullable ReferenceEvents currentPart;
+
+  /// The events that follow belong to this part.
+  void enterPart(int position) {
+    currentPart = parts.computeIfAbsent(position, _ -> new ReferenceEvents());
+  }
+
+  boolean hasParts() {
+    return currentPart != null;
+  }
+
+  /// Hands the events of the parts over to the caller, in the order of the parts.
+  public List<ReferenceEvents> takeParts() {
+    List<ReferenceEvents> taken = List.copyOf(parts.values());
+    parts.clear();
+    currentPart = null;
+    return taken;
+  }
+
+  /// Whether keys that this foreign key references went.
+  public boolean removesKeysOf(long keyOid) {
+    return groups.stream().anyMatch(group -> group.keyOid() == keyOid && group.kind().removes());
+  }
 
   /// The statement may add rows to the table after it wrote rows that refer to them.
   public void expectRowsOf(long tableId) {
@@ -31,6 +60,9 @@ public final class ReferenceEvents implements AutoCloseable {
 
   /// The group to which such events are added.
   KeyEvents group(long keyOid, Kind kind, List<SqlType> types, ExecutionContext context) {
+    if (currentPart != null) {
+      return currentPart.group(keyOid, kind, types, context);
+    }
     KeyEvents group = find(keyOid, kind, types);
     if (group == null) {
       group = new KeyEvents(keyOid, kind, types, context);
@@ -62,14 +94,14 @@ public final class ReferenceEvents implements AutoCloseable {
 
   /// Moves all events here.
   public void takeFrom(ReferenceEvents other) {
-    while (!other.isEmpty()) {
+    while (!other.groups.isEmpty()) {
       KeyEvents events = other.groups.getFirst();
       other.remove(events);
       add(events);
     }
   }
 
-  /// The groups, missing keys first. They stay here.
+  /// The groups, references before removed keys. They stay here.
   public List<KeyEvents> groups() {
     return groups.stream().sorted(ORDER).toList();
   }
@@ -80,12 +112,13 @@ public final class ReferenceEvents implements AutoCloseable {
   }
 
   public boolean isEmpty() {
-    return groups.isEmpty();
+    return groups.isEmpty() && parts.values().stream().allMatch(ReferenceEvents::isEmpty);
   }
 
   /// Forgets all events. The object can be used again.
   @Override
   public void close() {
+    takeParts().forEach(ReferenceEvents::close);
     while (!groups.isEmpty()) {
       groups.removeLast().close();
     }

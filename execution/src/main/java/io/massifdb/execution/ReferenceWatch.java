@@ -53,8 +53,22 @@ final class ReferenceWatch {
       }
       if (after == null) {
         note(key.keyOid(), Kind.DELETED, key.columns(), before);
-      } else if (!same(key, before, after)) {
+      } else if (!same(key.columns(), before, after)) {
         note(key.keyOid(), Kind.UPDATED, key.columns(), before, after);
+      }
+    }
+  }
+
+  /// Notes the references that a part of a statement makes. `before` is null for an inserted row.
+  void written(@Nullable Object @Nullable [] before, @Nullable Object[] after) {
+    if (!context.references().hasParts()) {
+      return;
+    }
+    for (ReferenceCheck check : checks) {
+      List<Integer> columns = check.columns();
+      if (columns.stream().allMatch(ordinal -> after[ordinal] != null)
+          && (before == null || !same(columns, before, after))) {
+        note(check.keyOid(), Kind.WRITTEN, columns, after);
       }
     }
   }
@@ -72,8 +86,8 @@ final class ReferenceWatch {
     context.references().group(keyOid, kind, types, context).add(values.toArray());
   }
 
-  private boolean same(ReferencedKey key, @Nullable Object[] before, @Nullable Object[] after) {
-    return key.columns().stream().allMatch(i -> Objects.deepEquals(before[i], after[i]));
+  private static boolean same(List<Integer> columns, @Nullable Object[] before, @Nullable Object[] after) {
+    return columns.stream().allMatch(i -> Objects.deepEquals(before[i], after[i]));
   }
 
   /// Looks for the keys that the new rows refer to. After the statement's last write.

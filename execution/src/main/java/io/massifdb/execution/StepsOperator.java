@@ -1,5 +1,6 @@
 package io.massifdb.execution;
 
+import java.util.ArrayList;
 import io.massifdb.expression.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Once;
@@ -23,6 +24,10 @@ final class StepsOperator implements MutationOperator {
 
   /// The result of a body that ran before some steps.
   private final StepRows earlyResult = new StepRows();
+
+  /// The rows of each part, and [#earlyResult] for the body, in the order in which PostgreSQL runs
+  /// them. Foreign keys are judged in that order. Empty unless the steps are CTEs.
+  private final List<StepRows> order = new ArrayList<>();
 
   private @Nullable Operator result;
   private long bodyRows;
@@ -55,6 +60,7 @@ final class StepsOperator implements MutationOperator {
         runCtes();
       }
       parts.forEach(this::run);
+      enter(earlyResult);
       result = earlyResult.isSet() ? earlyResult.reader() : body;
       result.open();
     }
@@ -65,6 +71,10 @@ final class StepsOperator implements MutationOperator {
 
   /// Runs all but the plain INSERTs that nobody reads.
   private void runCtes() {
+    order.clear();
+    readParts(readByBody).forEach(this::addToOrder);
+    order.add(earlyResult);
+    parts.reversed().forEach(this::addToOrder);
     runSources(readByBody);
     if (changesOldRows(plan.body()) && parts.stream().anyMatch(part -> !part.rows().isSet())) {
       drain(body, plan.body(), earlyResult);
@@ -73,6 +83,23 @@ final class StepsOperator implements MutationOperator {
       if (changesOldRows(part.step().plan())) {
         run(part);
       }
+    }
+  }
+
+  private List<Part> readParts(Set<StepRows> read) {
+    return parts.stream().filter(part -> read.contains(part.rows())).toList();
+  }
+
+  private void addToOrder(Part part) {
+    if (!order.contains(part.rows())) {
+      readParts(part.reads()).forEach(this::addToOrder);
+      order.add(part.rows());
+    }
+  }
+
+  private void enter(StepRows part) {
+    if (!order.isEmpty()) {
+      context.references().enterPart(order.indexOf(part));
     }
   }
 
@@ -86,11 +113,7 @@ final class StepsOperator implements MutationOperator {
   }
 
   private void runSources(Set<StepRows> read) {
-    for (Part part : parts) {
-      if (read.contains(part.rows())) {
-        run(part);
-      }
-    }
+    readParts(read).forEach(this::run);
   }
 
   private void run(Part part) {
@@ -108,6 +131,7 @@ final class StepsOperator implements MutationOperator {
   private RowSpool drain(Operator operator, PhysicalPlan source, StepRows into) {
     RowSpool rows = new RowSpool(source.types(), context);
     into.set(rows);
+    enter(into);
     rows.drain(operator);
     return rows;
   }

@@ -75,6 +75,7 @@ final class UpdateOperator extends WritingOperator {
       writer.addNew(oldRow, newRow);
       targets.noteChanged(newRow);
       references.removed(oldRow, newRow);
+      references.written(oldRow, newRow);
     }
     writer.flush();
     count(pairs.size());

@@ -34,6 +34,9 @@ final class CheckTableCommand {
   static final List<String> COLUMNS =
       List.of("table_name", "problem", "object_name", "row_key", "detail");
 
+  /** Not the session's settings, which could make a join quadratic. */
+  private static final PlannerSettings SETTINGS = PlannerSettings.without(Technique.FLOWS);
+
   private final Session session;
   private final SqlServices services;
   private final SessionTransaction transaction;
@@ -133,19 +136,32 @@ final class CheckTableCommand {
         new ReferenceEvents());
   }
 
-  /** Ignores the session's planner settings, which could make a join quadratic. */
   private ResultCursor open(String sql, CatalogSnapshot catalog) {
+    // The prefix keeps these plans apart from those of users' queries with the same text.
+    PlanCache.Key key =
+        new PlanCache.Key(
+            "CHECK TABLE " + sql,
+            session.databaseId(),
+            session.searchPath().all(),
+            List.of(),
+            SETTINGS);
     PlannedStatement planned =
-        services
-            .planner()
-            .plan(
-                SqlParser.parseOne(sql),
-                catalog,
-                session.databaseId(),
-                session.searchPath().all(),
-                List.of(),
-                PlannerSettings.without(Technique.FLOWS),
-                null);
+        transaction.hasOwnSchemaChanges()
+            ? plan(sql, catalog)
+            : services.plans().get(key, catalog, () -> plan(sql, catalog));
     return Executor.execute(planned.plan(), context());
+  }
+
+  private PlannedStatement plan(String sql, CatalogSnapshot catalog) {
+    return services
+        .planner()
+        .plan(
+            SqlParser.parseOne(sql),
+            catalog,
+            session.databaseId(),
+            session.searchPath().all(),
+            List.of(),
+            SETTINGS,
+            null);
   }
 }

@@ -58,7 +58,8 @@ final class ReferentialActions {
 
   /** Does what the events of a finished statement ask for, to the end, and uses them up. */
   void run(ReferenceEvents events) {
-    queue.add(events);
+    queue.addAll(events.takeParts());
+    queue.add(events); // what the actions cause comes after all parts
     try (unchecked) {
       while (!queue.isEmpty()) {
         try (ReferenceEvents next = queue.removeFirst()) {
@@ -72,21 +73,31 @@ final class ReferentialActions {
   }
 
   private void act(KeyEvents keys, ReferenceEvents holder) {
+    if (keys.kind() == KeyEvents.Kind.WRITTEN
+        && queue.stream().noneMatch(later -> later.removesKeysOf(keys.keyOid()))) {
+      return;
+    }
     Reference reference = find(keys.keyOid());
     if (reference == null) {
       return;
     }
     ForeignKey.Action action =
         switch (keys.kind()) {
-          case MISSING -> ForeignKey.Action.NO_ACTION;
+          case MISSING, WRITTEN -> ForeignKey.Action.NO_ACTION;
           case DELETED -> reference.key().onDelete();
           case UPDATED -> reference.key().onUpdate();
         };
     switch (action) {
       case NO_ACTION -> {
         DeferredReferences deferred = transaction.deferredReferences();
-        holder.remove(keys);
-        (deferred.isDeferred(reference.key()) ? deferred.keys() : unchecked).add(keys);
+        boolean isDeferred = deferred.isDeferred(reference.key());
+        if (keys.kind() != KeyEvents.Kind.WRITTEN) {
+          holder.remove(keys);
+          (isDeferred ? deferred.keys() : unchecked).add(keys);
+        } else if (!isDeferred) {
+          // Now, or the action of a later part would delete or change the new row unnoticed.
+          requirePresent(reference, keys);
+        }
       }
       case RESTRICT -> {
         List<Object> key = referenced(reference, keys, false);

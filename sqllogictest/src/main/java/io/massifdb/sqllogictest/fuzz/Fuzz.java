@@ -30,6 +30,8 @@ import picocli.CommandLine.Option;
  * <p>Without a PostgreSQL the answers of MassifDB are compared with each other ({@link
  * SelfComparison}).
  *
+ * <p>With {@code --dml} the cases change rows and build on each other ({@link DmlComparison}).
+ *
  * <p>Exit code 0: no difference; 1: some; 2: bad usage.
  */
 @Command(
@@ -60,6 +62,13 @@ public final class Fuzz implements Callable<Integer> {
 
   @Option(names = "--batch", paramLabel = "N", description = "The first batch (default 0).")
   private int firstBatch;
+
+  @Option(
+      names = "--dml",
+      description =
+          "Generate upserts, MERGE, data-modifying CTEs and cascades. Compare the tables and run"
+              + " CHECK TABLE after each. Needs --postgres-url.")
+  private boolean dml;
 
   @Option(names = "--missing", description = "Use what MassifDB has not yet, too.")
   private boolean missing;
@@ -104,6 +113,9 @@ public final class Fuzz implements Callable<Integer> {
 
   @Override
   public Integer call() throws SQLException {
+    if (dml) {
+      return compareDml();
+    }
     long start = System.nanoTime();
     for (int batch = firstBatch; run < queries; batch++) {
       if (postgresUrl == null) {
@@ -121,6 +133,24 @@ public final class Fuzz implements Callable<Integer> {
     allowed.forEach((why, count) -> out.printf("  allowed: %s: %d%n", why, count));
     different.forEach((kind, count) -> out.printf("  DIFFERENT: %s: %d%n", kind, count));
     return different.isEmpty() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+  }
+
+  private int compareDml() throws SQLException {
+    if (postgresUrl == null || missing || !kinds.pattern().isEmpty()) {
+      System.err.println("fuzz: --dml needs --postgres-url and takes neither --missing nor --kinds");
+      return CommandLine.ExitCode.USAGE;
+    }
+    long start = System.nanoTime();
+    try (Server expected = new Server(postgresUrl, properties());
+        Server actual = new Server(url, properties())) {
+      DmlComparison comparison = new DmlComparison(expected, actual, seed, out);
+      for (int batch = firstBatch; run < queries; batch++) {
+        run += comparison.batch(batch, Math.min(CASES_PER_BATCH, queries - run));
+      }
+      out.printf("seed %d: %d cases in %.0f s%n", seed, run, (System.nanoTime() - start) / 1e9);
+      comparison.counts().forEach((what, count) -> out.printf("  %s: %d%n", what, count));
+      return comparison.foundDifferences() ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.OK;
+    }
   }
 
   private Pair pair(int batch, String postgres) {
