@@ -1,13 +1,13 @@
 package io.massifdb.execution;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
 import io.massifdb.execution.KeyEvents.Kind;
 import io.massifdb.expression.SqlType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 

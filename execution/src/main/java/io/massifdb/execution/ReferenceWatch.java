@@ -86,7 +86,8 @@ final class ReferenceWatch {
     context.references().group(keyOid, kind, types, context).add(values.toArray());
   }
 
-  private static boolean same(List<Integer> columns, @Nullable Object[] before, @Nullable Object[] after) {
+  private static boolean same(
+      List<Integer> columns, @Nullable Object[] before, @Nullable Object[] after) {
     return columns.stream().allMatch(i -> Objects.deepEquals(before[i], after[i]));
   }
 

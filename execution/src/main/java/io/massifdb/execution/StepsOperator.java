@@ -1,12 +1,12 @@
 package io.massifdb.execution;
 
-import java.util.ArrayList;
 import io.massifdb.expression.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Once;
 import io.massifdb.planner.plan.PhysicalPlan.Outcome;
 import io.massifdb.planner.plan.PhysicalPlan.Step;
 import io.massifdb.planner.plan.PhysicalPlan.WithSteps;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

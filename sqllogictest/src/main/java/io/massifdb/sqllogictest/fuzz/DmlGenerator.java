@@ -245,7 +245,8 @@ final class DmlGenerator {
 
   private String merge(DmlTable table) {
     Keys keys = choices.any(Keys.values());
-    String rows = rows(sourceRows(keys), column -> typed(column, source(table, column, "id", keys)));
+    String rows =
+        rows(sourceRows(keys), column -> typed(column, source(table, column, "id", keys)));
     StringBuilder merge =
         new StringBuilder(
             "MERGE INTO %s AS t USING (%s) AS o (%s) ON t.id = o.id"

@@ -137,7 +137,8 @@ public final class Fuzz implements Callable<Integer> {
 
   private int compareDml() throws SQLException {
     if (postgresUrl == null || missing || !kinds.pattern().isEmpty()) {
-      System.err.println("fuzz: --dml needs --postgres-url and takes neither --missing nor --kinds");
+      System.err.println(
+          "fuzz: --dml needs --postgres-url and takes neither --missing nor --kinds");
       return CommandLine.ExitCode.USAGE;
     }
     long start = System.nanoTime();
@@ -149,7 +150,9 @@ public final class Fuzz implements Callable<Integer> {
       }
       out.printf("seed %d: %d cases in %.0f s%n", seed, run, (System.nanoTime() - start) / 1e9);
       comparison.counts().forEach((what, count) -> out.printf("  %s: %d%n", what, count));
-      return comparison.foundDifferences() ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.OK;
+      return comparison.foundDifferences()
+          ? CommandLine.ExitCode.SOFTWARE
+          : CommandLine.ExitCode.OK;
     }
   }
 
