@@ -1,5 +1,10 @@
 package io.massifdb.server.session;
 
+import java.util.ArrayList;
+import java.util.List;
+import io.massifdb.sqlfrontend.compatibility.IgnoredOptions;
+import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
+import io.massifdb.sqlfrontend.compatibility.Ignored;
 import io.massifdb.expression.SqlException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,6 +21,7 @@ final class SessionStart {
   private final SessionSettings settings;
   private final Map<String, String> defaults;
   private final Map<String, String> parameters;
+  private final List<IgnoredNotice> notices = new ArrayList<>();
 
   /**
    * @param parameters of the start-up message
@@ -31,11 +37,29 @@ final class SessionStart {
     defaults.forEach(this::applyDefault);
     parameters.forEach((name, value) -> {
       switch (name) {
-        case "user", "database", "replication" -> {}
-        case "options" -> StartupOptions.parse(value).forEach(this::apply);
-        default -> apply(name, value);
+        case "user", "database" -> {}
+        case "replication" -> {
+          if (!IgnoredOptions.isOff(value)) {
+            notices.add(Ignored.REPLICATION.of("start-up parameter", name));
+          }
+        }
+        case "options" -> StartupOptions.parse(value, word -> notices.add(Ignored.UNKNOWN_OPTION.of("start-up option", word))).forEach(this::applyRequested);
+        default -> applyRequested(name, value);
       }
     });
+  }
+
+  /** About what the client asked for in vain. */
+  List<IgnoredNotice> notices() {
+    return List.copyOf(notices);
+  }
+
+  private void applyRequested(String name, String value) {
+    if (SettingDefinition.find(name) == null && !name.contains(".")) {
+      notices.add(Ignored.UNKNOWN_OPTION.of("start-up parameter", name));
+    }
+    IgnoredOptions.setting(name, value).ifPresent(notices::add);
+    apply(name, value);
   }
 
   /** What was a value when it was set may be none any more: nobody is kept out by that. */

@@ -80,7 +80,10 @@ final class SimpleQueries {
       lifecycle.attempt(
           statement.sql(),
           single,
-          again -> runner.runSimple(again ? SqlParser.parseOne(statement.sql()) : statement));
+          again -> {
+  statement.ignored().forEach(notice -> notice.send(writer));
+  runner.runSimple(again ? SqlParser.parseOne(statement.sql()) : statement);
+});
     }
     session.finishRound();
   }

@@ -1,5 +1,6 @@
 package io.massifdb.server.session;
 
+import java.util.function.Consumer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,11 @@ final class StartupOptions {
   private StartupOptions() {}
 
   static Map<String, String> parse(String text) {
+    return parse(text, _ -> {});
+  }
+
+  /** {@code unknown} gets the words that set nothing. */
+  static Map<String, String> parse(String text, Consumer<String> unknown) {
     Map<String, String> settings = new LinkedHashMap<>();
     List<String> words = words(text);
     for (int i = 0; i < words.size(); i++) {
@@ -28,6 +34,8 @@ final class StartupOptions {
       int equals = assignment.indexOf('=');
       if (equals > 0) {
         settings.put(assignment.substring(0, equals), assignment.substring(equals + 1));
+      } else {
+        unknown.accept(words.get(i));
       }
     }
     return settings;

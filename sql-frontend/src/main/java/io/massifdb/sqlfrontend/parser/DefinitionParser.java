@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.sqlfrontend.compatibility.Ignored;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.expression.Quoting;
@@ -22,6 +23,7 @@ import org.apache.calcite.sql.SqlNode;
 /// CREATE and DROP, apart from what tables, sequences and roles have in their own classes.
 final class DefinitionParser {
   private static final Set<String> TEMPORARY = Set.of("table", "view", "sequence", "recursive");
+  private static final Set<String> VIEW_OPTIONS = Set.of("check_option", "security_invoker", "security_barrier");
   private static final Set<String> REPLACEABLE =
       Set.of(
           "view",
@@ -59,7 +61,9 @@ final class DefinitionParser {
     if (in.accept("temporary") || in.accept("temp")) {
       temporary = true;
     }
-    in.accept("unlogged");
+    if (in.accept("unlogged")) {
+      statements.ignored.add(Ignored.UNLOGGED.of("UNLOGGED"));
+    }
     SqlToken kind = in.peek(1);
     if ((temporary && !TEMPORARY.contains(kind.value))
         || (orReplace && !REPLACEABLE.contains(kind.value))) {
@@ -113,6 +117,7 @@ final class DefinitionParser {
               SqlState.FEATURE_NOT_SUPPORTED, "extension \"" + name + "\" is not available")
           .withPosition(in.position(at));
     }
+    statements.ignored.add(Ignored.EXTENSION.of("CREATE EXTENSION", name));
     return new Statement.Upkeep("CREATE EXTENSION");
   }
 
@@ -158,7 +163,7 @@ final class DefinitionParser {
     }
     Map<String, String> options = in.accept(WITH) ? options() : Map.of();
     if (in.accept("tablespace")) {
-      statements.word();
+      statements.ignored.tablespace();
     }
     Statement.Expression where = in.accept(WHERE) ? statements.expression("index predicate") : null;
     return new Statement.CreateIndex(
@@ -185,7 +190,7 @@ final class DefinitionParser {
       SqlIdentifier column =
           key instanceof SqlIdentifier identifier && identifier.isSimple() ? identifier : null;
       if (in.at(IDENT) && !in.word(1, "nulls")) {
-        statements.name();
+        statements.ignored.add(Ignored.OPERATOR_CLASS.of("operator class", statements.name().toString()));
       }
       boolean descending = in.accept(DESC);
       if (!descending) {
@@ -232,6 +237,9 @@ final class DefinitionParser {
         throw in.unsupported(promise, first);
       }
     }
+    options.keySet().stream()
+        .filter(option -> !VIEW_OPTIONS.contains(option))
+        .forEach(option -> statements.ignored.add(Ignored.UNKNOWN_OPTION.of("view option", option)));
     Query query = statements.query();
     String text = in.textSince(first);
     if (recursive) {
@@ -300,6 +308,10 @@ final class DefinitionParser {
       }
       in.accept(EQ);
       options.put(key, in.accept(DEFAULT_) ? "default" : statements.optionValue());
+    }
+    // The caller would take an empty database for the copy.
+    if (!Set.of("default", "template0", "template1").contains(options.getOrDefault("template", "default"))) {
+      throw in.unsupported("copying a database with TEMPLATE", in.peek(0));
     }
     return new Statement.CreateDatabase(name, options);
   }

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,20 +12,23 @@ import org.jspecify.annotations.Nullable;
 /// @param parameterCount the highest `$n` in the statement
 /// @param notices texts of notices for the client (SQLSTATE 42622)
 /// @param asOf the time at which the transaction reads, if the statement says one
+/// @param ignored the parts of the statement that have no effect
 public record ParsedStatement(
     Statement statement,
     String sql,
     int offset,
     int parameterCount,
     List<String> notices,
-    @Nullable AsOf asOf) {
+    @Nullable AsOf asOf,
+ List<IgnoredNotice> ignored) {
   public ParsedStatement {
     notices = List.copyOf(notices);
+    ignored = List.copyOf(ignored);
   }
 
   /// A statement that reads the present.
   public ParsedStatement(
       Statement statement, String sql, int offset, int parameterCount, List<String> notices) {
-    this(statement, sql, offset, parameterCount, notices, null);
+    this(statement, sql, offset, parameterCount, notices, null, List.of());
   }
 }

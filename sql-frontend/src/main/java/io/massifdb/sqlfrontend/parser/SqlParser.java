@@ -101,6 +101,7 @@ public final class SqlParser {
         start,
         parser.parameterCount(),
         notices,
-        past == null ? null : past.asOf());
+        past == null ? null : past.asOf(),
+ parser.ignored.finish(statement));
   }
 }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Chooses the parser of a statement by its first words. Confined to one statement.
 final class StatementParser {
   final QueryParser in;
+  final IgnoredClauses ignored;
 
   /// A clause AS OF SYSTEM TIME belongs to the statement.
   final boolean readsThePast;
@@ -27,6 +28,7 @@ final class StatementParser {
   StatementParser(String sql, List<SqlToken> tokens, int from, int to, boolean readsThePast) {
     this.readsThePast = readsThePast;
     this.in = new QueryParser(sql, tokens, from, to);
+    this.ignored = new IgnoredClauses(this);
     this.in.changes(verb -> change(verb, null));
   }
 

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.sqlfrontend.compatibility.Ignored;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.expression.SqlType;
@@ -104,14 +105,14 @@ final class TableParser {
       throw in.unsupported(in.word(1, "inherits") ? "INHERITS" : "PARTITION BY", in.peek(1));
     }
     if (in.accept(USING)) {
-      statements.word();
+      statements.ignored.accessMethod();
     }
     if (in.accept(WITH)) {
-      options = new DefinitionParser(statements).options();
+      options = statements.ignored.storageParameters();
     }
     onCommit();
     if (in.accept("tablespace")) {
-      statements.word();
+      statements.ignored.tablespace();
     }
     return options;
   }
@@ -269,10 +270,10 @@ final class TableParser {
         in.next();
         in.collate(SqlIdentifier.star(SyntaxNodes.ZERO), in.CollationName());
       }
-      case DEFERRABLE -> in.next();
-      case INITIALLY -> {
-        in.next();
-        in.next();
+      case DEFERRABLE, INITIALLY -> {
+        if (timing().isDeferrable()) {
+          statements.ignored.add(Ignored.DEFERRAL.of(in.textSince(first)));
+        }
       }
       default -> {
         if (!in.word(1, "generated")) {
@@ -337,6 +338,9 @@ final class TableParser {
       return null;
     }
     Statement.SequenceOptions options = new SequenceParser(statements).options();
+    if (options.restart() || options.ownedBy() != null) {
+      statements.ignored.add(Ignored.IDENTITY_OPTION.of(options.restart() ? "RESTART" : "OWNED BY"));
+    }
     in.expect(RPAREN);
     return options;
   }
@@ -405,13 +409,13 @@ final class TableParser {
     }
     if (in.at(WITH)) {
       in.next();
-      new DefinitionParser(statements).options();
+      statements.ignored.storageParameters();
     }
     if (in.at(USING)) {
       in.next();
       in.expect("index");
       in.expect("tablespace");
-      statements.word();
+      statements.ignored.tablespace();
     }
     immediate();
     return include;

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.sqlfrontend.compatibility.Ignored;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.sqlfrontend.parser.Statement.GrantedPrivilege;
@@ -31,19 +32,17 @@ final class UtilityParser {
       case "comment" -> comment();
       case "grant" -> grant(false, false);
       case "revoke" -> grant(true, false);
-      case "analyze", "analyse" -> analyze();
+      case "analyze", "analyse" -> new MaintenanceParser(statements).analyze();
+      case "vacuum" -> new MaintenanceParser(statements).vacuum();
+      case "cluster" -> new MaintenanceParser(statements).cluster();
+      case "checkpoint" -> new MaintenanceParser(statements).checkpoint();
       case "listen" -> new Statement.Listen(statements.word());
       case "unlisten" -> new Statement.Unlisten(in.accept(STAR) ? null : statements.word());
       case "notify" -> {
         String channel = statements.word();
         yield new Statement.Notify(channel, in.accept(COMMA) ? statements.string() : "");
       }
-      default -> {
-        while (!in.at(EOF)) {
-          in.next();
-        }
-        yield new Statement.Upkeep(verb.toUpperCase(Locale.ROOT));
-      }
+      default -> throw new AssertionError("not a utility statement: " + verb);
     };
   }
 
@@ -241,6 +240,7 @@ final class UtilityParser {
     if (in.accept("granted")) {
       in.expect("by");
       new RoleParser(statements).role();
+      statements.ignored.add(Ignored.GRANTOR.of("GRANTED BY"));
     }
     boolean cascade = statements.cascade();
     return kind == null
@@ -327,25 +327,5 @@ final class UtilityParser {
       }
       default -> "table";
     };
-  }
-
-  private Statement analyze() throws ParseException {
-    if (in.accept(LPAREN)) {
-      while (!in.accept(RPAREN)) {
-        if (in.at(EOF)) {
-          throw in.syntaxError(in.peek(1));
-        }
-        in.next();
-      }
-    }
-    in.accept("verbose");
-    List<SqlIdentifier> tables = new ArrayList<>();
-    if (!in.at(EOF)) {
-      do {
-        tables.add(statements.name());
-        statements.optionalColumnList();
-      } while (in.accept(COMMA));
-    }
-    return new Statement.Analyze(tables);
   }
 }

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.protocol;
 
+import java.util.function.Predicate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.expression.SqlException;
@@ -37,6 +38,7 @@ public final class MessageWriter {
   public interface Sink {
     void send(byte[] bytes, int length);
   }
+  private Predicate<String> wantedSeverity = _ -> true;
 
   public MessageWriter(Sink sink) {
     this.sink = sink;
@@ -360,12 +362,20 @@ public final class MessageWriter {
   }
 
   public void notice(String severity, String sqlState, String message, @Nullable String detail) {
+    if (!wantedSeverity.test(severity)) {
+      return;
+    }
     begin('N');
     // The statement has had its effect, so a character that the client lacks must not fail it.
     String shownDetail = detail == null ? null : encoding.approximate(detail);
     fields(severity, sqlState, encoding.approximate(message), shownDetail, null, 0);
     int8(0);
     end();
+  }
+
+  /// From now on, drops the notices whose severity the client does not want.
+  public void filterNotices(Predicate<String> wanted) {
+    wantedSeverity = wanted;
   }
 
   /// What another session, or this one, sent by NOTIFY.

@@ -213,6 +213,7 @@ public final class PgConnection {
       writer.parameterStatus(MessageWriter.CLIENT_ENCODING, encoding);
     }
     reported.forEach(writer::parameterStatus);
+    opened.startupNotices().forEach(notice -> notice.send(writer));
     writer.backendKeyData(opened.processId(), opened.secretKey());
     state = State.READY;
     writer.readyForQuery(opened.transactionStatus());

@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.protocol;
 
+import java.util.List;
+import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
 import io.massifdb.kvapi.admission.Work;
 import java.util.Map;
 
@@ -23,6 +25,11 @@ public interface SessionPort extends AutoCloseable {
 
   /** Settings that are told at login. */
   Map<String, String> reportedSettings();
+
+  /// About the start-up parameters that have no effect.
+  default List<IgnoredNotice> startupNotices() {
+    return List.of();
+  }
 
   /** {@code I} idle, {@code T} in a transaction block, {@code E} in a failed one. */
   char transactionStatus();

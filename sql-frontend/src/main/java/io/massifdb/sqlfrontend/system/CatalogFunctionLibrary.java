@@ -127,7 +127,7 @@ public final class CatalogFunctionLibrary implements CatalogFunctions {
               .map(
                   it -> IndexProperties.ofColumn(it.index(), oid(arguments, 1), text(arguments, 2)))
               .orElse(null);
-      case "pg_tablespace_size" -> 0L;
+      case "pg_tablespace_size" -> sizes.tablespace(oid(arguments, 0));
       case "pg_relation_filenode" ->
           database.relation(oid(arguments, 0)).map(RelationView::oid).orElse(null);
       case "pg_relation_is_publishable" ->
@@ -149,9 +149,11 @@ public final class CatalogFunctionLibrary implements CatalogFunctions {
       case "inet_server_addr", "inet_server_port", "inet_client_addr", "inet_client_port" -> null;
       case "pg_postmaster_start_time", "pg_conf_load_time" -> database.state().startedMicros();
       case "pg_tablespace_location" -> "";
-      case "pg_stat_get_numscans" -> 0L;
-      case "pg_stat_get_live_tuples" ->
-          Math.max(0, database.state().estimatedRows(oid(arguments, 0)));
+      case "pg_stat_get_numscans" -> null;
+      case "pg_stat_get_live_tuples" -> {
+        long estimate = database.state().estimatedRows(oid(arguments, 0));
+        yield estimate < 0 ? null : (Object) estimate;
+      }
       case "pg_sequence_last_value" -> database.state().lastSequenceValue(oid(arguments, 0));
       default -> throw unsupported(function);
     };

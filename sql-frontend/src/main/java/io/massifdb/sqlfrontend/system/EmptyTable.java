@@ -1,7 +1,13 @@
 package io.massifdb.sqlfrontend.system;
 
+import java.util.Set;
+import io.massifdb.sqlfrontend.compatibility.Ignored;
+
 /// A table about something that MassifDB does not have: triggers, policies, publications ...
 final class EmptyTable extends ListedTable {
+  /// These would have rows in PostgreSQL, so an empty answer could mislead.
+  private static final Set<String> UNTRACKED = Set.of("pg_locks", "pg_largeobject", "pg_shdepend", "pg_available_extensions", "domain_constraints", "user_defined_types");
+
   EmptyTable(String name) {
     super(name);
   }
@@ -11,5 +17,9 @@ final class EmptyTable extends ListedTable {
   }
 
   @Override
-  void fill(RowSet rows, DatabaseView database) {}
+  void fill(RowSet rows, DatabaseView database) {
+    if (UNTRACKED.contains(name())) {
+      database.state().report(Ignored.UNTRACKED_TABLE.of(name()));
+    }
+  }
 }

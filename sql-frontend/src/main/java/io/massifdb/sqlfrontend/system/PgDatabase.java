@@ -6,7 +6,7 @@ import io.massifdb.sqlfrontend.catalog.Privilege;
 /// `pg_catalog.pg_database`: the databases of the cluster.
 final class PgDatabase extends ListedTable {
   private static final long UTF8 = 6;
-  private static final long DEFAULT_TABLESPACE = 1663;
+  static final long DEFAULT_TABLESPACE = 1663;
 
   PgDatabase() {
     super("pg_database");

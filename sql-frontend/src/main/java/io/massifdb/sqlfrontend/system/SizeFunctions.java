@@ -52,6 +52,13 @@ final class SizeFunctions {
     return table == null ? relation(oid) : Long.valueOf(bytes(table, table.allIndexes()));
   }
 
+  /// Everything lies in `pg_default`. Like `pg_database_size`, this needs CONNECT.
+  @Nullable Long tablespace(long oid) {
+    return oid == PgDatabase.DEFAULT_TABLESPACE
+        ? (Long) database.catalog().databases().stream().mapToLong(it -> database(it.id())).sum()
+        : null;
+  }
+
   long database(String name) {
     return bytes(
         database.catalog().database(name),

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
+import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
 import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
@@ -28,6 +29,9 @@ public interface SystemState {
     Long last = lastSequenceValue(sequence.id());
     return new SequencePosition(last == null ? sequence.start() : last, last != null);
   }
+
+  /// Passes a notice to the asking session, if there is one.
+  default void report(IgnoredNotice notice) {}
 
   /// When this node started, in microseconds since 1970; null if unknown.
   default @Nullable Long startedMicros() {

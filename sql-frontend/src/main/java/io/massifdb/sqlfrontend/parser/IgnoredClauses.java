@@ -1,0 +1,159 @@
+package io.massifdb.sqlfrontend.parser;
+
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ALL;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LPAREN;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ON;
+
+import io.massifdb.sqlfrontend.compatibility.Ignored;
+import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
+import io.massifdb.sqlfrontend.compatibility.IgnoredOptions;
+import java.util.LinkedHashSet;
+import java.util.List;
+import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the clauses that have no effect, and collects the notices of one statement.
+final class IgnoredClauses {
+  private static final Set<String> STORED_COMMENTS =
+      Set.of("table", "view", "materialized view", "column", "index", "constraint");
+
+  private final StatementParser statements;
+  private final QueryParser in;
+  private final Set<IgnoredNotice> notices = new LinkedHashSet<>();
+
+  IgnoredClauses(StatementParser statements) {
+    this.statements = statements;
+    this.in = statements.in;
+  }
+
+  void add(IgnoredNotice notice) {
+    notices.add(notice);
+  }
+
+  /// The notices for the clauses that were read and for the options that the statement holds.
+  List<IgnoredNotice> finish(Statement statement) {
+    switch (statement) {
+      case Statement.SetVariable set -> setting(set.name(), set.values());
+      case Statement.AlterSettings alter -> setting(alter.name(), alter.values());
+      case Statement.CreateDatabase create -> judge(create.options(), IgnoredOptions::databaseOption);
+      case Statement.Explain explain -> judge(explain.options(), IgnoredOptions::explainOption);
+      case Statement.CreateIndex create ->
+          judge(
+              create.options(),
+              (name, value) ->
+                  name.equals("bucket_count") && create.method().equalsIgnoreCase("hash")
+                      ? Optional.empty()
+                      : IgnoredOptions.storageParameter(name, value));
+      case Statement.Comment comment when comment.text() != null && !STORED_COMMENTS.contains(comment.objectKind()) ->
+          add(Ignored.COMMENT.of("comment on " + comment.objectKind(), comment.name().toString()));
+      default -> {}
+    }
+    return List.copyOf(notices);
+  }
+
+  private void setting(@Nullable String name, @Nullable List<String> values) {
+    if (name != null && values != null) {
+      IgnoredOptions.setting(name, values.getFirst()).ifPresent(this::add);
+    }
+  }
+
+  private void judge(Map<String, String> options, BiFunction<String, String, Optional<IgnoredNotice>> rule) {
+    options.forEach((name, value) -> rule.apply(name, value).ifPresent(this::add));
+  }
+
+  /// The parentheses behind WITH, SET or RESET.
+  Map<String, String> storageParameters() throws ParseException {
+    Map<String, String> options = new DefinitionParser(statements).options();
+    judge(options, IgnoredOptions::storageParameter);
+    return options;
+  }
+
+  /// The name behind TABLESPACE.
+  void tablespace() throws ParseException {
+    IgnoredOptions.tablespace(statements.word()).ifPresent(this::add);
+  }
+
+  /// The name behind USING or ACCESS METHOD.
+  void accessMethod() throws ParseException {
+    IgnoredOptions.accessMethod(statements.word()).ifPresent(this::add);
+  }
+
+  /// An action of ALTER TABLE, whose first word has been read.
+  void tableAction(SqlToken verb) throws ParseException {
+    switch (verb.value) {
+      case "set" -> set();
+      case "reset" -> storageParameters();
+      case "cluster" -> {
+        in.expect(ON);
+        statements.word();
+        add(Ignored.CLUSTER.of("CLUSTER ON"));
+      }
+      case "replica" -> {
+        in.expect("identity");
+        SqlToken identity = in.next();
+        if (identity.is("using")) {
+          in.expect("index");
+          statements.word();
+        } else if (!identity.is("default") && !identity.is("full") && !identity.is("nothing")) {
+          throw in.syntaxError(identity);
+        }
+        add(Ignored.REPLICATION.of("REPLICA IDENTITY"));
+      }
+      default -> enableOrDisable(verb);
+    }
+  }
+
+  private void set() throws ParseException {
+    if (in.at(LPAREN)) {
+      storageParameters();
+    } else if (in.accept("tablespace")) {
+      tablespace();
+    } else if (in.accept("access", "method")) {
+      accessMethod();
+    } else if (in.accept("unlogged")) {
+      add(Ignored.UNLOGGED.of("UNLOGGED"));
+    } else if (!in.accept("logged") && !in.accept("without", "oids") && !in.accept("without", "cluster")) {
+      throw in.syntaxError(in.peek(1));
+    }
+  }
+
+  private void enableOrDisable(SqlToken verb) throws ParseException {
+    if (in.accept("row", "level")) {
+      in.expect("security");
+      return; // only DISABLE comes here, and it holds
+    }
+    if (!in.accept("replica")) {
+      in.accept("always");
+    }
+    if (!in.accept("rule")) {
+      in.expect("trigger");
+    }
+    boolean all = in.accept(ALL);
+    if (!all && !in.accept("user")) {
+      statements.word();
+    }
+    // PostgreSQL's foreign keys are triggers, which ALL includes.
+    add((all && verb.is("disable") ? Ignored.DISABLED_TRIGGERS : Ignored.TRIGGER).of(in.textSince(verb)));
+  }
+
+  /// What follows SET or RESET in ALTER COLUMN.
+  void columnOption() throws ParseException {
+    if (in.at(LPAREN)) {
+      new DefinitionParser(statements).options().keySet().forEach(name -> add(Ignored.STATISTICS_OPTION.of("column option", name)));
+      return;
+    }
+    SqlToken option = in.next();
+    switch (option.value) {
+      case "statistics" -> add(Ignored.STATISTICS_OPTION.of("SET STATISTICS"));
+      case "storage" -> add(Ignored.STORAGE_PARAMETER.of("SET STORAGE"));
+      case "compression" -> add(Ignored.STORAGE_PARAMETER.of("SET COMPRESSION"));
+      case "expression" -> throw in.unsupported("SET EXPRESSION", option);
+      default -> throw in.syntaxError(option);
+    }
+    statements.optionValue();
+  }
+}

@@ -1,0 +1,93 @@
+package io.massifdb.sqlfrontend.parser;
+
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.COMMA;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.EOF;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LPAREN;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ON;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.RPAREN;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.USING;
+
+import io.massifdb.sqlfrontend.compatibility.Ignored;
+import io.massifdb.sqlfrontend.compatibility.IgnoredOptions;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import java.util.Set;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/// ANALYZE, VACUUM, CLUSTER and CHECKPOINT, whose first word has been read.
+final class MaintenanceParser {
+  private final StatementParser statements;
+  private final QueryParser in;
+
+  MaintenanceParser(StatementParser statements) {
+    this.statements = statements;
+    this.in = statements.in;
+  }
+
+  Statement analyze() throws ParseException {
+    options("verbose").forEach(name -> statements.ignored.add(Ignored.STATISTICS_OPTION.of("ANALYZE option", name)));
+    return new Statement.Analyze(tables());
+  }
+
+  Statement vacuum() throws ParseException {
+    options("full", "freeze", "verbose", "analyze", "analyse");
+    statements.ignored.add(Ignored.VACUUM.of("VACUUM"));
+    tables();
+    return new Statement.Upkeep("VACUUM");
+  }
+
+  Statement cluster() throws ParseException {
+    options("verbose");
+    statements.ignored.add(Ignored.CLUSTER.of("CLUSTER"));
+    if (in.at(EOF)) {
+      return new Statement.Upkeep("CLUSTER");
+    }
+    statements.name();
+    if (in.accept(ON)) {
+      statements.name();
+    } else if (in.accept(USING)) {
+      statements.word();
+    }
+    return new Statement.Upkeep("CLUSTER");
+  }
+
+  Statement checkpoint() {
+    statements.ignored.add(Ignored.CHECKPOINT.of("CHECKPOINT"));
+    return new Statement.Upkeep("CHECKPOINT");
+  }
+
+  /// The options that are on: any in parentheses, or else these keywords in their order.
+  private Set<String> options(String... keywords) {
+    Set<String> on = new LinkedHashSet<>();
+    if (in.accept(LPAREN)) {
+      do {
+        String name = statements.optionValue();
+        if (in.at(COMMA) || in.at(RPAREN) || !IgnoredOptions.isOff(statements.optionValue())) {
+          on.add(name);
+        }
+      } while (in.accept(COMMA));
+      in.expect(RPAREN);
+    }
+    for (String keyword : keywords) {
+      if (in.accept(keyword)) {
+        on.add(keyword);
+      }
+    }
+    return on;
+  }
+
+  private List<SqlIdentifier> tables() throws ParseException {
+    List<SqlIdentifier> tables = new ArrayList<>();
+    if (!in.at(EOF)) {
+      do {
+        tables.add(statements.name());
+        if (!statements.optionalColumnList().isEmpty()) {
+          statements.ignored.add(Ignored.STATISTICS_OPTION.of("a list of columns"));
+        }
+      } while (in.accept(COMMA));
+    }
+    return tables;
+  }
+}
