@@ -1,5 +1,6 @@
 package io.massifdb.server.session;
 
+import io.massifdb.sqlfrontend.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
@@ -30,11 +31,14 @@ final class AnalyzeCommand {
   void run(Statement.Analyze analyze, MessageWriter writer) {
     List<TableDescriptor> tables = new ArrayList<>();
     for (SqlIdentifier name : analyze.tables()) {
-      tables.add(session.searchPath().table(name));
+      if (!isSystemTable(name)) {
+        tables.add(session.searchPath().table(name));
+      }
     }
     if (analyze.tables().isEmpty()) {
       tables.addAll(catalog.tables(session.databaseId()));
     }
+    tables.removeIf(TableDescriptor::isView);
     Rights rights = session.rights();
     boolean ownsDatabase =
         catalog.database(session.databaseId()).filter(it -> rights.owns(it.owner())).isPresent();
@@ -51,5 +55,13 @@ final class AnalyzeCommand {
           .statistics()
           .put(table.id(), services.sampler().sample(table, session::checkCancelled));
     }
+  }
+
+  /** vacuumdb names these too. They are computed, so there is nothing to sample. */
+  private boolean isSystemTable(SqlIdentifier name) {
+    List<String> parts = name.names;
+    return name.isSimple()
+        ? services.planner().systemTables().find(SystemSchemas.PG_CATALOG, name.getSimple()).isPresent()
+        : services.planner().systemTables().find(parts.get(parts.size() - 2), parts.getLast()).isPresent();
   }
 }

@@ -134,7 +134,8 @@ final class CommandRunner {
       case Statement.Analyze analyze -> {
         transaction.ensure();
         new AnalyzeCommand(session, services, transaction).run(analyze, writer);
-        writer.commandComplete("ANALYZE");
+        boolean vacuum = parsed.sql().regionMatches(true, 0, "VACUUM", 0, "VACUUM".length());
+        writer.commandComplete(vacuum ? "VACUUM" : "ANALYZE");
       }
       case Statement.CheckTable check -> checkTable(check);
       case Statement.Upkeep(String command) -> writer.commandComplete(command);
@@ -397,6 +398,9 @@ final class CommandRunner {
       session.sessionUser().setSession(null, false);
       session.advisoryLocks().unlockAll();
       session.notifications().unlistenAll();
+    }
+    if (what.equals("all") || what.equals("sequences")) {
+      session.sequences().discard();
     }
     if (what.equals("all") || what.equals("temp") || what.equals("temporary")) {
       if (transaction.inBlock()) {

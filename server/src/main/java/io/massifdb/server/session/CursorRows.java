@@ -1,5 +1,6 @@
 package io.massifdb.server.session;
 
+import io.massifdb.txnlayer.StatementView;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.SqlException;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CursorRows {
   private final List<SqlType> types;
+  private final StatementView view;
   private boolean keeps;
   private final List<@Nullable Object[]> rows = new ArrayList<>();
   private @Nullable ResultCursor source;
@@ -29,8 +31,9 @@ final class CursorRows {
   private long position;
   private boolean complete;
 
-  CursorRows(ResultCursor source, List<SqlType> types, boolean keeps) {
+  CursorRows(ResultCursor source, StatementView view, List<SqlType> types, boolean keeps) {
     this.source = source;
+    this.view = view;
     this.types = types;
     this.keeps = keeps;
   }
@@ -163,7 +166,7 @@ final class CursorRows {
     }
     Batch current = batch;
     if (current == null || nextInBatch == current.size()) {
-      current = from.next();
+      current = view.<@Nullable Batch>read(from::next);
       batch = current;
       nextInBatch = 0;
       if (current == null) {
@@ -198,6 +201,7 @@ final class CursorRows {
 
   void close() {
     ResultCursor open = source;
+    view.close();
     source = null;
     batch = null;
     if (open != null) {

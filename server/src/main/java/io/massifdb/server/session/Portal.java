@@ -1,5 +1,7 @@
 package io.massifdb.server.session;
 
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.StatementView;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.Batch;
 import io.massifdb.sqlfrontend.protocol.MessageWriter.Column;
@@ -12,6 +14,7 @@ final class Portal {
   private final List<@Nullable Object> parameters;
   private final short[] resultFormats;
   private @Nullable ResultCursor cursor;
+  private @Nullable StatementView view;
   private @Nullable Batch batch;
   private int nextRow;
   private boolean finished;
@@ -88,6 +91,13 @@ final class Portal {
     cursor = opened;
   }
 
+  /** Other statements may run before the next rows are fetched. */
+  void suspend(Transaction transaction, boolean locks) {
+    if (view == null) {
+      view = transaction.suspendStatement(locks);
+    }
+  }
+
   boolean isFinished() {
     return finished;
   }
@@ -108,7 +118,7 @@ final class Portal {
     while (wanted > 0) {
       Batch current = batch;
       if (current == null || nextRow == current.size()) {
-        current = from.next();
+        current = view == null ? from.next() : view.<@Nullable Batch>read(from::next);
         if (current == null) {
           return false;
         }
@@ -133,6 +143,10 @@ final class Portal {
     CursorRows kept = rows;
     if (kept != null) {
       kept.close();
+    }
+    if (view != null) {
+      view.close();
+      view = null;
     }
     ResultCursor open = cursor;
     cursor = null;

@@ -473,6 +473,9 @@ final class StatementRunner {
       try {
         boolean more = portal.fetch(cursor, maxRows, encoder);
         written = true;
+        if (more) {
+          portal.suspend(transaction.open(), !plan.readOnly());
+        }
         consequences(cursor.references());
         return more;
       } catch (StatementRetryException e) {
@@ -619,7 +622,9 @@ final class StatementRunner {
     ParsedStatement parsed = java.util.Objects.requireNonNull(portal.statement().parsed());
     PlannedStatement plan = plans.of(parsed, portal.statement().given());
     requireRights(plan);
-    return new CursorRows(open(plan, evaluation(portal.parameters())), plan.types(), keeps);
+    ResultCursor source = open(plan, evaluation(portal.parameters()));
+    transaction.seen(); // a restart of the transaction would lose the cursor
+    return new CursorRows(source, transaction.open().suspendStatement(!plan.readOnly()), plan.types(), keeps);
   }
 
   /** Runs a plan to its end inside the session's transaction, without output. */

@@ -121,26 +121,18 @@ final class AlterParser {
         if (first.is("enable") && in.word(1, "row")) {
           throw in.unsupported("row-level security", first);
         }
-        skip();
+        statements.ignored.tableAction(first);
         yield new AlterAction.Ignored(in.textSince(first));
       }
       default -> throw in.syntaxError(first);
     };
   }
 
-  private void skip() {
-    int depth = 0;
-    while (!in.at(EOF) && (depth > 0 || !in.at(COMMA))) {
-      SqlToken token = in.next();
-      depth += token.kind == LPAREN ? 1 : token.kind == RPAREN ? -1 : 0;
-    }
-  }
-
   private AlterAction set(SqlToken first) throws ParseException {
     if (in.accept("schema")) {
       return new AlterAction.SetSchema(in.SimpleIdentifier());
     }
-    skip();
+    statements.ignored.tableAction(first);
     return new AlterAction.Ignored(in.textSince(first));
   }
 
@@ -217,7 +209,7 @@ final class AlterParser {
                 null, null, null, null, null, null, null, null, true, with));
       }
       case "reset" -> {
-        skip();
+        statements.ignored.columnOption();
         yield new AlterAction.Ignored(in.textSince(first));
       }
       default -> throw in.unsupported("ALTER COLUMN " + first.image, first);
@@ -289,7 +281,7 @@ final class AlterParser {
       in.expect("type");
       return setType(column);
     }
-    skip();
+    statements.ignored.columnOption();
     return new AlterAction.Ignored(in.textSince(first));
   }
 

@@ -32,10 +32,11 @@ final class MaintenanceParser {
   }
 
   Statement vacuum() throws ParseException {
-    options("full", "freeze", "verbose", "analyze", "analyse");
-    statements.ignored.add(Ignored.VACUUM.of("VACUUM"));
-    tables();
-    return new Statement.Upkeep("VACUUM");
+    Set<String> options = options("full", "freeze", "verbose", "analyze", "analyse");
+    boolean analyzes = options.contains("analyze") || options.contains("analyse");
+    statements.ignored.add(Ignored.VACUUM.of(analyzes ? "VACUUM, apart from its ANALYZE," : "VACUUM"));
+    List<SqlIdentifier> tables = tables();
+    return analyzes ? new Statement.Analyze(tables) : new Statement.Upkeep("VACUUM");
   }
 
   Statement cluster() throws ParseException {

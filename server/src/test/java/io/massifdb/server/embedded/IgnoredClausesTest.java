@@ -1,0 +1,126 @@
+package io.massifdb.server.embedded;
+
+import static io.massifdb.server.embedded.TestCluster.rows;
+import static io.massifdb.server.embedded.TestCluster.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.massifdb.sqlfrontend.compatibility.Ignored;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Nothing is accepted and dropped without a word. */
+class IgnoredClausesTest {
+  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
+
+  private static final String NOTICE = "00000";
+  private static final String WARNING = "01000";
+
+  @BeforeAll
+  static void create() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      run(connection, "CREATE TABLE t (a int PRIMARY KEY, b text)");
+    }
+  }
+
+  private static List<String> states(@Nullable SQLWarning first) {
+    List<String> states = new ArrayList<>();
+    for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
+      states.add(warning.getSQLState());
+    }
+    return states;
+  }
+
+  private static List<String> notices(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+      return states(statement.getWarnings());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          00000 | CREATE UNLOGGED TABLE u (a int)
+          00000 | CREATE TABLE f (a int) WITH (fillfactor = 100)
+          01000 | CREATE TABLE e (a int) WITH (ttl_expire_after = '1 day')
+          01000 | CREATE TABLE s (a int) TABLESPACE fast
+          00000 | CREATE INDEX ON t (b text_pattern_ops)
+          01000 | CREATE DATABASE german LC_COLLATE 'de_DE.UTF-8'
+          01000 | ALTER TABLE t DISABLE TRIGGER ALL
+          00000 | ALTER TABLE t ENABLE TRIGGER ALL
+          00000 | ALTER TABLE t REPLICA IDENTITY FULL
+          00000 | ALTER TABLE t RESET (fillfactor)
+          00000 | ALTER TABLE t ALTER b SET STATISTICS -1
+          01000 | COMMENT ON SCHEMA public IS 'lost'
+          00000 | VACUUM FULL t
+          00000 | VACUUM (ANALYZE) pg_catalog.pg_class
+          00000 | CLUSTER t USING t_pkey
+          00000 | CHECKPOINT
+          00000 | EXPLAIN (BUFFERS) SELECT 1
+          00000 | SET enable_seqscan = off
+          00000 | SET synchronous_commit = off
+          none  | SET synchronize_seqscans TO off
+          none  | SET default_tablespace = ''
+          none  | CREATE DATABASE plain TEMPLATE template0 ENCODING 'UTF8' LC_COLLATE 'C'
+          none  | CREATE INDEX ON t USING hash (b) WITH (bucket_count = 4)
+          """)
+  void aClauseWithoutEffectIsReported(String state, String sql) throws SQLException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      assertThat(notices(connection, sql)).isEqualTo(state.equals("none") ? List.of() : List.of(state));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0A000 | CREATE DATABASE twin TEMPLATE massif
+          0A000 | ALTER TABLE t ALTER b SET EXPRESSION AS (1)
+          42601 | ALTER TABLE t SET nonsense
+          42601 | VACUUM t t t
+          42P01 | VACUUM ANALYZE nosuch
+          """)
+  void whatWouldGiveAWrongResultIsRefused(String state, String sql) throws SQLException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      assertThatThrownBy(() -> run(connection, sql))
+          .isInstanceOfSatisfying(SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo(state));
+    }
+  }
+
+  @Test
+  void vacuumAnalyzeMeasuresAndOtherFiguresAreNull() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0, "massif", "massif?preferQueryMode=simple")) {
+      run(connection, "CREATE TABLE counted AS SELECT generate_series(1, 7) AS a");
+      assertThat(notices(connection, "VACUUM ANALYZE counted")).containsExactly(NOTICE);
+      assertThat(notices(connection, "ALTER TABLE counted DISABLE TRIGGER ALL")).containsExactly(WARNING);
+      assertThat(rows(connection, "SELECT n_live_tup, seq_scan, pg_stat_get_numscans(relid) FROM pg_stat_user_tables WHERE relname = 'counted'"))
+          .containsExactly("7|null|null");
+    }
+  }
+
+  @Test
+  void theManualListsEveryKind() throws IOException {
+    String page = Files.readString(Path.of("../docs/sql/ignored.md"));
+    for (Ignored kind : Ignored.values()) {
+      assertThat(page).contains((kind.misleads() ? "WARNING" : "NOTICE") + " | " + kind.reason());
+    }
+  }
+}
