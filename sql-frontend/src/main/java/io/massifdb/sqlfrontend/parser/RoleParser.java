@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.sqlfrontend.compatibility.Ignored;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.sqlfrontend.parser.Statement.RoleOptions;
@@ -107,7 +108,9 @@ final class RoleParser {
       case "nocreaterole" -> createRole = false;
       case "inherit" -> inherit = true;
       case "noinherit" -> inherit = false;
-      case "replication", "noreplication", "bypassrls", "nobypassrls" -> {}
+      case "replication" -> statements.ignored.add(Ignored.REPLICATION.of("REPLICATION"));
+      case "bypassrls" -> statements.ignored.add(Ignored.ROW_SECURITY.of("BYPASSRLS"));
+      case "noreplication", "nobypassrls" -> {}
       case "encrypted" -> {
         in.expect("password");
         password();
