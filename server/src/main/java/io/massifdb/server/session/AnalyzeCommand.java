@@ -1,8 +1,8 @@
 package io.massifdb.server.session;
 
-import io.massifdb.sqlfrontend.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.Rights;
+import io.massifdb.sqlfrontend.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.protocol.MessageWriter;
@@ -61,7 +61,15 @@ final class AnalyzeCommand {
   private boolean isSystemTable(SqlIdentifier name) {
     List<String> parts = name.names;
     return name.isSimple()
-        ? services.planner().systemTables().find(SystemSchemas.PG_CATALOG, name.getSimple()).isPresent()
-        : services.planner().systemTables().find(parts.get(parts.size() - 2), parts.getLast()).isPresent();
+        ? services
+            .planner()
+            .systemTables()
+            .find(SystemSchemas.PG_CATALOG, name.getSimple())
+            .isPresent()
+        : services
+            .planner()
+            .systemTables()
+            .find(parts.get(parts.size() - 2), parts.getLast())
+            .isPresent();
   }
 }

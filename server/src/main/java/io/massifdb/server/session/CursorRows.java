@@ -1,12 +1,12 @@
 package io.massifdb.server.session;
 
-import io.massifdb.txnlayer.StatementView;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.Vector;
+import io.massifdb.txnlayer.StatementView;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

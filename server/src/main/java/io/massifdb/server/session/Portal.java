@@ -1,10 +1,10 @@
 package io.massifdb.server.session;
 
-import io.massifdb.txnlayer.Transaction;
-import io.massifdb.txnlayer.StatementView;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.Batch;
 import io.massifdb.sqlfrontend.protocol.MessageWriter.Column;
+import io.massifdb.txnlayer.StatementView;
+import io.massifdb.txnlayer.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.massifdb.server.session;
 
-import java.util.ArrayList;
-import java.util.List;
-import io.massifdb.sqlfrontend.compatibility.IgnoredOptions;
-import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
-import io.massifdb.sqlfrontend.compatibility.Ignored;
 import io.massifdb.expression.SqlException;
+import io.massifdb.sqlfrontend.compatibility.Ignored;
+import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
+import io.massifdb.sqlfrontend.compatibility.IgnoredOptions;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +43,10 @@ final class SessionStart {
             notices.add(Ignored.REPLICATION.of("start-up parameter", name));
           }
         }
-        case "options" -> StartupOptions.parse(value, word -> notices.add(Ignored.UNKNOWN_OPTION.of("start-up option", word))).forEach(this::applyRequested);
+        case "options" ->
+            StartupOptions.parse(
+                    value, word -> notices.add(Ignored.UNKNOWN_OPTION.of("start-up option", word)))
+                .forEach(this::applyRequested);
         default -> applyRequested(name, value);
       }
     });

@@ -81,9 +81,9 @@ final class SimpleQueries {
           statement.sql(),
           single,
           again -> {
-  statement.ignored().forEach(notice -> notice.send(writer));
-  runner.runSimple(again ? SqlParser.parseOne(statement.sql()) : statement);
-});
+            statement.ignored().forEach(notice -> notice.send(writer));
+            runner.runSimple(again ? SqlParser.parseOne(statement.sql()) : statement);
+          });
     }
     session.finishRound();
   }

@@ -1,10 +1,10 @@
 package io.massifdb.server.session;
 
-import java.util.function.Consumer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * The start-up parameter {@code options}: {@code -c name=value} and {@code --name=value}; blanks

@@ -624,7 +624,8 @@ final class StatementRunner {
     requireRights(plan);
     ResultCursor source = open(plan, evaluation(portal.parameters()));
     transaction.seen(); // a restart of the transaction would lose the cursor
-    return new CursorRows(source, transaction.open().suspendStatement(!plan.readOnly()), plan.types(), keeps);
+    return new CursorRows(
+        source, transaction.open().suspendStatement(!plan.readOnly()), plan.types(), keeps);
   }
 
   /** Runs a plan to its end inside the session's transaction, without output. */

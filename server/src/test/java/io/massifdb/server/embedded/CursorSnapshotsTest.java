@@ -65,7 +65,8 @@ class CursorSnapshotsTest {
   void aPortalFetchedInPartsKeepsItsSnapshot() throws SQLException {
     try (Connection one = CLUSTER.connect(0);
         Connection two = CLUSTER.connect(1);
-        PreparedStatement query = one.prepareStatement("SELECT n FROM t UNION ALL SELECT n FROM t")) {
+        PreparedStatement query =
+            one.prepareStatement("SELECT n FROM t UNION ALL SELECT n FROM t")) {
       run(one, RESET);
       one.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
       one.setAutoCommit(false);

@@ -83,7 +83,8 @@ class IgnoredClausesTest {
           """)
   void aClauseWithoutEffectIsReported(String state, String sql) throws SQLException {
     try (Connection connection = CLUSTER.connect(0)) {
-      assertThat(notices(connection, sql)).isEqualTo(state.equals("none") ? List.of() : List.of(state));
+      assertThat(notices(connection, sql))
+          .isEqualTo(state.equals("none") ? List.of() : List.of(state));
     }
   }
 
@@ -101,7 +102,8 @@ class IgnoredClausesTest {
   void whatWouldGiveAWrongResultIsRefused(String state, String sql) throws SQLException {
     try (Connection connection = CLUSTER.connect(0)) {
       assertThatThrownBy(() -> run(connection, sql))
-          .isInstanceOfSatisfying(SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo(state));
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo(state));
     }
   }
 
@@ -110,8 +112,13 @@ class IgnoredClausesTest {
     try (Connection connection = CLUSTER.connect(0, "massif", "massif?preferQueryMode=simple")) {
       run(connection, "CREATE TABLE counted AS SELECT generate_series(1, 7) AS a");
       assertThat(notices(connection, "VACUUM ANALYZE counted")).containsExactly(NOTICE);
-      assertThat(notices(connection, "ALTER TABLE counted DISABLE TRIGGER ALL")).containsExactly(WARNING);
-      assertThat(rows(connection, "SELECT n_live_tup, seq_scan, pg_stat_get_numscans(relid) FROM pg_stat_user_tables WHERE relname = 'counted'"))
+      assertThat(notices(connection, "ALTER TABLE counted DISABLE TRIGGER ALL"))
+          .containsExactly(WARNING);
+      assertThat(
+              rows(
+                  connection,
+                  "SELECT n_live_tup, seq_scan, pg_stat_get_numscans(relid) FROM"
+                      + " pg_stat_user_tables WHERE relname = 'counted'"))
           .containsExactly("7|null|null");
     }
   }

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Judges named options by their value. One that asks for what MassifDB does anyway gets no
-/// notice, so that the preamble of `pg_dump` stays quiet.
+/// Judges named options by their value. One that asks for what MassifDB does anyway gets no notice,
+/// so that the preamble of `pg_dump` stays quiet.
 public final class IgnoredOptions {
   private static final Set<String> OFF = Set.of("off", "false", "no", "0", "f", "n");
 
@@ -56,10 +56,12 @@ public final class IgnoredOptions {
               "geqo" ->
               Ignored.PLANNER_SETTING;
           case "jit", "synchronize_seqscans" -> unless(isOff(value), Ignored.PLANNER_SETTING);
-          case "synchronous_commit" -> unless(isOneOf(value, "on", "true", "yes", "1"), Ignored.SYNCHRONOUS_COMMIT);
+          case "synchronous_commit" ->
+              unless(isOneOf(value, "on", "true", "yes", "1"), Ignored.SYNCHRONOUS_COMMIT);
           case "xmloption" -> unless(isOneOf(value, "content"), Ignored.XML);
           case "default_tablespace" -> unless(tablespace(value).isEmpty(), Ignored.TABLESPACE);
-          case "default_table_access_method" -> unless(accessMethod(value).isEmpty(), Ignored.ACCESS_METHOD);
+          case "default_table_access_method" ->
+              unless(accessMethod(value).isEmpty(), Ignored.ACCESS_METHOD);
           case "range_split_bytes" -> Ignored.NODE_SETTING;
           default -> null;
         };
@@ -87,7 +89,8 @@ public final class IgnoredOptions {
   public static Optional<IgnoredNotice> explainOption(String name, String value) {
     Ignored kind =
         switch (name) {
-          case "verbose", "settings", "buffers", "wal" -> unless(isOff(value), Ignored.EXPLAIN_OPTION);
+          case "verbose", "settings", "buffers", "wal" ->
+              unless(isOff(value), Ignored.EXPLAIN_OPTION);
           case "timing" -> unless(!isOff(value), Ignored.EXPLAIN_OPTION);
           default -> null;
         };

@@ -1,12 +1,12 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.sqlfrontend.compatibility.Ignored;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.expression.Quoting;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.catalog.TableProperties;
+import io.massifdb.sqlfrontend.compatibility.Ignored;
 import io.massifdb.sqlfrontend.parser.Statement.IndexElement;
 import io.massifdb.sqlfrontend.parser.Statement.ObjectKind;
 import io.massifdb.sqlfrontend.parser.Statement.Query;
@@ -23,7 +23,8 @@ import org.apache.calcite.sql.SqlNode;
 /// CREATE and DROP, apart from what tables, sequences and roles have in their own classes.
 final class DefinitionParser {
   private static final Set<String> TEMPORARY = Set.of("table", "view", "sequence", "recursive");
-  private static final Set<String> VIEW_OPTIONS = Set.of("check_option", "security_invoker", "security_barrier");
+  private static final Set<String> VIEW_OPTIONS =
+      Set.of("check_option", "security_invoker", "security_barrier");
   private static final Set<String> REPLACEABLE =
       Set.of(
           "view",
@@ -190,7 +191,8 @@ final class DefinitionParser {
       SqlIdentifier column =
           key instanceof SqlIdentifier identifier && identifier.isSimple() ? identifier : null;
       if (in.at(IDENT) && !in.word(1, "nulls")) {
-        statements.ignored.add(Ignored.OPERATOR_CLASS.of("operator class", statements.name().toString()));
+        statements.ignored.add(
+            Ignored.OPERATOR_CLASS.of("operator class", statements.name().toString()));
       }
       boolean descending = in.accept(DESC);
       if (!descending) {
@@ -239,7 +241,8 @@ final class DefinitionParser {
     }
     options.keySet().stream()
         .filter(option -> !VIEW_OPTIONS.contains(option))
-        .forEach(option -> statements.ignored.add(Ignored.UNKNOWN_OPTION.of("view option", option)));
+        .forEach(
+            option -> statements.ignored.add(Ignored.UNKNOWN_OPTION.of("view option", option)));
     Query query = statements.query();
     String text = in.textSince(first);
     if (recursive) {
@@ -310,7 +313,8 @@ final class DefinitionParser {
       options.put(key, in.accept(DEFAULT_) ? "default" : statements.optionValue());
     }
     // The caller would take an empty database for the copy.
-    if (!Set.of("default", "template0", "template1").contains(options.getOrDefault("template", "default"))) {
+    if (!Set.of("default", "template0", "template1")
+        .contains(options.getOrDefault("template", "default"))) {
       throw in.unsupported("copying a database with TEMPLATE", in.peek(0));
     }
     return new Statement.CreateDatabase(name, options);

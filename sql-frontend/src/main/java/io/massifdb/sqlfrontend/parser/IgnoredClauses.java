@@ -7,9 +7,9 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ON
 import io.massifdb.sqlfrontend.compatibility.Ignored;
 import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
 import io.massifdb.sqlfrontend.compatibility.IgnoredOptions;
+import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import java.util.LinkedHashSet;
 import java.util.List;
-import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,7 +39,8 @@ final class IgnoredClauses {
     switch (statement) {
       case Statement.SetVariable set -> setting(set.name(), set.values());
       case Statement.AlterSettings alter -> setting(alter.name(), alter.values());
-      case Statement.CreateDatabase create -> judge(create.options(), IgnoredOptions::databaseOption);
+      case Statement.CreateDatabase create ->
+          judge(create.options(), IgnoredOptions::databaseOption);
       case Statement.Explain explain -> judge(explain.options(), IgnoredOptions::explainOption);
       case Statement.CreateIndex create ->
           judge(
@@ -48,7 +49,8 @@ final class IgnoredClauses {
                   name.equals("bucket_count") && create.method().equalsIgnoreCase("hash")
                       ? Optional.empty()
                       : IgnoredOptions.storageParameter(name, value));
-      case Statement.Comment comment when comment.text() != null && !STORED_COMMENTS.contains(comment.objectKind()) ->
+      case Statement.Comment comment
+          when comment.text() != null && !STORED_COMMENTS.contains(comment.objectKind()) ->
           add(Ignored.COMMENT.of("comment on " + comment.objectKind(), comment.name().toString()));
       default -> {}
     }
@@ -61,7 +63,8 @@ final class IgnoredClauses {
     }
   }
 
-  private void judge(Map<String, String> options, BiFunction<String, String, Optional<IgnoredNotice>> rule) {
+  private void judge(
+      Map<String, String> options, BiFunction<String, String, Optional<IgnoredNotice>> rule) {
     options.forEach((name, value) -> rule.apply(name, value).ifPresent(this::add));
   }
 
@@ -116,7 +119,9 @@ final class IgnoredClauses {
       accessMethod();
     } else if (in.accept("unlogged")) {
       add(Ignored.UNLOGGED.of("UNLOGGED"));
-    } else if (!in.accept("logged") && !in.accept("without", "oids") && !in.accept("without", "cluster")) {
+    } else if (!in.accept("logged")
+        && !in.accept("without", "oids")
+        && !in.accept("without", "cluster")) {
       throw in.syntaxError(in.peek(1));
     }
   }
@@ -137,13 +142,18 @@ final class IgnoredClauses {
       statements.word();
     }
     // PostgreSQL's foreign keys are triggers, which ALL includes.
-    add((all && verb.is("disable") ? Ignored.DISABLED_TRIGGERS : Ignored.TRIGGER).of(in.textSince(verb)));
+    add(
+        (all && verb.is("disable") ? Ignored.DISABLED_TRIGGERS : Ignored.TRIGGER)
+            .of(in.textSince(verb)));
   }
 
   /// What follows SET or RESET in ALTER COLUMN.
   void columnOption() throws ParseException {
     if (in.at(LPAREN)) {
-      new DefinitionParser(statements).options().keySet().forEach(name -> add(Ignored.STATISTICS_OPTION.of("column option", name)));
+      new DefinitionParser(statements)
+          .options()
+          .keySet()
+          .forEach(name -> add(Ignored.STATISTICS_OPTION.of("column option", name)));
       return;
     }
     SqlToken option = in.next();

@@ -9,10 +9,10 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.US
 
 import io.massifdb.sqlfrontend.compatibility.Ignored;
 import io.massifdb.sqlfrontend.compatibility.IgnoredOptions;
+import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 
@@ -27,14 +27,17 @@ final class MaintenanceParser {
   }
 
   Statement analyze() throws ParseException {
-    options("verbose").forEach(name -> statements.ignored.add(Ignored.STATISTICS_OPTION.of("ANALYZE option", name)));
+    options("verbose")
+        .forEach(
+            name -> statements.ignored.add(Ignored.STATISTICS_OPTION.of("ANALYZE option", name)));
     return new Statement.Analyze(tables());
   }
 
   Statement vacuum() throws ParseException {
     Set<String> options = options("full", "freeze", "verbose", "analyze", "analyse");
     boolean analyzes = options.contains("analyze") || options.contains("analyse");
-    statements.ignored.add(Ignored.VACUUM.of(analyzes ? "VACUUM, apart from its ANALYZE," : "VACUUM"));
+    statements.ignored.add(
+        Ignored.VACUUM.of(analyzes ? "VACUUM, apart from its ANALYZE," : "VACUUM"));
     List<SqlIdentifier> tables = tables();
     return analyzes ? new Statement.Analyze(tables) : new Statement.Upkeep("VACUUM");
   }

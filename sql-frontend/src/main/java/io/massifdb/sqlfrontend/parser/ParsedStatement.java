@@ -20,7 +20,7 @@ public record ParsedStatement(
     int parameterCount,
     List<String> notices,
     @Nullable AsOf asOf,
- List<IgnoredNotice> ignored) {
+    List<IgnoredNotice> ignored) {
   public ParsedStatement {
     notices = List.copyOf(notices);
     ignored = List.copyOf(ignored);

@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.sqlfrontend.compatibility.Ignored;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
+import io.massifdb.sqlfrontend.compatibility.Ignored;
 import io.massifdb.sqlfrontend.parser.Statement.RoleOptions;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import java.util.ArrayList;

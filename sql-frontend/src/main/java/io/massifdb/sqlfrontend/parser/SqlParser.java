@@ -102,6 +102,6 @@ public final class SqlParser {
         parser.parameterCount(),
         notices,
         past == null ? null : past.asOf(),
- parser.ignored.finish(statement));
+        parser.ignored.finish(statement));
   }
 }

@@ -1,12 +1,12 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.sqlfrontend.compatibility.Ignored;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.ForeignKey;
 import io.massifdb.sqlfrontend.catalog.TableProperties;
+import io.massifdb.sqlfrontend.compatibility.Ignored;
 import io.massifdb.sqlfrontend.parser.Statement.ColumnDefinition;
 import io.massifdb.sqlfrontend.parser.Statement.Query;
 import io.massifdb.sqlfrontend.parser.Statement.TableConstraint;
@@ -339,7 +339,8 @@ final class TableParser {
     }
     Statement.SequenceOptions options = new SequenceParser(statements).options();
     if (options.restart() || options.ownedBy() != null) {
-      statements.ignored.add(Ignored.IDENTITY_OPTION.of(options.restart() ? "RESTART" : "OWNED BY"));
+      statements.ignored.add(
+          Ignored.IDENTITY_OPTION.of(options.restart() ? "RESTART" : "OWNED BY"));
     }
     in.expect(RPAREN);
     return options;

@@ -1,14 +1,13 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.sqlfrontend.compatibility.Ignored;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
+import io.massifdb.sqlfrontend.compatibility.Ignored;
 import io.massifdb.sqlfrontend.parser.Statement.GrantedPrivilege;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;

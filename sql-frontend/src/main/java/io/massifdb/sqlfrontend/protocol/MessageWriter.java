@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.protocol;
 
-import java.util.function.Predicate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.expression.SqlException;
@@ -9,6 +8,7 @@ import io.massifdb.expression.TextEncoding;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +38,7 @@ public final class MessageWriter {
   public interface Sink {
     void send(byte[] bytes, int length);
   }
+
   private Predicate<String> wantedSeverity = _ -> true;
 
   public MessageWriter(Sink sink) {

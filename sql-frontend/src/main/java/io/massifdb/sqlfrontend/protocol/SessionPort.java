@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.protocol;
 
-import java.util.List;
-import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
+import java.util.List;
 import java.util.Map;
 
 /**

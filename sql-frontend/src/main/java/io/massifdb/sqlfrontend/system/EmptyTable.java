@@ -1,12 +1,19 @@
 package io.massifdb.sqlfrontend.system;
 
-import java.util.Set;
 import io.massifdb.sqlfrontend.compatibility.Ignored;
+import java.util.Set;
 
 /// A table about something that MassifDB does not have: triggers, policies, publications ...
 final class EmptyTable extends ListedTable {
   /// These would have rows in PostgreSQL, so an empty answer could mislead.
-  private static final Set<String> UNTRACKED = Set.of("pg_locks", "pg_largeobject", "pg_shdepend", "pg_available_extensions", "domain_constraints", "user_defined_types");
+  private static final Set<String> UNTRACKED =
+      Set.of(
+          "pg_locks",
+          "pg_largeobject",
+          "pg_shdepend",
+          "pg_available_extensions",
+          "domain_constraints",
+          "user_defined_types");
 
   EmptyTable(String name) {
     super(name);

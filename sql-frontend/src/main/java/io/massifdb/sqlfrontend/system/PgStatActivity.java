@@ -32,7 +32,11 @@ final class PgStatActivity extends ListedTable {
           .set("xact_start", sinceUnixEpoch(session.transactionStartedMicros()))
           .set("query_start", sinceUnixEpoch(session.queryStartedMicros()))
           // The end of a statement is not recorded.
-          .set("state_change", session.state().equals("active") ? sinceUnixEpoch(session.queryStartedMicros()) : null)
+          .set(
+              "state_change",
+              session.state().equals("active")
+                  ? sinceUnixEpoch(session.queryStartedMicros())
+                  : null)
           .set("wait_event_type", session.state().startsWith("idle") ? "Client" : null)
           .set("wait_event", session.state().startsWith("idle") ? "ClientRead" : null)
           .set("state", session.state())

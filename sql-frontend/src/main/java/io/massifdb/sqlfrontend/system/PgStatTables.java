@@ -1,7 +1,5 @@
 package io.massifdb.sqlfrontend.system;
 
-import java.util.List;
-
 /// `pg_stat_user_tables` and `pg_stat_all_tables`: MassifDB counts no accesses by table, so the
 /// counters are NULL.
 final class PgStatTables extends ListedTable {
@@ -20,11 +18,11 @@ final class PgStatTables extends ListedTable {
         continue;
       }
       long estimate = database.state().estimatedRows(relation.oid());
-          rows.add()
-              .set("relid", relation.oid())
-              .set("schemaname", relation.schema())
-              .set("relname", relation.name())
-      .set("n_live_tup", estimate < 0 ? null : (Object) estimate);
+      rows.add()
+          .set("relid", relation.oid())
+          .set("schemaname", relation.schema())
+          .set("relname", relation.name())
+          .set("n_live_tup", estimate < 0 ? null : (Object) estimate);
     }
   }
 }
