@@ -45,8 +45,9 @@ final class SplitDecider {
   /** A border of the first table in the range that is large, unless it is alone there. */
   private @Nullable Key tableBorder(EngineReader snapshot, KeySpan range)
       throws InterruptedException {
-    Key first = StatisticsScan.firstRow(snapshot, range.start(), range.end());
-    if (first == null || borderOf(snapshot, range, KeySpan.prefix(tablePrefix(first))) == null) {
+    // A seek into the range itself may step over a tombstone for each intent that it ever held.
+    KeySpan first = KeySpan.prefix(tablePrefix(range.start()));
+    if (first.contains(range.start()) && borderOf(snapshot, range, first) == null) {
       return null;
     }
     ScanPacer pacer = new ScanPacer(clock);

@@ -38,6 +38,7 @@ final class SplitQueue {
   private static final long BUDGET_MILLIS = 10_000;
   private static final long RETRY_NANOS = Duration.ofMillis(500).toNanos();
   private static final int WORKERS_MAX = 2;
+  private static final Duration PAUSE = Duration.ofMillis(1);
 
   /** Writers are slowed from this many times the limit on. */
   private static final int BACKPRESSURE_FACTOR = 2;
@@ -187,6 +188,8 @@ final class SplitQueue {
   private void work() {
     for (Replica replica = next(); replica != null; replica = next()) {
       try {
+        // New leases bring many checks at once, and requests need these threads in between.
+        services.clock().sleep(PAUSE);
         check(replica);
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();

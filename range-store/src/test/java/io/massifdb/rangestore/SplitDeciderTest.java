@@ -7,6 +7,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
 import io.massifdb.testkit.MemoryEngine;
@@ -14,6 +15,10 @@ import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
 import io.massifdb.testkit.VirtualClock;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +50,28 @@ class SplitDeciderTest {
     KeySpan rest = new KeySpan(Key.of(101), Key.MAX);
     assertThat(splitKey(rest)).isEqualTo(Key.of(102));
     assertThat(splitKey(new KeySpan(Key.of(101), Key.of(102)))).isNull();
+  }
+
+  @Test
+  void aRangeInsideOneTableIsNotReadWhileItIsBelowTheLimit() throws InterruptedException {
+    fill(100, 30);
+    List<String> calls = new ArrayList<>();
+    Engine.Snapshot unreadable = recording(Engine.Snapshot.class, calls, null);
+    Engine watched = recording(Engine.class, calls, unreadable);
+    VirtualClock clock = new VirtualClock(timeline, new SimulatedScheduler(timeline, "watched"));
+
+    KeySpan inside = new KeySpan(Key.of(100, 1, 5), Key.of(100, 1, 25));
+    assertThat(new SplitDecider(watched, clock, 50_000, 10_000).splitKey(inside, 20_000)).isNull();
+    assertThat(calls).doesNotContain("iterator");
+  }
+
+  private static <T> T recording(Class<T> type, List<String> calls, Object answer) {
+    InvocationHandler handler =
+        (_, method, _) -> {
+          calls.add(method.getName());
+          return answer;
+        };
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
   @Test
