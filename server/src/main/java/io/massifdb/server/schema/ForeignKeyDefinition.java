@@ -1,5 +1,6 @@
 package io.massifdb.server.schema;
 
+import io.massifdb.sqlfrontend.catalog.Rights;
 import static io.massifdb.server.schema.SchemaContext.last;
 
 import io.massifdb.expression.FunctionLibrary;
@@ -44,6 +45,10 @@ final class ForeignKeyDefinition {
     List<ColumnDescriptor> columns = columns(table, definition.columns());
     TableDescriptor parent = parent();
     List<ColumnDescriptor> referenced = referenced(parent);
+    Rights rights = context.rights();
+    if (!referenced.stream().allMatch(it -> rights.mayOnColumn("references", parent, it.id()))) {
+      throw Rights.denied(parent.kindName(), parent.name());
+    }
     if (columns.size() != referenced.size()) {
       throw new SqlException(
           SqlState.INVALID_FOREIGN_KEY,
@@ -84,9 +89,7 @@ final class ForeignKeyDefinition {
     if (self) {
       return table;
     }
-    TableDescriptor parent = context.referencedTable(name);
-    context.requirePrivilege("references", parent);
-    return parent;
+    return context.referencedTable(name);
   }
 
   private static List<ColumnDescriptor> columns(TableDescriptor table, List<SqlIdentifier> names) {

@@ -150,6 +150,12 @@ final class Sequences {
     }
     int width = owner.names.size();
     TableDescriptor table = context.table(owner.getComponent(0, width - 1));
+    // Otherwise any role could make itself look like the source of another role's column.
+    if (!context.rights().isUnrestricted() && !table.owner().equals(sequence.owner())) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "sequence must have same owner as table it is linked to");
+    }
     return sequence.ownedBy(
         table.id(), TableAlterations.column(table, owner.getComponent(width - 1)).id());
   }
