@@ -122,6 +122,7 @@ public record SchemaContext(
   }
 
   public void requireOwner(Relation relation) {
+ requireNotForeignTemporary(relation);
     requireOwner(relation.kindName(), relation.name(), relation.owner());
   }
 
@@ -134,7 +135,17 @@ public record SchemaContext(
     requireOwner("schema", schema.name(), rights().owner(schema));
   }
 
+  private void requireNotForeignTemporary(Relation relation) {
+    SchemaDescriptor schema = catalog.schema(relation.schemaId()).orElse(null);
+    if (schema != null && isForeignTemporary(schema)) {
+      requireUsable(schema);
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "cannot access temporary tables of other sessions");
+    }
+  }
+
   void requirePrivilege(String privilege, TableDescriptor table) {
+    requireNotForeignTemporary(table);
     if (!rights().may(privilege, table)) {
       throw Rights.denied(table.kindName(), table.name());
     }
@@ -198,8 +209,8 @@ public record SchemaContext(
     if (CatalogNames.meansTemporary(schemaName)) {
       return forTemporary().targetSchema(name.getComponent(name.names.size() - 1));
     }
-    if (temporary) {
-      throw new SqlException(
+    if (temporary && !CatalogNames.isTemporary(schemaName)) {
+ throw new SqlException(
           SqlState.INVALID_TABLE_DEFINITION,
           "cannot create temporary relation in non-temporary schema");
     }
@@ -214,6 +225,9 @@ public record SchemaContext(
 
   /** The schema to which SET SCHEMA moves the relation. */
   SchemaDescriptor destination(Relation relation, String schemaName) {
+    if (CatalogNames.isTemporary(schemaName) && !(relation instanceof TypeDescriptor)) {
+      var _ = creatable(schema(schemaName));
+    }
     if (CatalogNames.meansTemporary(schemaName)
         || CatalogNames.isTemporary(schemaNamed(schemaName).name())
         || CatalogNames.isTemporary(catalog.schema(relation.schemaId()).orElseThrow().name())) {

@@ -1,5 +1,6 @@
 package io.massifdb.server.session;
 
+import java.util.function.UnaryOperator;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -21,12 +22,14 @@ final class Attempts {
   private final Portals portals;
   private final Interruption interruption;
   private final Runnable commit;
+  private final UnaryOperator<SqlException> visible;
   private boolean alone;
   private boolean conflict;
   private boolean exhausted;
 
   /**
    * @param commit ends what is open outside of a block
+   * @param visible removes from an error what the user may not read
    */
   Attempts(
       SqlServices services,
@@ -34,13 +37,14 @@ final class Attempts {
       SessionTransaction transaction,
       Portals portals,
       Interruption interruption,
-      Runnable commit) {
+      Runnable commit, UnaryOperator<SqlException> visible) {
     this.services = services;
     this.writer = writer;
     this.transaction = transaction;
     this.portals = portals;
     this.interruption = interruption;
     this.commit = commit;
+ this.visible = visible;
   }
 
   /** What runs. */
@@ -121,7 +125,7 @@ final class Attempts {
     if (reason != null) {
       return reason;
     }
-    return StatementErrors.sql(failure, services.catalog().latest(), EvaluationContext.NONE);
+    return visible.apply(StatementErrors.sql(failure, services.catalog().latest(), EvaluationContext.NONE));
   }
 
   /** Whether the last error was a conflict that another attempt may get over; told once. */

@@ -1,5 +1,6 @@
 package io.massifdb.server.session;
 
+import io.massifdb.server.authorization.ErrorDetails;
 import io.massifdb.expression.CatalogFunctions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -114,7 +115,7 @@ public final class Session implements SessionPort {
     this.interruption = new Interruption(services.clock(), transaction::cancel);
     this.admission = new SessionAdmission(services.admission(), interruption);
     this.attempts =
-        new Attempts(services, writer, transaction, portals, interruption, this::finishImplicit);
+        new Attempts(services, writer, transaction, portals, interruption, this::finishImplicit, error -> ErrorDetails.visible(error, databaseId, user::rights));
     this.random = new SessionRandom(services.random());
     this.timeouts = new Timeouts(settings);
     this.tokens = new TransactionTokens(settings, transaction, writer::parameterStatus);
@@ -122,8 +123,7 @@ public final class Session implements SessionPort {
         new SessionSequences(
             services.sequences(),
             transaction,
-            () -> settings.get("transaction_read_only").equals("on"),
-            user::rights);
+            () -> settings.get("transaction_read_only").equals("on"), user::rights, searchPath::temporarySchema);
     this.locks = new SessionLocks(transaction, services.transactions(), databaseId);
     this.largeObjects =
         new SessionLargeObjects(transaction, user, databaseId, services.catalog()::newId);

@@ -1,5 +1,6 @@
 package io.massifdb.server.session;
 
+import io.massifdb.server.authorization.AccessCheck;
 import io.massifdb.expression.SequenceAccess;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -22,6 +23,7 @@ final class SessionSequences implements SequenceAccess {
   private final SequenceReservations reservations;
   private final BooleanSupplier readOnly;
   private final Supplier<Rights> rights;
+ private final Supplier<String> temporarySchema;
   private final Map<Long, Long> obtained = new TreeMap<>();
   private @Nullable Long last;
 
@@ -29,7 +31,8 @@ final class SessionSequences implements SequenceAccess {
       SequenceStore store,
       SessionTransaction transaction,
       BooleanSupplier readOnly,
-      Supplier<Rights> rights) {
+      Supplier<Rights> rights, Supplier<String> temporarySchema) {
+ this.temporarySchema = temporarySchema;
     this.rights = rights;
     this.store = store;
     this.transaction = transaction;
@@ -103,7 +106,8 @@ final class SessionSequences implements SequenceAccess {
 
   private SequenceDescriptor find(long oid) {
     if (transaction.catalog().relation(oid).orElse(null) instanceof SequenceDescriptor sequence) {
-      return sequence;
+ AccessCheck.requireOwnTemporary(sequence, transaction.catalog(), temporarySchema.get(), rights.get());
+ return sequence;
     }
     String name =
         transaction.catalog().relation(oid).map(it -> it.name()).orElse(Long.toString(oid));
