@@ -1,6 +1,5 @@
 package io.massifdb.server.schema;
 
-import io.massifdb.sqlfrontend.catalog.Rights;
 import static io.massifdb.server.schema.SchemaContext.last;
 
 import io.massifdb.expression.FunctionLibrary;
@@ -11,6 +10,7 @@ import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.ForeignKey;
 import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
+import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement.TableConstraint;
 import java.util.ArrayList;

@@ -122,7 +122,7 @@ public record SchemaContext(
   }
 
   public void requireOwner(Relation relation) {
- requireNotForeignTemporary(relation);
+    requireNotForeignTemporary(relation);
     requireOwner(relation.kindName(), relation.name(), relation.owner());
   }
 
@@ -210,7 +210,7 @@ public record SchemaContext(
       return forTemporary().targetSchema(name.getComponent(name.names.size() - 1));
     }
     if (temporary && !CatalogNames.isTemporary(schemaName)) {
- throw new SqlException(
+      throw new SqlException(
           SqlState.INVALID_TABLE_DEFINITION,
           "cannot create temporary relation in non-temporary schema");
     }

@@ -1,11 +1,11 @@
 package io.massifdb.server.session;
 
-import java.util.function.UnaryOperator;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.protocol.MessageWriter;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs a statement, again and again while that can be hidden from the client. As long as nothing of
@@ -37,14 +37,15 @@ final class Attempts {
       SessionTransaction transaction,
       Portals portals,
       Interruption interruption,
-      Runnable commit, UnaryOperator<SqlException> visible) {
+      Runnable commit,
+      UnaryOperator<SqlException> visible) {
     this.services = services;
     this.writer = writer;
     this.transaction = transaction;
     this.portals = portals;
     this.interruption = interruption;
     this.commit = commit;
- this.visible = visible;
+    this.visible = visible;
   }
 
   /** What runs. */
@@ -125,7 +126,8 @@ final class Attempts {
     if (reason != null) {
       return reason;
     }
-    return visible.apply(StatementErrors.sql(failure, services.catalog().latest(), EvaluationContext.NONE));
+    return visible.apply(
+        StatementErrors.sql(failure, services.catalog().latest(), EvaluationContext.NONE));
   }
 
   /** Whether the last error was a conflict that another attempt may get over; told once. */

@@ -1,6 +1,5 @@
 package io.massifdb.server.session;
 
-import io.massifdb.server.authorization.ErrorDetails;
 import io.massifdb.expression.CatalogFunctions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -8,6 +7,7 @@ import io.massifdb.expression.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.server.audit.AuditLog;
 import io.massifdb.server.audit.SessionAudit;
+import io.massifdb.server.authorization.ErrorDetails;
 import io.massifdb.server.backend.StatementProgress;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.CatalogTypes;
@@ -115,7 +115,14 @@ public final class Session implements SessionPort {
     this.interruption = new Interruption(services.clock(), transaction::cancel);
     this.admission = new SessionAdmission(services.admission(), interruption);
     this.attempts =
-        new Attempts(services, writer, transaction, portals, interruption, this::finishImplicit, error -> ErrorDetails.visible(error, databaseId, user::rights));
+        new Attempts(
+            services,
+            writer,
+            transaction,
+            portals,
+            interruption,
+            this::finishImplicit,
+            error -> ErrorDetails.visible(error, databaseId, user::rights));
     this.random = new SessionRandom(services.random());
     this.timeouts = new Timeouts(settings);
     this.tokens = new TransactionTokens(settings, transaction, writer::parameterStatus);
@@ -123,7 +130,9 @@ public final class Session implements SessionPort {
         new SessionSequences(
             services.sequences(),
             transaction,
-            () -> settings.get("transaction_read_only").equals("on"), user::rights, searchPath::temporarySchema);
+            () -> settings.get("transaction_read_only").equals("on"),
+            user::rights,
+            searchPath::temporarySchema);
     this.locks = new SessionLocks(transaction, services.transactions(), databaseId);
     this.largeObjects =
         new SessionLargeObjects(transaction, user, databaseId, services.catalog()::newId);

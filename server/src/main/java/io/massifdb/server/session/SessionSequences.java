@@ -1,9 +1,9 @@
 package io.massifdb.server.session;
 
-import io.massifdb.server.authorization.AccessCheck;
 import io.massifdb.expression.SequenceAccess;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.server.authorization.AccessCheck;
 import io.massifdb.server.catalog.SequenceReservations;
 import io.massifdb.server.catalog.SequenceStore;
 import io.massifdb.sqlfrontend.catalog.Rights;
@@ -23,7 +23,7 @@ final class SessionSequences implements SequenceAccess {
   private final SequenceReservations reservations;
   private final BooleanSupplier readOnly;
   private final Supplier<Rights> rights;
- private final Supplier<String> temporarySchema;
+  private final Supplier<String> temporarySchema;
   private final Map<Long, Long> obtained = new TreeMap<>();
   private @Nullable Long last;
 
@@ -31,8 +31,9 @@ final class SessionSequences implements SequenceAccess {
       SequenceStore store,
       SessionTransaction transaction,
       BooleanSupplier readOnly,
-      Supplier<Rights> rights, Supplier<String> temporarySchema) {
- this.temporarySchema = temporarySchema;
+      Supplier<Rights> rights,
+      Supplier<String> temporarySchema) {
+    this.temporarySchema = temporarySchema;
     this.rights = rights;
     this.store = store;
     this.transaction = transaction;
@@ -106,8 +107,9 @@ final class SessionSequences implements SequenceAccess {
 
   private SequenceDescriptor find(long oid) {
     if (transaction.catalog().relation(oid).orElse(null) instanceof SequenceDescriptor sequence) {
- AccessCheck.requireOwnTemporary(sequence, transaction.catalog(), temporarySchema.get(), rights.get());
- return sequence;
+      AccessCheck.requireOwnTemporary(
+          sequence, transaction.catalog(), temporarySchema.get(), rights.get());
+      return sequence;
     }
     String name =
         transaction.catalog().relation(oid).map(it -> it.name()).orElse(Long.toString(oid));

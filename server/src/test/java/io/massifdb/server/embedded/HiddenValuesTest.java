@@ -62,12 +62,11 @@ class HiddenValuesTest {
           .contains("Key (id)=(1) already exists.");
       assertThat(error(editor, "UPDATE part SET n = 7"))
           .contains("Key is not present in table \"item\".");
-      assertThatThrownBy(
-                  () ->
-                      editor
-                          .unwrap(PGConnection.class)
-                          .getCopyAPI()
-                          .copyIn("COPY item (id, n) FROM STDIN", new StringReader("3\t-1\n")))
+      assertThatThrownBy(() ->
+              editor
+                  .unwrap(PGConnection.class)
+                  .getCopyAPI()
+                  .copyIn("COPY item (id, n) FROM STDIN", new StringReader("3\t-1\n")))
           .hasMessageContaining("violates")
           .hasMessageNotContaining("secret");
     }

@@ -68,7 +68,11 @@ record PrivilegeMatrix(List<String> lines, List<Row> rows) {
       String actual = words(outcomes.get(i), "%s");
       if (!actual.equals(row.outcomes())) {
         List<String> errors =
-            outcomes.get(i).stream().map(Outcome::error).filter(it -> !it.isEmpty()).distinct().toList();
+            outcomes.get(i).stream()
+                .map(Outcome::error)
+                .filter(it -> !it.isEmpty())
+                .distinct()
+                .toList();
         differences.add(
             "%s%n  expected %s, got %s %s".formatted(row.text(), row.outcomes(), actual, errors));
       }
@@ -92,7 +96,9 @@ record PrivilegeMatrix(List<String> lines, List<Row> rows) {
         require(administrator, step.sql());
       }
       String foreign =
-          require(administrator, "SELECT pg_my_temp_schema()::regnamespace::text").get(1).substring(2);
+          require(administrator, "SELECT pg_my_temp_schema()::regnamespace::text")
+              .get(1)
+              .substring(2);
       for (String role : ROLES) {
         clients.add(new WireClient("127.0.0.1", port, role, "massif"));
       }

@@ -58,7 +58,8 @@ final class PrivilegeMatrixTest {
   private static List<String> kinds(Statement statement) {
     List<String> kinds = new ArrayList<>(List.of(statement.getClass().getName()));
     switch (statement) {
-      case Statement.Alter alter -> alter.actions().forEach(it -> kinds.add(it.getClass().getName()));
+      case Statement.Alter alter ->
+          alter.actions().forEach(it -> kinds.add(it.getClass().getName()));
       case Statement.DefineType define -> kinds.add(define.change().getClass().getName());
       case Statement.Drop drop -> kinds.add("DROP " + drop.kind());
       default -> {}
