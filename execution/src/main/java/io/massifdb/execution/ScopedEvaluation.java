@@ -8,7 +8,7 @@ import io.massifdb.expression.LargeObjects;
 import io.massifdb.expression.Notifications;
 import io.massifdb.expression.SequenceAccess;
 import io.massifdb.expression.TextStyle;
-import java.time.ZoneId;
+import io.massifdb.expression.zone.Zone;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,7 +40,7 @@ final class ScopedEvaluation implements EvaluationContext {
   }
 
   @Override
-  public ZoneId timeZone() {
+  public Zone timeZone() {
     return session.timeZone();
   }
 

@@ -1,5 +1,6 @@
 package io.massifdb.expression;
 
+import io.massifdb.expression.zone.RegionZone;
 import io.massifdb.expression.Function.Flag;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -9,8 +10,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
-import java.util.TimeZone;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -83,8 +82,7 @@ final class CatalogueSets {
     for (String name : new TreeSet<>(ZoneId.getAvailableZoneIds())) {
       ZoneId zone = ZoneId.of(name);
       boolean summer = zone.getRules().isDaylightSavings(now);
-      String abbreviation =
-          TimeZone.getTimeZone(zone).getDisplayName(summer, TimeZone.SHORT, Locale.ENGLISH);
+      String abbreviation = new RegionZone(zone).abbreviationAt(now.getEpochSecond());
       long micros = zone.getRules().getOffset(now).getTotalSeconds() * 1_000_000L;
       rows.add(
           new RecordValue(types, List.of(name, abbreviation, new Interval(0, 0, micros), summer)));

@@ -3,10 +3,8 @@ package io.massifdb.expression;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
+import io.massifdb.expression.zone.Zone;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -25,6 +23,7 @@ final class DateFields {
     WEEKDAY,
     JULIAN,
     HOUR,
+    TWELVE_HOURS,
     AFTERNOON,
     MINUTE,
     SECOND,
@@ -37,10 +36,8 @@ final class DateFields {
     ZONE_MINUTE
   }
 
-  private static final long JULIAN_1970 = 2_440_588;
-  private static final Set<Field> OF_CALENDAR =
-      EnumSet.of(
-          Field.YEAR, Field.MONTH, Field.DAY, Field.DAY_OF_YEAR, Field.WEEK, Field.WEEK_OF_MONTH);
+  private static final Set<String> GREGORIAN =
+      Set.of("YYYY YYY YY Y Y,YYY MM MONTH MON RM DDD DD D WW W".split(" "));
 
   private final String text;
   private final Map<Field, Integer> values = new EnumMap<>(Field.class);
@@ -51,17 +48,21 @@ final class DateFields {
     this.text = text;
   }
 
-  void set(Field field, int value, String pattern) {
-    isoWeeks |= pattern.startsWith("I");
-    gregorian |= !pattern.startsWith("I") && OF_CALENDAR.contains(field);
+  /// Refuses a template that mixes ISO weeks with months and their days.
+  void useConvention(String keyword) {
+    isoWeeks |= keyword.startsWith("I");
+    gregorian |= GREGORIAN.contains(keyword);
     if (isoWeeks && gregorian) {
       throw invalid("invalid combination of date conventions");
     }
-    if (get(field) == 0) {
-      values.put(field, value);
-    } else if (value != 0 && get(field) != value) {
+  }
+
+  void set(Field field, int value, String pattern) {
+    boolean fromText = field != Field.YEAR_IS_SHORT && field != Field.PRECISION;
+    if (fromText && get(field) != 0 && get(field) != value) {
       throw invalid("conflicting values for \"" + pattern + "\" field in formatting string");
     }
+    values.put(field, value);
   }
 
   private int get(Field field) {
@@ -74,59 +75,103 @@ final class DateFields {
 
   /// Days since 1970.
   long date() {
-    var _ = time();
+    long days = checkedDays();
     try {
-      return DateTimes.checkedDate(day().toEpochDay());
-    } catch (DateTimeException _) {
-      throw outOfRange();
+      return DateTimes.checkedDate(days);
+    } catch (SqlException _) {
+      throw new DateTimeText(text, "date").outOfRange("date");
     }
   }
 
   /// @param zone of the session, unless the text has one
-  long timestamp(ZoneId zone) {
-    if (date() >= Long.MAX_VALUE / DateTimes.MICROS_PER_DAY) {
-      throw outOfRange();
+  long timestamp(Zone zone) {
+    long days = checkedDays();
+    if (Math.abs(days) >= Long.MAX_VALUE / DateTimes.MICROS_PER_DAY) {
+      throw DateTimes.outOfRange();
     }
     boolean own = values.containsKey(Field.ZONE_HOUR) || values.containsKey(Field.ZONE_MINUTE);
-    int east =
-        (below(get(Field.ZONE_HOUR), 16) * 60 + below(get(Field.ZONE_MINUTE), 60))
-            * (get(Field.WEST) == 0 ? 60 : -60);
-    return DateTimes.fromLocal(
-        DateTimes.checkedTimestamp(date() * DateTimes.MICROS_PER_DAY + time()),
-        own ? ZoneOffset.ofTotalSeconds(east) : zone);
+    long instant =
+        DateTimes.fromLocal(days * DateTimes.MICROS_PER_DAY + time(), own ? Zone.ofOffset(offset()) : zone);
+    return DateTimes.roundTimestamp(instant, or(Field.PRECISION, 6));
+  }
+
+  /// The day, once all fields are known to be in range.
+  private long checkedDays() {
+    var _ = time();
+    try {
+      long days = day().toEpochDay();
+      var _ = offset();
+      return days;
+    } catch (DateTimeException | ArithmeticException _) {
+      throw outOfRange();
+    }
+  }
+
+  private int offset() {
+    int hours = get(Field.ZONE_HOUR);
+    int minutes = get(Field.ZONE_MINUTE);
+    if (hours < 0 || hours > 15 || minutes < 0 || minutes > 59) {
+      throw new DateTimeText(text, "timestamp").offsetOutOfRange();
+    }
+    return (hours * 60 + minutes) * (get(Field.WEST) == 0 ? 60 : -60);
   }
 
   private LocalDate day() {
-    if (get(Field.JULIAN) != 0) {
-      return LocalDate.ofEpochDay(get(Field.JULIAN) - JULIAN_1970);
+    LocalDate base =
+        get(Field.JULIAN) != 0
+            ? LocalDate.ofEpochDay(get(Field.JULIAN) - DateTimes.JULIAN_1970)
+            : LocalDate.of(year(), 1, 1);
+    int ofYear = get(Field.DAY_OF_YEAR);
+    if (get(Field.WEEK) != 0 && isoWeeks) {
+      base = isoDay(base.getYear(), (get(Field.WEEK) - 1L) * 7 + or(Field.WEEKDAY, 1));
+    } else if (get(Field.WEEK) != 0) {
+      ofYear = firstDayOfWeek(Field.WEEK);
     }
-    int ofYear =
-        get(Field.WEEK) == 0
-            ? get(Field.DAY_OF_YEAR)
-            : (get(Field.WEEK) - 1) * 7 + (isoWeeks ? or(Field.WEEKDAY, 1) : 1);
-    if (ofYear != 0 && get(Field.DAY) == 0) {
-      return isoWeeks
-          ? LocalDate.of(year(), 1, 4).with(DayOfWeek.MONDAY).plusDays(ofYear - 1L)
-          : LocalDate.ofYearDay(year(), ofYear);
+    int month = or(Field.MONTH, base.getMonthValue());
+    int day =
+        get(Field.WEEK_OF_MONTH) != 0
+            ? firstDayOfWeek(Field.WEEK_OF_MONTH)
+            : or(Field.DAY, base.getDayOfMonth());
+    if (ofYear != 0 && (month <= 1 || day <= 1)) {
+      if (base.getYear() == 0 && get(Field.BEFORE_CHRIST) == 0) {
+        throw invalid("cannot calculate day of year without year information");
+      }
+      if (isoWeeks) {
+        return isoDay(base.getYear(), ofYear);
+      }
+      LocalDate counted = base.withDayOfYear(ofYear);
+      month = month <= 1 ? counted.getMonthValue() : month;
+      day = day <= 1 ? counted.getDayOfMonth() : day;
     }
-    return LocalDate.of(
-        year(), or(Field.MONTH, 1), or(Field.DAY, (or(Field.WEEK_OF_MONTH, 1) - 1) * 7 + 1));
+    return LocalDate.of(base.getYear(), month, day);
+  }
+
+  private int firstDayOfWeek(Field week) {
+    return Math.toIntExact((get(week) - 1L) * 7 + 1);
+  }
+
+  private static LocalDate isoDay(int year, long dayOfYear) {
+    return LocalDate.of(year, 1, 4).with(DayOfWeek.MONDAY).plusDays(dayOfYear - 1);
   }
 
   /// 0 is 1 BC.
   private int year() {
-    int year = get(Field.YEAR);
-    if (get(Field.CENTURY) != 0 && (year == 0 || get(Field.YEAR_IS_SHORT) != 0)) {
-      year = (get(Field.CENTURY) - 1) * 100 + (year == 0 ? 1 : (year + 99) % 100 + 1);
+    int era = get(Field.BEFORE_CHRIST) == 0 ? 1 : -1;
+    long year = (long) era * get(Field.YEAR);
+    long century = (long) era * get(Field.CENTURY);
+    if (century != 0 && year == 0) {
+      year = century > 0 ? (century - 1) * 100 + 1 : century * 100;
+    } else if (century != 0 && get(Field.YEAR_IS_SHORT) != 0) {
+      long inCentury = (get(Field.YEAR) + 99L) % 100 + 1;
+      year = Long.signum(century) * ((Math.abs(century) - 1) * 100 + inCentury);
     }
-    int signed = get(Field.BEFORE_CHRIST) == 0 ? year : -year;
-    return signed < 0 ? signed + 1 : signed;
+    return Math.toIntExact(year < 0 ? year + 1 : year);
   }
 
   private long time() {
     int ofDay = get(Field.SECOND_OF_DAY);
     int hour = or(Field.HOUR, ofDay / 3600);
-    if (values.containsKey(Field.AFTERNOON)) {
+    if (values.containsKey(Field.TWELVE_HOURS)) {
       if (hour < 1 || hour > 12) {
         throw invalid("hour \"" + hour + "\" is invalid for the 12-hour clock");
       }
@@ -135,9 +180,8 @@ final class DateFields {
     long seconds =
         (below(hour, 24) * 60L + below(or(Field.MINUTE, ofDay / 60 % 60), 60)) * 60
             + below(or(Field.SECOND, ofDay % 60), 60);
-    long unit = (long) Math.pow(10, 6.0 - or(Field.PRECISION, 6));
     int micros = below(below(get(Field.MILLIS), 1000) * 1000 + get(Field.MICROS), 1_000_000);
-    return seconds * DateTimes.MICROS_PER_SECOND + (micros + unit / 2) / unit * unit;
+    return seconds * DateTimes.MICROS_PER_SECOND + micros;
   }
 
   private int below(int value, int limit) {

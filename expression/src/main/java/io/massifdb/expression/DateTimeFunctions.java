@@ -12,7 +12,7 @@ import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.ZoneId;
+import io.massifdb.expression.zone.Zone;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -66,8 +66,8 @@ final class DateTimeFunctions {
         .strict(
             "timeofday() text",
             (_, site) ->
-                TextFormat.format(
-                    site.context().clockMicros(), SqlType.TIMESTAMPTZ, site.context()))
+                DateTemplate.format(
+                    site.context().clockMicros(), "Dy Mon DD HH24:MI:SS.US YYYY TZ", site.context().timeZone()))
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
   }
 
@@ -380,13 +380,13 @@ final class DateTimeFunctions {
         (a, _) -> DateTimes.fromLocal(integer(a, 1), Zones.parse(text(a, 0))));
     registry.strict(
         "timezone(text,timestamptz) timestamp",
-        (a, _) -> DateTimes.toLocal(integer(a, 1), Zones.parse(text(a, 0))));
+        (a, _) -> DateTimes.toTimestamp(integer(a, 1), Zones.parse(text(a, 0))));
     registry.strict(
         "timezone(interval,timestamp) timestamptz",
-        (a, _) -> DateTimes.fromLocal(integer(a, 1), Zones.of(interval(a, 0))));
+        (a, _) -> DateTimes.fromLocal(integer(a, 1), Zone.ofOffset(Zones.offset(interval(a, 0)))));
     registry.strict(
         "timezone(interval,timestamptz) timestamp",
-        (a, _) -> DateTimes.toLocal(integer(a, 1), Zones.of(interval(a, 0))));
+        (a, _) -> DateTimes.toTimestamp(integer(a, 1), Zone.ofOffset(Zones.offset(interval(a, 0)))));
     registry.strict(
         "to_timestamp(float8) timestamptz",
         (a, _) -> {
@@ -480,10 +480,12 @@ final class DateTimeFunctions {
     return DateTimes.timestampToDate(localNow(site)) * DateTimes.MICROS_PER_DAY;
   }
 
-  private static long truncateZoned(String field, long micros, ZoneId zone) {
+  private static long truncateZoned(String field, long micros, Zone zone) {
     long local = DateTimes.toLocal(micros, zone);
+    long cut = DateTimeParts.truncate(field, local, "timestamp with time zone");
+    // Below a day the offset stays, so each pass of a repeated hour keeps to itself.
     return DateTimes.fromLocal(
-        DateTimeParts.truncate(field, local, "timestamp with time zone"), zone);
+        cut, DateTimeParts.isClockUnit(field) ? Zone.ofOffset(DateTimes.offset(micros, zone)) : zone);
   }
 
   private static long bin(Interval stride, long micros, long origin) {

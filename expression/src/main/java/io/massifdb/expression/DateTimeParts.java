@@ -3,7 +3,7 @@ package io.massifdb.expression;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.ZoneId;
+import io.massifdb.expression.zone.Zone;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.IsoFields;
@@ -184,7 +184,7 @@ final class DateTimeParts {
   ///
   /// @param zone null for timestamp without time zone
   static @Nullable Object ofTimestamp(
-      String field, long micros, @Nullable ZoneId zone, boolean exact) {
+      String field, long micros, @Nullable Zone zone, boolean exact) {
     String part = canonical(field);
     if (DateTimes.isInfinite(micros)) {
       return ofInfinity(part, "timestamp", micros > 0, exact);
@@ -193,7 +193,7 @@ final class DateTimeParts {
       return number(BigDecimal.valueOf(micros, 6), exact);
     }
     if (zone != null && part.startsWith("timezone")) {
-      int seconds = DateTimes.offset(micros, zone).getTotalSeconds();
+      int seconds = DateTimes.offset(micros, zone);
       int value = ofOffset(part, seconds);
       if (value != Integer.MIN_VALUE) {
         return whole(value, exact);
@@ -253,6 +253,11 @@ final class DateTimeParts {
         yield value;
       }
     };
+  }
+
+  /// Whether the unit is shorter than a day.
+  static boolean isClockUnit(String field) {
+    return ofClock(canonical(field), 0, false) != null;
   }
 
   static long truncate(String field, long micros, String type) {

@@ -1,10 +1,9 @@
 package io.massifdb.expression;
 
 import java.time.DateTimeException;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.ZoneId;
+import io.massifdb.expression.zone.Zone;
 import java.time.ZoneOffset;
 
 /// Calendar arithmetic on the datums of dates and times. Dates are days and timestamps µs since
@@ -18,6 +17,11 @@ public final class DateTimes {
   public static final long MICROS_PER_MINUTE = 60 * MICROS_PER_SECOND;
   public static final long MICROS_PER_HOUR = 60 * MICROS_PER_MINUTE;
   public static final long MICROS_PER_DAY = 24 * MICROS_PER_HOUR;
+
+  /// The Julian day of 1970-01-01.
+  static final long JULIAN_1970 = 2_440_588;
+
+  private static final long MICROS_2000 = 10_957 * MICROS_PER_DAY;
 
   /// 4714-11-24 BC and 5874898-01-01, the bounds of date; timestamps end at 294247-01-01
   /// (PostgreSQL, which counts from 2000, goes 30 years farther).
@@ -67,40 +71,41 @@ public final class DateTimes {
   }
 
   static long micros(LocalDateTime local) {
-    return local.toEpochSecond(ZoneOffset.UTC) * MICROS_PER_SECOND
-        + local.toLocalTime().toNanoOfDay() % 1_000_000_000 / 1000;
+    return Math.addExact(
+        Math.multiplyExact(local.toEpochSecond(ZoneOffset.UTC), MICROS_PER_SECOND),
+        local.toLocalTime().toNanoOfDay() % 1_000_000_000 / 1000);
   }
 
-  static ZoneOffset offset(long micros, ZoneId zone) {
-    return zone.getRules()
-        .getOffset(Instant.ofEpochSecond(Math.floorDiv(micros, MICROS_PER_SECOND)));
+  /// Seconds east of Greenwich at a point in time.
+  static int offset(long micros, Zone zone) {
+    return zone.offsetAt(Math.floorDiv(micros, MICROS_PER_SECOND));
   }
 
   /// Local time in the zone of a point in time.
-  static long toLocal(long micros, ZoneId zone) {
-    return isInfinite(micros)
-        ? micros
-        : micros + offset(micros, zone).getTotalSeconds() * MICROS_PER_SECOND;
+  static long toLocal(long micros, Zone zone) {
+    return isInfinite(micros) ? micros : shift(micros, offset(micros, zone));
   }
 
-  /// The point in time of a local time. In a gap and in an overlap the standard time counts, as in
-  /// PostgreSQL.
-  static long fromLocal(long localMicros, ZoneId zone) {
+  /// The point in time of a local time; see [Zone#offsetOfLocal] for skipped and repeated times.
+  static long fromLocal(long localMicros, Zone zone) {
     if (isInfinite(localMicros)) {
       return localMicros;
     }
-    LocalDateTime local = local(localMicros);
-    var offsets = zone.getRules().getValidOffsets(local);
-    ZoneOffset offset;
-    if (offsets.size() == 1) {
-      offset = offsets.get(0);
-    } else if (offsets.isEmpty()) {
-      var transition = zone.getRules().getTransition(local);
-      offset = transition == null ? ZoneOffset.UTC : transition.getOffsetBefore();
-    } else {
-      offset = offsets.get(1);
+    int offset = zone.offsetOfLocal(Math.floorDiv(localMicros, MICROS_PER_SECOND));
+    return checkedTimestamp(shift(localMicros, -(long) offset));
+  }
+
+  private static long shift(long micros, long seconds) {
+    try {
+      return Math.addExact(micros, seconds * MICROS_PER_SECOND);
+    } catch (ArithmeticException _) {
+      throw outOfRange();
     }
-    return localMicros - offset.getTotalSeconds() * MICROS_PER_SECOND;
+  }
+
+  /// As [#toLocal], for a result that becomes a value of type timestamp.
+  static long toTimestamp(long micros, Zone zone) {
+    return isInfinite(micros) ? micros : checkedTimestamp(toLocal(micros, zone));
   }
 
   static long dateToTimestamp(long days) {
@@ -138,6 +143,11 @@ public final class DateTimes {
     return micros >= 0 ? (micros + unit / 2) / unit * unit : -((-micros + unit / 2) / unit * unit);
   }
 
+  /// Rounds half away from 2000-01-01, from which PostgreSQL counts.
+  static long roundTimestamp(long micros, int digits) {
+    return isInfinite(micros) ? micros : round(micros - MICROS_2000, digits) + MICROS_2000;
+  }
+
   /// Adds months (the day is cut to the length of the month), then days, then µs.
   static long add(long micros, Interval interval) {
     if (isInfinite(micros)) {
@@ -156,14 +166,17 @@ public final class DateTimes {
   }
 
   /// As [#add], with months and days counted on the local calendar of the zone.
-  static long addZoned(long micros, Interval interval, ZoneId zone) {
+  static long addZoned(long micros, Interval interval, Zone zone) {
     if (isInfinite(micros)) {
       return micros;
     }
     long sum = micros;
-    if (interval.months() != 0 || interval.days() != 0) {
-      Interval calendar = new Interval(interval.months(), interval.days(), 0);
-      sum = fromLocal(add(toLocal(sum, zone), calendar), zone);
+    // Two steps, because the months alone may lead into a gap.
+    if (interval.months() != 0) {
+      sum = fromLocal(add(toLocal(sum, zone), new Interval(interval.months(), 0, 0)), zone);
+    }
+    if (interval.days() != 0) {
+      sum = fromLocal(add(toLocal(sum, zone), new Interval(0, interval.days(), 0)), zone);
     }
     try {
       return checkedTimestamp(Math.addExact(sum, interval.micros()));

@@ -1,8 +1,7 @@
 package io.massifdb.expression;
 
 import io.massifdb.kvapi.admission.Work;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
+import io.massifdb.expression.zone.Zone;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +22,8 @@ public interface EvaluationContext {
     throw new AssertionError("no correlation " + id);
   }
 
-  default ZoneId timeZone() {
-    return ZoneOffset.UTC;
+  default Zone timeZone() {
+    return Zone.UTC;
   }
 
   default TextStyle textStyle() {

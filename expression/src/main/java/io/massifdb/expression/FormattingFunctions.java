@@ -4,7 +4,7 @@ import static io.massifdb.expression.Arguments.integer;
 import static io.massifdb.expression.Arguments.text;
 
 import io.massifdb.expression.Function.Flag;
-import java.math.BigDecimal;
+import java.util.List;
 
 /// to_char, to_date, to_timestamp and to_number.
 final class FormattingFunctions {
@@ -22,33 +22,20 @@ final class FormattingFunctions {
     registry.strict(
         "to_char(interval,text) text",
         (a, _) -> DateTemplate.format(Arguments.interval(a, 0), text(a, 1)));
-    registry.strict(
-        "to_char(int4,text) text",
-        (a, _) ->
-            TemplateTexts.around(
-                text(a, 1),
-                template -> NumberTemplate.format(BigDecimal.valueOf(integer(a, 0)), template)));
-    registry.strict(
-        "to_char(int8,text) text",
-        (a, _) ->
-            TemplateTexts.around(
-                text(a, 1),
-                template -> NumberTemplate.format(BigDecimal.valueOf(integer(a, 0)), template)));
+    for (String type : List.of("int4", "int8")) {
+      registry.strict(
+          "to_char(" + type + ",text) text",
+          (a, _) -> NumberTemplate.format(Numeric.of(integer(a, 0)), text(a, 1)));
+    }
     registry.strict(
         "to_char(numeric,text) text",
-        (a, _) ->
-            TemplateTexts.around(
-                text(a, 1), template -> NumberTemplate.format(Arguments.numeric(a, 0), template)));
+        (a, _) -> NumberTemplate.format(Arguments.numeric(a, 0), text(a, 1)));
     registry.strict(
         "to_char(float4,text) text",
-        (a, _) ->
-            TemplateTexts.around(
-                text(a, 1), template -> NumberTemplate.format(Arguments.real(a, 0), 6, template)));
+        (a, _) -> NumberTemplate.format(Arguments.real(a, 0), 6, text(a, 1)));
     registry.strict(
         "to_char(float8,text) text",
-        (a, _) ->
-            TemplateTexts.around(
-                text(a, 1), template -> NumberTemplate.format(Arguments.real(a, 0), 15, template)));
+        (a, _) -> NumberTemplate.format(Arguments.real(a, 0), 15, text(a, 1)));
     registry.strict(
         "to_date(text,text) date",
         (a, _) -> DateTemplateParser.parse(text(a, 0), text(a, 1)).date());

@@ -7,7 +7,7 @@ import static io.massifdb.expression.Arguments.value;
 
 import io.massifdb.expression.Function.CallSite;
 import io.massifdb.expression.Function.Flag;
-import java.time.ZoneId;
+import io.massifdb.expression.zone.Zone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -206,7 +206,7 @@ final class JsonFunctions {
   }
 
   /// ISO 8601, whatever the session's style.
-  private static String stamp(long micros, @Nullable ZoneId zone) {
+  private static String stamp(long micros, @Nullable Zone zone) {
     String text =
         TextFormat.formatTimestamp(micros, zone, DateStyle.DEFAULT).replaceFirst(" ", "T");
     return text.matches(".*[+-]\\d\\d") ? text + ":00" : text;

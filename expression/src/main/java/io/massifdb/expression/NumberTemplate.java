@@ -1,269 +1,242 @@
 package io.massifdb.expression;
 
+import io.massifdb.expression.NumberPattern.Element;
+import io.massifdb.expression.NumberPattern.Kind;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
 
-/// The templates of to_char for numbers: `9 0 . , D G S MI PL SG PR $ L FM RN TH`. `V EEEE`.
+/// to_char for numbers. It rounds the number to text, then copies that text into the digit
+/// positions of the template and places the sign as PostgreSQL does.
 final class NumberTemplate {
-  private final String template;
-  private final boolean fill;
+  private static final int ROMAN_WIDTH = 15;
+
+  private final NumberPattern pattern;
+  private final boolean compact;
   private final boolean negative;
-  private final String whole;
-  private final String fraction;
-  private final int firstShown;
-  private final boolean overflow;
-  private final boolean ownSign;
+  private final boolean brackets;
+  private final String digits;
+
+  /// The positions before the first digit.
+  private final int padding;
+
+  /// With FM, the index in `digits` after which zeros are dropped; otherwise -1.
+  private final int lastKept;
+
+  /// The position after which a trailing sign stands.
+  private final int lastPosition;
+
   private final StringBuilder out = new StringBuilder();
   private int position;
-  private int decimal = -1;
+  private int next;
   private boolean signWritten;
+  private boolean afterDigit;
 
-  /// @param digits with the decimals to show, which may be fewer than the template has; or NaN
-  private NumberTemplate(String digits, boolean negative, String template) {
-    String upper = template.toUpperCase(Locale.ROOT);
-    this.fill = !upper.contains("FM");
-    this.template = upper.replace("FM", "");
+  /// @param number without its sign
+  /// @param decimals of the number, which may be fewer than the template has
+  private NumberTemplate(NumberPattern pattern, String number, boolean negative, int decimals) {
+    this.pattern = pattern;
     this.negative = negative;
-    int point = pointOf(this.template);
-    String wholePart = point < 0 ? this.template : this.template.substring(0, point);
-    int wholeDigits = countDigits(wholePart);
-    int decimals = decimals(this.template);
-    int dot = digits.indexOf('.');
-    String integral = dot < 0 ? digits : digits.substring(0, dot);
-    this.fraction = dot < 0 ? "" : digits.substring(dot + 1);
-    boolean zero = integral.equals("0");
-    this.overflow = !zero && integral.length() > wholeDigits;
-    String significant = zero && (decimals > 0 || wholeDigits == 0) ? "" : integral;
-    this.whole = "0".repeat(Math.max(0, wholeDigits - significant.length())) + significant;
-    int firstZero = firstZero(wholePart);
-    int firstDigit = wholeDigits - significant.length();
-    this.firstShown = firstZero < 0 ? firstDigit : Math.min(firstZero, firstDigit);
-    this.ownSign =
-        upper.contains("S") || upper.contains("MI") || upper.contains("PR") || upper.contains("PL");
+    this.compact = pattern.has(Kind.COMPACT);
+    this.brackets = pattern.has(Kind.BRACKETS) && (negative || !compact);
+    int whole = number.contains(".") ? number.indexOf('.') : number.length();
+    this.padding = Math.max(0, pattern.wholeDigits() - whole);
+    this.digits =
+        whole > pattern.wholeDigits()
+            ? "#".repeat(pattern.wholeDigits()) + "." + "#".repeat(decimals)
+            : number;
+    this.signWritten =
+        pattern.hasFixedSign()
+            ? pattern.has(Kind.MINUS) || pattern.has(Kind.EITHER_SIGN)
+            : !negative && compact && !pattern.has(Kind.SIGN);
+    this.lastKept = compact && pattern.has(Kind.POINT) ? lastKept() : -1;
+    this.lastPosition =
+        pattern.wholeDigits()
+            + decimals
+            + (pattern.has(Kind.POINT) ? 1 : 0)
+            - (signWritten && padding == 0 ? 2 : 1);
   }
 
-  private static int pointOf(String template) {
-    for (int i = 0; i < template.length(); i++) {
-      if (template.charAt(i) == '.' || template.charAt(i) == 'D') {
-        return i;
-      }
+  private int lastKept() {
+    if (!digits.contains(".")) {
+      return -1;
     }
-    return -1;
-  }
-
-  private static int countDigits(String template) {
-    return (int) template.chars().filter(c -> c == '9' || c == '0').count();
-  }
-
-  private static int firstZero(String wholePart) {
-    int zero = wholePart.indexOf('0');
-    return zero < 0 ? -1 : countDigits(wholePart.substring(0, zero));
-  }
-
-  static int decimals(String template) {
-    int point = pointOf(template);
-    return point < 0 ? 0 : countDigits(template.substring(point));
-  }
-
-  static String format(BigDecimal value, String template) {
-    String upper = template.toUpperCase(Locale.ROOT);
-    if (upper.contains("RN")) {
-      return roman(value, upper);
+    int last = digits.length() - 1;
+    while (digits.charAt(last) == '0' && last > pattern.zerosEnd() - padding) {
+      last--;
     }
-    if (upper.contains("EEEE")) {
-      return scientific(value, upper);
-    }
-    int shift = upper.indexOf('V');
-    if (shift >= 0) {
-      int digits = countDigits(upper.substring(shift));
-      return format(value.movePointRight(digits), upper.replace("V", ""));
-    }
-    BigDecimal rounded = value.setScale(decimals(upper), RoundingMode.HALF_UP);
-    return new NumberTemplate(rounded.abs().toPlainString(), rounded.signum() < 0, template)
-        .format();
-  }
-
-  /// As C prints it: the nearest to its exact value, a zero with its sign, and no more digits than
-  /// it can hold, however many the template has.
-  ///
-  /// @param digitsMax 6 for real, 15 for double precision
-  static String format(double value, int digitsMax, String template) {
-    if (!Double.isFinite(value)) {
-      return notFinite(value, template);
-    }
-    String upper = template.toUpperCase(Locale.ROOT);
-    int shift = upper.indexOf('V');
-    if (upper.contains("RN") || upper.contains("EEEE")) {
-      return format(BigDecimal.valueOf(value), template);
-    }
-    if (shift >= 0) {
-      double moved = value * Math.pow(10, countDigits(upper.substring(shift)));
-      return format(moved, digitsMax, upper.replace("V", ""));
-    }
-    BigDecimal exact = new BigDecimal(value);
-    int whole = exact.abs().setScale(0, RoundingMode.HALF_EVEN).precision();
-    int shown = Math.min(decimals(upper), Math.max(0, digitsMax - whole));
-    boolean negative = Math.copySign(1, value) < 0;
-    String digits = exact.abs().setScale(shown, RoundingMode.HALF_EVEN).toPlainString();
-    return new NumberTemplate(digits, negative, template).format();
+    return last;
   }
 
   static String format(Numeric value, String template) {
+    NumberPattern pattern = new NumberPattern(template);
     return value.isFinite()
-        ? format(value.value(), template)
-        : notFinite(value.doubleValue(), template);
+        ? format(value.value(), pattern, RoundingMode.HALF_UP)
+        : notFinite(value.doubleValue(), pattern, pattern.decimals());
   }
 
-  /// An infinite number is too long for any template.
-  private static String notFinite(double value, String template) {
-    String upper = template.toUpperCase(Locale.ROOT);
-    if (upper.contains("RN") || upper.contains("EEEE")) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "RN and EEEE do not support NaN and infinity");
+  /// As C prints it: the nearest to its exact value, a zero with its sign, and no more digits than
+  /// the type can hold, however many the template has.
+  ///
+  /// @param digitsMax 6 for real, 15 for double precision
+  static String format(double value, int digitsMax, String template) {
+    NumberPattern pattern = new NumberPattern(template);
+    double shifted = value * Math.pow(10, pattern.shift());
+    if (!Double.isFinite(shifted)) {
+      int length = Double.isNaN(shifted) ? "NaN".length() : "Infinity".length();
+      return notFinite(shifted, pattern, Math.clamp(digitsMax - length, 0, pattern.decimals()));
     }
-    String digits = "9".repeat(upper.length() + 1) + "." + "9".repeat(decimals(upper));
-    return new NumberTemplate(Double.isNaN(value) ? "NaN" : digits, value < 0, template).format();
+    if (pattern.has(Kind.ROMAN) || pattern.has(Kind.EXPONENT)) {
+      return format(new BigDecimal(value), pattern, RoundingMode.HALF_EVEN);
+    }
+    BigDecimal exact = new BigDecimal(Math.abs(shifted));
+    int whole = exact.setScale(0, RoundingMode.HALF_EVEN).precision();
+    int decimals = Math.clamp(digitsMax - whole, 0, pattern.decimals());
+    String number = exact.setScale(decimals, RoundingMode.HALF_EVEN).toPlainString();
+    return new NumberTemplate(pattern, number, Math.copySign(1, value) < 0, decimals).format();
   }
 
-  private static String scientific(BigDecimal value, String template) {
-    if (!template.matches("[90]*[.D]?[90]*EEEE")) {
-      throw new SqlException(SqlState.SYNTAX_ERROR, "\"EEEE\" is incompatible with other formats");
+  private static String format(BigDecimal value, NumberPattern pattern, RoundingMode rounding) {
+    if (pattern.has(Kind.ROMAN)) {
+      return roman(value.setScale(0, rounding).doubleValue(), pattern);
     }
-    String text =
-        String.format(Locale.ROOT, "%." + decimals(template) + "e", value.stripTrailingZeros());
-    return value.signum() < 0 ? text : " " + text;
+    if (pattern.has(Kind.EXPONENT)) {
+      BigDecimal rounded = value.round(new MathContext(pattern.decimals() + 1, rounding));
+      return String.format(
+          Locale.ROOT, "% ." + pattern.decimals() + "e", rounded.stripTrailingZeros());
+    }
+    BigDecimal rounded = value.movePointRight(pattern.shift()).setScale(pattern.decimals(), rounding);
+    return new NumberTemplate(
+            pattern, rounded.abs().toPlainString(), rounded.signum() < 0, pattern.decimals())
+        .format();
+  }
+
+  private static String notFinite(double value, NumberPattern pattern, int decimals) {
+    if (pattern.has(Kind.ROMAN)) {
+      return roman(value, pattern);
+    }
+    if (pattern.has(Kind.EXPONENT)) {
+      return " " + "#".repeat(pattern.wholeDigits()) + "." + "#".repeat(pattern.decimals() + 4);
+    }
+    String word = Double.isNaN(value) ? "NaN" : "Infinity";
+    return new NumberTemplate(pattern, word, value < 0, decimals).format();
   }
 
   private String format() {
-    boolean brackets = template.contains("PR");
-    for (int i = 0; i < template.length(); i++) {
-      String rest = template.substring(i);
-      char c = template.charAt(i);
-      if (rest.startsWith("MI")
-          || rest.startsWith("PL")
-          || rest.startsWith("SG")
-          || rest.startsWith("PR")
-          || rest.startsWith("TH")) {
-        appendWord(rest.substring(0, 2));
-        i++;
-      } else {
-        appendCharacter(c, brackets);
-      }
-    }
-    String text = out.toString();
-    return fill ? text : stripFraction(text);
-  }
-
-  private void appendWord(String word) {
-    switch (word) {
-      case "MI" -> out.append(negative ? "-" : fill ? " " : "");
-      case "PL" -> out.append(negative ? (fill ? " " : "") : "+");
-      case "SG" -> out.append(negative ? '-' : '+');
-      case "PR" -> out.append(negative ? ">" : fill ? " " : "");
-      default -> out.append(negative || overflow || pointOf(template) >= 0 ? "" : ordinal(whole));
-    }
-  }
-
-  private static String ordinal(String digits) {
-    return DateTemplate.ordinal(
-            Long.parseLong("0" + digits.substring(Math.max(0, digits.length() - 2))))
-        .toUpperCase(Locale.ROOT);
-  }
-
-  private void appendCharacter(char c, boolean brackets) {
-    switch (c) {
-      case '9', '0' -> appendDigit(brackets);
-      case '.', 'D' -> {
-        appendSign(brackets);
-        out.append(fraction.isEmpty() ? "" : ".");
-        decimal = 0;
-      }
-      case ',', 'G' -> {
-        if (position > firstShown || decimal > 0 || (overflow && position > 0)) {
-          out.append(',');
-        } else if (fill) {
-          out.append(' ');
+    for (Element element : pattern.elements()) {
+      switch (element.kind()) {
+        case NINE, ZERO, POINT -> {
+          if (!appendPosition(element.kind())) {
+            return out.toString();
+          }
         }
+        case GROUP -> out.append(afterDigit ? "," : blank());
+        case CURRENCY -> out.append(' ');
+        case MINUS -> out.append(negative ? "-" : blank());
+        case PLUS -> out.append(negative ? blank() : "+");
+        case EITHER_SIGN -> out.append(sign());
+        case ORDINAL -> appendOrdinal(element.text());
+        case LITERAL -> out.append(element.text());
+        case SIGN, BRACKETS, ROMAN, SHIFT, EXPONENT, COMPACT, NOTHING -> {}
       }
-      case 'S' -> {
-        if (position > 0 || decimal >= 0) {
-          out.append(negative ? '-' : '+');
-        } else {
-          signWritten = false;
-        }
-      }
-      case 'L' -> out.append(' ');
-      default -> out.append(c);
     }
+    return out.toString();
   }
 
-  private void appendSign(boolean brackets) {
-    if (signWritten) {
+  private String blank() {
+    return compact ? "" : " ";
+  }
+
+  private char sign() {
+    return negative ? '-' : '+';
+  }
+
+  private void appendOrdinal(String written) {
+    if (negative || digits.startsWith("#") || pattern.has(Kind.POINT)) {
       return;
+    }
+    if (!DateTimeText.isDigit(digits.charAt(digits.length() - 1))) {
+      throw new SqlException(
+          SqlState.INVALID_TEXT_REPRESENTATION, "\"" + digits + "\" is not a number");
+    }
+    out.append(TemplateTexts.ordinal(digits, written));
+  }
+
+  /// Fills the position of a digit or of the point. Returns false when the number has no digit
+  /// left for it, which ends the output.
+  private boolean appendPosition(Kind kind) {
+    boolean zeroFilled = pattern.firstZero() >= 0 && pattern.firstZero() <= position;
+    // The 0 of 0.5 is printed only on request, or when nothing else would be.
+    boolean optionalZero =
+        pattern.firstZero() < 0 && next == 0 && digits.startsWith("0.");
+    boolean noDecimals = lastKept >= 0 && digits.charAt(lastKept) == '.';
+    if (!signWritten && (position >= padding || zeroFilled) && (!optionalZero || noDecimals)) {
+      appendLeadingSign();
+    }
+    afterDigit = false;
+    if (position < padding) {
+      out.append(zeroFilled ? "0" : blank());
+      afterDigit = zeroFilled;
+    } else {
+      boolean dropped = lastKept >= 0 && next > lastKept && kind != Kind.ZERO;
+      if (optionalZero) {
+        out.append(noDecimals ? "0" : blank());
+      } else if (!dropped && next == digits.length()) {
+        return false;
+      } else if (!dropped) {
+        out.append(digits.charAt(next));
+        afterDigit = digits.charAt(next) != '.';
+      }
+      next = Math.min(next + 1, digits.length());
+    }
+    if (position++ == lastPosition && next != lastKept) {
+      appendTrailingSign();
+    }
+    return true;
+  }
+
+  private void appendLeadingSign() {
+    if (!pattern.has(Kind.SIGN)) {
+      out.append(negative ? (brackets ? "<" : "-") : blank());
+    } else if (pattern.signLeads()) {
+      out.append(sign());
     }
     signWritten = true;
-    if (template.startsWith("S") && !template.startsWith("SG")) {
-      out.append(negative ? '-' : '+');
-    } else if (brackets) {
-      out.append(negative ? "<" : fill ? " " : "");
-    } else if (!ownSign) {
-      out.append(negative ? "-" : fill ? " " : "");
+  }
+
+  private void appendTrailingSign() {
+    if (brackets && signWritten) {
+      out.append(negative ? '>' : ' ');
+    } else if (pattern.has(Kind.SIGN) && !pattern.signLeads()) {
+      out.append(sign());
     }
   }
 
-  private void appendDigit(boolean brackets) {
-    if (decimal >= 0) {
-      if (decimal < fraction.length()) {
-        out.append(overflow ? '#' : fraction.charAt(decimal));
+  private static String roman(double value, NumberPattern pattern) {
+    String numeral = value >= 1 && value <= 3999 ? numeral((int) value) : "#".repeat(ROMAN_WIDTH);
+    boolean compact = pattern.has(Kind.COMPACT);
+    StringBuilder out = new StringBuilder();
+    for (Element element : pattern.elements()) {
+      if (element.kind() == Kind.ROMAN) {
+        out.repeat(' ', compact ? 0 : ROMAN_WIDTH - numeral.length());
+        out.append(element.text().equals("rn") ? numeral.toLowerCase(Locale.ROOT) : numeral);
+      } else if (element.kind() == Kind.LITERAL) {
+        out.append(element.text());
       }
-      decimal++;
-      return;
     }
-    if (overflow || position >= firstShown) {
-      appendSign(brackets);
-      out.append(overflow ? '#' : whole.charAt(position));
-    } else if (fill) {
-      out.append(' ');
-    }
-    position++;
+    return out.toString();
   }
 
-  /// With FM, zeros at the end that only a 9 asked for are dropped.
-  private String stripFraction(String text) {
-    int point = pointOf(template);
-    int dot = text.indexOf('.');
-    if (point < 0 || dot < 0) {
-      return text;
-    }
-    int lastZero = template.lastIndexOf('0');
-    int kept = lastZero > point ? countDigits(template.substring(point, lastZero + 1)) : 0;
-    int end = dot + 1 + fraction.length();
-    int strip = end;
-    while (strip - dot - 1 > kept && text.charAt(strip - 1) == '0') {
-      strip--;
-    }
-    boolean bare = strip == dot + 1 && (dot == 0 || !Character.isDigit(text.charAt(dot - 1)));
-    return text.substring(0, dot)
-        + (bare ? "0" : "")
-        + text.substring(dot, strip)
-        + text.substring(end);
-  }
-
-  private static String roman(BigDecimal value, String template) {
-    boolean fill = !template.contains("FM");
-    int number = value.setScale(0, RoundingMode.HALF_UP).intValue();
-    if (number < 1 || number > 3999) {
-      return "###############";
-    }
+  private static String numeral(int value) {
     int[] sizes = {1000, 900, 500, 400, 100, 90, 50, 40, 10, 9, 5, 4, 1};
     String[] names = {"M", "CM", "D", "CD", "C", "XC", "L", "XL", "X", "IX", "V", "IV", "I"};
     StringBuilder text = new StringBuilder();
+    int rest = value;
     for (int i = 0; i < sizes.length; i++) {
-      for (; number >= sizes[i]; number -= sizes[i]) {
-        text.append(names[i]);
-      }
+      text.repeat(names[i], rest / sizes[i]);
+      rest %= sizes[i];
     }
-    return fill ? " ".repeat(15 - text.length()) + text : text.toString();
+    return text.toString();
   }
 }

@@ -1,28 +1,29 @@
 package io.massifdb.expression;
 
+import io.massifdb.expression.NumberPattern.Element;
+import io.massifdb.expression.NumberPattern.Kind;
 import java.math.BigDecimal;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// `to_number`: each pattern of the template takes one character of the text, if that is what it
 /// stands for; a digit takes a blank and a sign before it too. What is left of the text is ignored.
 final class NumberTemplateParser {
-  private static final Pattern PATTERN =
-      Pattern.compile("FM|MI|PL|PR|SG|TH|RN|EEEE|\"[^\"]*\"?|.", Pattern.DOTALL);
+  /// The decimals that PostgreSQL's division by the power of ten of `V` adds.
+  private static final int SHIFT_SCALE = 16;
 
-  private final String text;
-  private final String template;
-  private final StringBuilder digits = new StringBuilder();
+  private final int[] text;
+  private final NumberPattern pattern;
+  private final StringBuilder number = new StringBuilder();
   private int at;
-  private boolean negative;
-  private int decimalsLeft;
+  private int sign;
+  private int digits;
+
+  /// -1 before the decimal point.
+  private int decimals = -1;
 
   private NumberTemplateParser(String text, String template) {
-    this.text = text;
-    this.template = template.toUpperCase(Locale.ROOT);
-    this.decimalsLeft = NumberTemplate.decimals(this.template);
+    this.text = text.codePoints().toArray();
+    this.pattern = new NumberPattern(template);
   }
 
   static @Nullable Numeric parse(String text, String template) {
@@ -30,78 +31,95 @@ final class NumberTemplateParser {
   }
 
   private Numeric parse() {
-    Matcher pattern = PATTERN.matcher(template);
-    while (at < text.length() && pattern.find()) {
-      read(pattern.group());
+    if (pattern.has(Kind.EXPONENT) || pattern.has(Kind.ROMAN)) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "\"" + (pattern.has(Kind.ROMAN) ? "RN" : "EEEE") + "\" not supported for input");
     }
-    if (digits.isEmpty() || ".".contentEquals(digits)) {
-      throw TextParser.invalid(SqlType.NUMERIC, " ");
-    }
-    BigDecimal value = new BigDecimal(digits.toString());
-    return Numeric.of(negative ? value.negate() : value);
-  }
-
-  private void read(String pattern) {
-    switch (pattern) {
-      case "9", "0", ".", "D" -> digit();
-      case ",", "G" -> accept(",");
-      case "MI", "PL", "SG" -> {
-        negative |= !pattern.equals("PL") && text.charAt(at) == '-';
-        at += sign() ? 0 : skippable(1);
+    for (Element element : pattern.elements()) {
+      if (at < text.length) {
+        read(element);
       }
-      case "L" -> at += skippable(1);
-      case "TH" -> at += skippable(2);
-      case "FM", "PR", "S", "V", "B" -> {}
-      case "RN", "EEEE" ->
-          throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED, "\"" + pattern + "\" not supported for input");
-      default -> at += skippable(pattern.replace("\"", "").length());
+    }
+    if (digits == 0) {
+      throw TextParser.invalid(SqlType.NUMERIC, sign == 0 ? " " : Character.toString(sign));
+    }
+    BigDecimal value = new BigDecimal((sign == '-' ? "-" : "") + number);
+    if (value.signum() != 0 && value.precision() - value.scale() > pattern.wholeDigits()) {
+      throw new SqlException(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "numeric field overflow");
+    }
+    int shift = pattern.shift();
+    return Numeric.of(
+        shift == 0 ? value : value.movePointLeft(shift).setScale(Math.max(shift, SHIFT_SCALE)));
+  }
+
+  private void read(Element element) {
+    switch (element.kind()) {
+      case NINE, ZERO, POINT -> {
+        position(element.kind());
+        at++;
+      }
+      case GROUP -> at += text[at] == ',' && !pattern.has(Kind.COMPACT) ? 1 : 0;
+      case MINUS -> fixedSign(text[at] == '-');
+      case PLUS -> fixedSign(text[at] == '+');
+      case EITHER_SIGN -> fixedSign(isSign(at));
+      case CURRENCY -> skipOther(1);
+      case ORDINAL -> skipOther(pattern.has(Kind.POINT) ? 0 : 2);
+      case LITERAL -> at += element.text().codePointCount(0, element.text().length());
+      case SIGN, BRACKETS, ROMAN, SHIFT, EXPONENT, COMPACT, NOTHING -> {}
     }
   }
 
-  private void digit() {
-    accept(" ");
-    boolean point = digits.indexOf(".") >= 0;
-    if (digits.isEmpty() && !sign() && template.contains("PR")) {
-      negative |= accept("<");
+  /// Reads a digit or the point, with the sign next to it, and stops on the last character taken.
+  private void position(Kind kind) {
+    at += peek(at) == ' ' ? 1 : 0;
+    if (sign == 0 && digits == 0 && kind != Kind.POINT) {
+      if (isSign(at)) {
+        sign = text[at++];
+      } else if (peek(at) == '<' && pattern.has(Kind.BRACKETS)) {
+        sign = '-';
+        at++;
+      }
     }
-    if (isDigit(at) && (!point || decimalsLeft > 0)) {
-      decimalsLeft -= point ? 1 : 0;
-      digits.append(text.charAt(at++));
-    } else if (!point && template.matches("(?s).*[.D].*") && accept(".")) {
-      digits.append('.');
-    } else if (digits.isEmpty() || !sign()) {
-      at += isDigit(at) ? 0 : 1;
+    boolean isDigit = DateTimeText.isDigit(peek(at));
+    if (isDigit && decimals == pattern.decimals()) {
+      return;
     }
-    if (!digits.isEmpty() && template.matches("(?s).*[90.D]S(?!G).*")) {
-      sign();
+    boolean taken = isDigit || (peek(at) == '.' && decimals < 0 && pattern.has(Kind.POINT));
+    if (taken) {
+      number.appendCodePoint(text[at]);
+      digits += isDigit ? 1 : 0;
+      decimals += !isDigit || decimals >= 0 ? 1 : 0;
+    }
+    if (sign == 0 && digits > 0) {
+      if (taken && pattern.has(Kind.SIGN) && isSign(at + 1)) {
+        sign = text[++at];
+      } else if (!taken && pattern.hasFixedSign() && isSign(at)) {
+        sign = text[at];
+      }
     }
   }
 
-  private boolean sign() {
-    boolean minus = accept("-");
-    negative |= minus;
-    return minus || accept("+");
-  }
-
-  /// How many of the next characters are no part of a number.
-  private int skippable(int most) {
-    int count = 0;
-    while (count < most
-        && at + count < text.length()
-        && "0123456789.,+-".indexOf(text.charAt(at + count)) < 0) {
-      count++;
+  private void fixedSign(boolean present) {
+    if (present) {
+      sign = text[at++];
+    } else {
+      skipOther(1);
     }
-    return count;
   }
 
-  private boolean isDigit(int place) {
-    return place < text.length() && text.charAt(place) >= '0' && text.charAt(place) <= '9';
+  /// Skips characters that are no part of a number.
+  private void skipOther(int most) {
+    for (int i = 0; i < most && at < text.length && "0123456789.,+-".indexOf(text[at]) < 0; i++) {
+      at++;
+    }
   }
 
-  private boolean accept(String symbol) {
-    boolean here = text.startsWith(symbol, at);
-    at += here ? 1 : 0;
-    return here;
+  private boolean isSign(int index) {
+    return peek(index) == '-' || peek(index) == '+';
+  }
+
+  private int peek(int index) {
+    return index < text.length ? text[index] : 0;
   }
 }

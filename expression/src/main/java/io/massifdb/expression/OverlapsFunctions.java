@@ -1,6 +1,6 @@
 package io.massifdb.expression;
 
-import java.time.ZoneId;
+import io.massifdb.expression.zone.Zone;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +56,7 @@ final class OverlapsFunctions {
   }
 
   private static long shifted(long start, Interval interval, Function.CallSite site) {
-    ZoneId zone = site.context().timeZone();
+    Zone zone = site.context().timeZone();
     return switch (site.arguments().getFirst().kind()) {
       case TIMESTAMPTZ -> DateTimes.addZoned(start, interval, zone);
       case TIME -> Math.floorMod(start + interval.micros(), DateTimes.MICROS_PER_DAY);

@@ -65,6 +65,10 @@ final class StringFunctions {
           (a, _) -> factor * text(a, 0).getBytes(StandardCharsets.UTF_8).length);
       registry.strict(name + "(bytea) int4", (a, _) -> factor * Arguments.bytes(a, 0).length);
     }
+    // Unlike the other lengths, this one counts the padding.
+    registry.strict(
+        "octet_length(bpchar) int4",
+        (a, _) -> (long) text(a, 0).getBytes(StandardCharsets.UTF_8).length);
   }
 
   private static void registerParts(FunctionRegistry registry) {

@@ -1,55 +1,36 @@
 package io.massifdb.expression;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Locale;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-
-/// A template for numbers without the text that it only passes on, which keeps its case and whose
-/// digits and letters are no patterns: `"sum: "999`.
-
+/// What the templates for dates and for numbers have in common.
 final class TemplateTexts {
-  /// Stands for a text; SQL strings have no such character.
-  private static final char MARK = 0;
-
-  private static final Pattern PATTERNS =
-      Pattern.compile("EEEE|FM|MI|PL|PR|RN|SG|TH|eeee|fm|mi|pl|pr|rn|sg|th|[09.,$ DGLSVdglsv]");
-
   private TemplateTexts() {}
 
-  /// @param format from a template of patterns alone to the text of the number
-  static String around(String template, UnaryOperator<String> format) {
-    StringBuilder patterns = new StringBuilder();
-    Deque<StringBuilder> texts = new ArrayDeque<>();
-    Matcher pattern = PATTERNS.matcher(template);
-    int at = 0;
-    while (at < template.length()) {
-      if (pattern.region(at, template.length()).lookingAt()) {
-        patterns.append(pattern.group());
-        at = pattern.end();
-      } else {
-        patterns.append(MARK);
-        texts.add(new StringBuilder());
-        at = text(template, at, texts.getLast());
-      }
+  /// Copies one character, or a text in double quotes, and returns the position after it. A
+  /// backslash escapes a quote anywhere, and any character within quotes.
+  static int literal(String template, int from, StringBuilder out) {
+    if (template.charAt(from) != '"') {
+      int at = template.startsWith("\\\"", from) ? from + 1 : from;
+      out.appendCodePoint(template.codePointAt(at));
+      return template.offsetByCodePoints(at, 1);
     }
-    String number = format.apply(patterns.toString());
-    boolean lower = patterns.indexOf("th") >= 0 || patterns.indexOf("rn") >= 0;
-    StringBuilder out = new StringBuilder();
-    (lower ? number.toLowerCase(Locale.ROOT) : number)
-        .chars()
-        .forEach(c -> out.append(c == MARK ? texts.removeFirst() : Character.toString(c)));
-    return out.toString();
+    int at = from + 1;
+    for (; at < template.length() && template.charAt(at) != '"'; at++) {
+      at += template.charAt(at) == '\\' && at + 1 < template.length() ? 1 : 0;
+      out.append(template.charAt(at));
+    }
+    return at + 1;
   }
 
-  private static int text(String template, int at, StringBuilder out) {
-    if (template.charAt(at) == '"') {
-      return DateTemplate.appendQuoted(template, at + 1, out);
-    }
-    int own = template.startsWith("\\\"", at) ? at + 1 : at;
-    out.append(template.charAt(own));
-    return own + 1;
+  /// The English ordinal suffix of a number.
+  ///
+  /// @param pattern `TH` or `th`, whose case the suffix takes
+  static String ordinal(String digits, String pattern) {
+    boolean teen = digits.length() > 1 && digits.charAt(digits.length() - 2) == '1';
+    boolean upper = pattern.equals("TH");
+    return switch (teen ? '0' : digits.charAt(digits.length() - 1)) {
+      case '1' -> upper ? "ST" : "st";
+      case '2' -> upper ? "ND" : "nd";
+      case '3' -> upper ? "RD" : "rd";
+      default -> pattern;
+    };
   }
 }

@@ -1,11 +1,12 @@
 package io.massifdb.expression;
 
+import io.massifdb.expression.zone.Offsets;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.ZoneId;
+import io.massifdb.expression.zone.Zone;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -155,7 +156,7 @@ public final class TextFormat {
   private static String formatTimeTz(long datum) {
     StringBuilder text = new StringBuilder();
     appendTime(text, ZonedTimes.time(datum));
-    appendOffset(text, ZonedTimes.offset(datum));
+    text.append(Offsets.format(ZonedTimes.offset(datum)));
     return text.toString();
   }
 
@@ -179,29 +180,18 @@ public final class TextFormat {
   }
 
   /// @param zone null for a time stamp without one
-  static String formatTimestamp(long micros, @Nullable ZoneId zone, DateStyle style) {
+  static String formatTimestamp(long micros, @Nullable Zone zone, DateStyle style) {
     if (DateTimes.isInfinite(micros)) {
       return micros > 0 ? "infinity" : "-infinity";
     }
     LocalDateTime local = DateTimes.local(zone == null ? micros : DateTimes.toLocal(micros, zone));
     StringBuilder text = new StringBuilder(style.timestamp(local));
     if (zone != null && style.form() == DateStyle.Form.ISO) {
-      appendOffset(text, DateTimes.offset(micros, zone).getTotalSeconds());
+      text.append(Offsets.format(DateTimes.offset(micros, zone)));
     } else if (zone != null) {
-      text.append(' ').append(Zones.abbreviation(micros, zone));
+      text.append(' ').append(zone.abbreviationAt(Math.floorDiv(micros, DateTimes.MICROS_PER_SECOND)));
     }
     return local.getYear() <= 0 ? text.append(" BC").toString() : text.toString();
-  }
-
-  static void appendOffset(StringBuilder text, int seconds) {
-    int size = Math.abs(seconds);
-    pad(text.append(seconds < 0 ? '-' : '+'), size / 3600, 2);
-    if (size % 3600 != 0) {
-      pad(text.append(':'), size / 60 % 60, 2);
-    }
-    if (size % 60 != 0) {
-      pad(text.append(':'), size % 60, 2);
-    }
   }
 
   static String formatInterval(Interval interval) {

@@ -29,7 +29,7 @@ final class ZonedTimeFunctions {
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     registry.strict(
         "timezone(interval,timetz) timetz",
-        (a, _) -> ZonedTimes.atOffset(integer(a, 1), Zones.of(interval(a, 0))));
+        (a, _) -> ZonedTimes.atOffset(integer(a, 1), Zones.offset(interval(a, 0))));
     registry.strict(
         "extract(text,timetz) numeric",
         (a, _) -> DateTimeParts.ofZonedTime(text(a, 0), integer(a, 1), true));

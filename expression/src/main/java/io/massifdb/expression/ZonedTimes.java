@@ -1,7 +1,6 @@
 package io.massifdb.expression;
 
-import java.time.ZoneId;
-import java.time.ZoneOffset;
+import io.massifdb.expression.zone.Zone;
 
 /// The datum of `timetz`, a time of day with its offset from UTC: one long whose order is
 /// PostgreSQL's, by the instant, and by the offset where that is the same.
@@ -25,6 +24,10 @@ final class ZonedTimes {
   /// @param time µs of the day where the clock stands
   /// @param offset seconds east of Greenwich
   static long of(long time, int offset) {
+    if (offset <= -OFFSET_BIAS || offset > OFFSET_BIAS) {
+      throw new SqlException(
+          SqlState.INVALID_TIME_ZONE_DISPLACEMENT_VALUE, "time zone displacement out of range");
+    }
     return ((time - offset * DateTimes.MICROS_PER_SECOND) << OFFSET_BITS) | (OFFSET_BIAS - offset);
   }
 
@@ -48,18 +51,16 @@ final class ZonedTimes {
   }
 
   /// The local time and the offset of a point in time.
-  static long at(long micros, ZoneId zone) {
-    int offset = DateTimes.offset(micros, zone).getTotalSeconds();
+  static long at(long micros, Zone zone) {
+    int offset = DateTimes.offset(micros, zone);
     return of(
         Math.floorMod(micros + offset * DateTimes.MICROS_PER_SECOND, DateTimes.MICROS_PER_DAY),
         offset);
   }
 
   /// A time of this day as the clocks of the zone show it.
-  static long onDay(long days, long time, ZoneId zone) {
-    long local = days * DateTimes.MICROS_PER_DAY + time;
-    long offset = (local - DateTimes.fromLocal(local, zone)) / DateTimes.MICROS_PER_SECOND;
-    return of(time, (int) offset);
+  static long onDay(long days, long time, Zone zone) {
+    return of(time, zone.offsetOfLocal(days * 86_400 + time / DateTimes.MICROS_PER_SECOND));
   }
 
   /// A time of today.
@@ -69,12 +70,11 @@ final class ZonedTimes {
   }
 
   static long plus(long datum, long micros) {
-    return of(Math.floorMod(time(datum) + micros, DateTimes.MICROS_PER_DAY), offset(datum));
+    return of(Math.floorMod(time(datum) + micros % DateTimes.MICROS_PER_DAY, DateTimes.MICROS_PER_DAY), offset(datum));
   }
 
   /// The same instant on the clocks of another offset.
-  static long atOffset(long datum, ZoneOffset offset) {
-    int seconds = offset.getTotalSeconds();
+  static long atOffset(long datum, int seconds) {
     long time = utc(datum) + seconds * DateTimes.MICROS_PER_SECOND;
     return of(Math.floorMod(time, DateTimes.MICROS_PER_DAY), seconds);
   }

@@ -2,8 +2,7 @@ package io.massifdb.expression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.ZoneId;
-import java.time.ZoneOffset;
+import io.massifdb.expression.zone.Zone;
 import org.junit.jupiter.api.Test;
 
 class ZonedTimesTest {
@@ -28,7 +27,7 @@ class ZonedTimesTest {
 
   @Test
   void aRegionHasTheOffsetOfTheDay() {
-    ZoneId berlin = ZoneId.of("Europe/Berlin");
+    Zone berlin = Zones.parse("Europe/Berlin");
     assertThat(ZonedTimes.offset(ZonedTimes.onDay(0, 12 * HOUR, berlin))).isEqualTo(3600);
     long summer = java.time.LocalDate.of(2024, 7, 1).toEpochDay();
     assertThat(ZonedTimes.offset(ZonedTimes.onDay(summer, 12 * HOUR, berlin))).isEqualTo(7200);
@@ -38,7 +37,7 @@ class ZonedTimesTest {
   void sumsStayWithinADay() {
     long late = ZonedTimes.of(23 * HOUR, 3600);
     assertThat(ZonedTimes.plus(late, 2 * HOUR)).isEqualTo(ZonedTimes.of(HOUR, 3600));
-    assertThat(ZonedTimes.atOffset(late, ZoneOffset.ofHours(3)))
+    assertThat(ZonedTimes.atOffset(late, 3 * 3600))
         .isEqualTo(ZonedTimes.of(HOUR, 3 * 3600));
   }
 }

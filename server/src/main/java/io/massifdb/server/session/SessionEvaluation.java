@@ -1,5 +1,6 @@
 package io.massifdb.server.session;
 
+import io.massifdb.expression.TimeZoneSetting;
 import io.massifdb.expression.CatalogFunctions;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SequenceAccess;
@@ -11,7 +12,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.sqlfrontend.catalog.CatalogNames;
 import java.time.Duration;
-import java.time.ZoneId;
+import io.massifdb.expression.zone.Zone;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,7 @@ final class SessionEvaluation implements EvaluationContext {
   private final RandomSource random;
   private final long statementMicros;
   private String zoneName = "";
-  private @Nullable ZoneId zone;
+  private @Nullable Zone zone;
 
   SessionEvaluation(
       Session session, List<@Nullable Object> parameters, Clock clock, RandomSource random) {
@@ -51,11 +52,11 @@ final class SessionEvaluation implements EvaluationContext {
 
   /** Asked for with each value: the zone is looked up again only when the setting has changed. */
   @Override
-  public ZoneId timeZone() {
+  public Zone timeZone() {
     String name = session.settings().get("TimeZone");
-    ZoneId known = zone;
+    Zone known = zone;
     if (known == null || !name.equals(zoneName)) {
-      known = SettingDefinition.zone(name);
+      known = TimeZoneSetting.parse(name).zone();
       zone = known;
       zoneName = name;
     }

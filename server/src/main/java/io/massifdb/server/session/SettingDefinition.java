@@ -1,13 +1,11 @@
 package io.massifdb.server.session;
 
+import io.massifdb.expression.TimeZoneSetting;
 import io.massifdb.expression.DateStyle;
 import io.massifdb.expression.IntervalStyle;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.TextEncoding;
-import io.massifdb.expression.Zones;
-import java.time.DateTimeException;
-import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -276,7 +274,7 @@ record SettingDefinition(
       case INTEGER -> integer(value);
       case REAL -> real(value);
       case ENCODING -> encoding(value);
-      case TIME_ZONE -> timeZone(value);
+      case TIME_ZONE -> TimeZoneSetting.parse(value).name();
       case DATE_STYLE -> dateStyle(value, present);
       case BYTEA_OUTPUT -> oneOf(value, "hex", "escape");
       case FLOAT_DIGITS -> floatDigits(value);
@@ -360,30 +358,6 @@ record SettingDefinition(
 
   private String encoding(String value) {
     return TextEncoding.named(value, invalid(value).message()).name();
-  }
-
-  private static String timeZone(String value) {
-    try {
-      return zone(value).equals(ZoneId.of("UTC")) ? "UTC" : value;
-    } catch (DateTimeException _) {
-      throw new SqlException(
-          SqlState.INVALID_PARAMETER_VALUE,
-          "invalid value for parameter \"TimeZone\": \"" + value + "\"");
-    }
-  }
-
-  /** A zone by name, hours east of Greenwich, or as POSIX has it (`GMT+5`), hours west. */
-  static ZoneId zone(String value) {
-    String name = value.strip();
-    if (name.matches("[+-]?\\d{1,2}(\\.\\d+)?")) {
-      double hours = Double.parseDouble(name);
-      return java.time.ZoneOffset.ofTotalSeconds((int) Math.round(hours * 3600));
-    }
-    ZoneId zone = Zones.find(name);
-    if (zone == null) {
-      throw new DateTimeException("no time zone: " + name);
-    }
-    return zone;
   }
 
   private String dateStyle(String value, String present) {

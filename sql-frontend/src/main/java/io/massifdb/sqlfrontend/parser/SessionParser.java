@@ -1,5 +1,9 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.expression.EvaluationContext;
+import io.massifdb.expression.TextFormat;
+import io.massifdb.expression.TextParser;
+import io.massifdb.expression.SqlType;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.sqlfrontend.parser.Statement.TransactionModes;
@@ -236,11 +240,18 @@ final class SessionParser {
       return new Statement.SetVariable("timezone", null, local);
     }
     if (in.accept("interval")) {
-      String text = statements.string();
-      TypeNames.intervalFields(in, io.massifdb.expression.SqlType.INTERVAL);
-      return new Statement.SetVariable("timezone", List.of(text), local);
+      return new Statement.SetVariable("timezone", List.of(zoneInterval()), local);
     }
     return new Statement.SetVariable("timezone", value(), local);
+  }
+
+  /// The setting's text for an interval literal, with the fields of the literal applied.
+  private String zoneInterval() throws ParseException {
+    SqlType precise = TypeNames.intervalFields(in, SqlType.INTERVAL);
+    String text = statements.string();
+    SqlType type = TypeNames.intervalFields(in, precise);
+    Object interval = TextParser.parse(text, type, EvaluationContext.NONE);
+    return "INTERVAL '" + TextFormat.format(interval, type, EvaluationContext.NONE) + "'";
   }
 
   private @Nullable List<String> value() {
