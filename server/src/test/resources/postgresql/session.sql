@@ -136,7 +136,6 @@ SHOW nosuch;
 SET TIME ZONE 'Europe/Berlin';
 SELECT '2024-07-01 12:00+00'::timestamptz;
 SET TIME ZONE INTERVAL '-03:00' HOUR TO MINUTE;
--- differs: not supported yet
 SHOW TIME ZONE;
 RESET TIME ZONE;
 SET datestyle = 'ISO, DMY';

@@ -192,6 +192,12 @@ public final class Casts {
     if (isString(from) || from.kind() == TypeKind.UNKNOWN) {
       return parseText((String) value, to, explicit, context);
     }
+    boolean fromTimestamp =
+        from.kind() == TypeKind.TIMESTAMP || from.kind() == TypeKind.TIMESTAMPTZ;
+    boolean toTimeOfDay = to.kind() == TypeKind.TIME || to.kind() == TypeKind.TIMETZ;
+    if (fromTimestamp && toTimeOfDay && DateTimes.isInfinite((Long) value)) {
+      return null;
+    }
     return applyModifiers(convert(value, from, to, context), to, explicit);
   }
 
@@ -274,7 +280,7 @@ public final class Casts {
       case TIMESTAMP ->
           from.kind() == TypeKind.DATE
               ? DateTimes.dateToTimestamp((Long) value)
-              : DateTimes.toLocal((Long) value, context.timeZone());
+              : DateTimes.toTimestamp((Long) value, context.timeZone());
       case TIMESTAMPTZ ->
           DateTimes.fromLocal(
               from.kind() == TypeKind.DATE ? DateTimes.dateToTimestamp((Long) value) : (Long) value,
@@ -443,7 +449,8 @@ public final class Casts {
         yield fitted + " ".repeat(Math.max(0, type.precision() - length));
       }
       case TIMETZ -> ZonedTimes.round((Long) value, type.precision());
-      case TIME, TIMESTAMP, TIMESTAMPTZ -> DateTimes.round((Long) value, type.precision());
+      case TIME -> DateTimes.round((Long) value, type.precision());
+      case TIMESTAMP, TIMESTAMPTZ -> DateTimes.roundTimestamp((Long) value, type.precision());
       default -> value;
     };
   }

@@ -1,7 +1,7 @@
 package io.massifdb.expression;
 
-import io.massifdb.expression.zone.RegionZone;
 import io.massifdb.expression.Function.Flag;
+import io.massifdb.expression.zone.RegionZone;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.massifdb.expression;
 
+import io.massifdb.expression.zone.Zone;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
-import io.massifdb.expression.zone.Zone;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
@@ -91,7 +91,8 @@ final class DateFields {
     }
     boolean own = values.containsKey(Field.ZONE_HOUR) || values.containsKey(Field.ZONE_MINUTE);
     long instant =
-        DateTimes.fromLocal(days * DateTimes.MICROS_PER_DAY + time(), own ? Zone.ofOffset(offset()) : zone);
+        DateTimes.fromLocal(
+            days * DateTimes.MICROS_PER_DAY + time(), own ? Zone.ofOffset(offset()) : zone);
     return DateTimes.roundTimestamp(instant, or(Field.PRECISION, 6));
   }
 

@@ -40,7 +40,8 @@ final class DateTemplate {
     this.isInterval = true;
     this.zone = null;
     this.instant = 0;
-    this.date = LocalDate.of(0, 1, 1).plusMonths(interval.months() - 1L).plusDays(interval.days() - 1L);
+    this.date =
+        LocalDate.of(0, 1, 1).plusMonths(interval.months() - 1L).plusDays(interval.days() - 1L);
     this.year = interval.months() / 12;
     this.month = interval.months() % 12;
     this.day = interval.days();

@@ -14,8 +14,7 @@ import java.util.regex.Pattern;
 final class DateTemplateParser {
   /// A number before one of these may have any width.
   private static final Set<String> WORDS =
-      Set.of(
-          "MONTH MON DAY DY RM AM PM A.M. P.M. AD BC A.D. B.C. TZH TZ OF FX".split(" "));
+      Set.of("MONTH MON DAY DY RM AM PM A.M. P.M. AD BC A.D. B.C. TZH TZ OF FX".split(" "));
 
   private static final Pattern INTEGER = Pattern.compile("[+-]?\\d+");
   private static final Pattern GROUPED_YEAR = Pattern.compile("([+-]?\\d{1,6}),(\\d{1,3})");
@@ -123,7 +122,8 @@ final class DateTemplateParser {
       case "WW", "IW" -> set(Field.WEEK, number(2));
       case "W" -> set(Field.WEEK_OF_MONTH, number(1));
       case "ID" -> set(Field.WEEKDAY, Math.min(number(1), 7));
-      case "DAY", "DY" -> set(Field.WEEKDAY, (word(DateWords.WEEKDAYS, name.equals("DY")) + 6) % 7 + 1);
+      case "DAY", "DY" ->
+          set(Field.WEEKDAY, (word(DateWords.WEEKDAYS, name.equals("DY")) + 6) % 7 + 1);
       case "D", "Q" -> number(1);
       case "J" -> set(Field.JULIAN, number(1));
       case "AD", "BC" -> set(Field.BEFORE_CHRIST, word(List.of("AD", "BC"), false));

@@ -213,6 +213,9 @@ final class DateTimeDecoder {
       } else {
         labelled(text.substring(0, minus));
       }
+    } else if (text.matches("(gmt|utc)[+-]\\d{4}")) {
+      // As JavaScript prints it. POSIX would count hundreds of hours west.
+      setZone(Zone.ofOffset(input.offset(text.substring(3))));
     } else {
       Zone named = Zones.named(text);
       if (named == null) {
@@ -379,7 +382,15 @@ final class DateTimeDecoder {
   private void word(String word, int index) {
     Zone abbreviated = Abbreviations.find(word);
     if (abbreviated != null) {
-      setZone(abbreviated);
+      // `+0100 CET` says the same twice.
+      boolean repeats =
+          index > 0
+              && kind(index - 1) == Kind.OFFSET
+              && abbreviated.isFixed()
+              && abbreviated.offsetAt(0) == zone().offsetAt(0);
+      if (!repeats) {
+        setZone(abbreviated);
+      }
       return;
     }
     switch (word) {

@@ -7,21 +7,18 @@ import static io.massifdb.expression.Arguments.small;
 import static io.massifdb.expression.Arguments.text;
 
 import io.massifdb.expression.Function.Flag;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
+import io.massifdb.expression.zone.Zone;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import io.massifdb.expression.zone.Zone;
 import java.util.List;
+import java.util.function.DoubleUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Operators and functions on dates, times and intervals.
 final class DateTimeFunctions {
   /** As AS OF SYSTEM TIME counts it: late enough for any replica. */
   private static final long FOLLOWER_READ_LAG_MICROS = 4_800_000;
-
-  private static final BigDecimal SECONDS_PER_DAY = BigDecimal.valueOf(86_400);
 
   private DateTimeFunctions() {}
 
@@ -67,7 +64,9 @@ final class DateTimeFunctions {
             "timeofday() text",
             (_, site) ->
                 DateTemplate.format(
-                    site.context().clockMicros(), "Dy Mon DD HH24:MI:SS.US YYYY TZ", site.context().timeZone()))
+                    site.context().clockMicros(),
+                    "Dy Mon DD HH24:MI:SS.US YYYY TZ",
+                    site.context().timeZone()))
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
   }
 
@@ -158,6 +157,9 @@ final class DateTimeFunctions {
           SqlState.DATETIME_FIELD_OVERFLOW, "cannot subtract infinite timestamps");
     }
     long micros = left - right;
+    if ((micros < 0) != (left < right)) {
+      throw DateTimes.intervalOutOfRange();
+    }
     return new Interval(
         0, (int) (micros / DateTimes.MICROS_PER_DAY), micros % DateTimes.MICROS_PER_DAY);
   }
@@ -177,9 +179,7 @@ final class DateTimeFunctions {
           if (real(a, 1) == 0) {
             throw ArithmeticFunctions.divisionByZero();
           }
-          return Double.isFinite(real(a, 1))
-              ? scale(interval(a, 0), BigDecimal.ONE, new BigDecimal(real(a, 1)))
-              : multiply(interval(a, 0), 1 / real(a, 1));
+          return divide(interval(a, 0), real(a, 1));
         });
     registry.strict("justify_hours(interval) interval", (a, _) -> justifyHours(interval(a, 0)));
     registry.strict("justify_days(interval) interval", (a, _) -> justifyDays(interval(a, 0)));
@@ -187,47 +187,29 @@ final class DateTimeFunctions {
   }
 
   static Interval multiply(Interval interval, double factor) {
-    if (Double.isNaN(factor) || Double.isInfinite(factor)) {
+    return scale(interval, part -> part * factor);
+  }
+
+  static Interval divide(Interval interval, double divisor) {
+    return scale(interval, part -> part / divisor);
+  }
+
+  /// Fractions of months go to days (of 1/30) and fractions of days to seconds. It computes in
+  /// doubles, in PostgreSQL's order, so that the last digits agree.
+  private static Interval scale(Interval interval, DoubleUnaryOperator scaled) {
+    double months = scaled.applyAsDouble(interval.months());
+    double days = scaled.applyAsDouble(interval.days());
+    double monthDays = Math.rint(months % 1 * 30 * 1e6) / 1e6;
+    double seconds = Math.rint((days % 1 + monthDays - (int) monthDays) * 86_400 * 1e6) / 1e6;
+    double micros =
+        Math.rint(scaled.applyAsDouble((double) interval.micros()) + seconds % 86_400 * 1e6);
+    if (!(Math.abs(days) <= 0x1p31 && micros >= -0x1p63 && micros < 0x1p63)) {
       throw DateTimes.intervalOutOfRange();
     }
-    return scale(interval, new BigDecimal(factor), BigDecimal.ONE);
-  }
-
-  static Interval divide(Interval interval, long divisor) {
-    return scale(interval, BigDecimal.ONE, BigDecimal.valueOf(divisor));
-  }
-
-  /// Fractions of months go to days (of 1/30), fractions of days to seconds, rounded to µs.
-  private static Interval scale(Interval interval, BigDecimal factor, BigDecimal divisor) {
-    try {
-      BigDecimal months = part(interval.months(), factor, divisor);
-      BigDecimal wholeMonths = months.setScale(0, RoundingMode.DOWN);
-      BigDecimal monthDays =
-          months
-              .subtract(wholeMonths)
-              .multiply(BigDecimal.valueOf(30))
-              .setScale(6, RoundingMode.HALF_EVEN);
-      BigDecimal wholeMonthDays = monthDays.setScale(0, RoundingMode.DOWN);
-      BigDecimal days = part(interval.days(), factor, divisor);
-      BigDecimal wholeDays = days.setScale(0, RoundingMode.DOWN);
-      BigDecimal seconds =
-          days.subtract(wholeDays)
-              .add(monthDays.subtract(wholeMonthDays))
-              .multiply(SECONDS_PER_DAY)
-              .setScale(6, RoundingMode.HALF_EVEN);
-      BigDecimal[] more = seconds.divideAndRemainder(SECONDS_PER_DAY);
-      BigDecimal micros = part(interval.micros(), factor, divisor).add(more[1].movePointRight(6));
-      return new Interval(
-          wholeMonths.intValueExact(),
-          wholeDays.add(wholeMonthDays).add(more[0]).intValueExact(),
-          micros.setScale(0, RoundingMode.HALF_EVEN).longValueExact());
-    } catch (ArithmeticException _) {
-      throw DateTimes.intervalOutOfRange();
-    }
-  }
-
-  private static BigDecimal part(long value, BigDecimal factor, BigDecimal divisor) {
-    return BigDecimal.valueOf(value).multiply(factor).divide(divisor, 20, RoundingMode.HALF_EVEN);
+    return new Interval(
+        fitted((long) months),
+        fitted((long) days + (int) monthDays + (int) (seconds / 86_400)),
+        (long) micros);
   }
 
   /// Afterwards all three parts have the same sign.
@@ -328,7 +310,7 @@ final class DateTimeFunctions {
           if (!fits || months != (int) months || days != (int) days) {
             throw new SqlException(SqlState.DATETIME_FIELD_OVERFLOW, "interval out of range");
           }
-          return new Interval((int) months, (int) days, micros + Math.round(seconds * 1e6));
+          return new Interval((int) months, (int) days, micros + (long) Math.rint(seconds * 1e6));
         });
   }
 
@@ -337,8 +319,9 @@ final class DateTimeFunctions {
   }
 
   private static long timeOf(int hour, int minute, double seconds) {
-    boolean beyondDay = hour * 3600L + minute * 60L + seconds > 86_400;
-    if (hour < 0 || beyondDay || minute < 0 || minute > 59 || !(seconds >= 0 && seconds <= 60)) {
+    double micros = Math.rint(seconds * 1e6);
+    boolean beyondDay = (hour * 60L + minute) * 6e7 + micros > DateTimes.MICROS_PER_DAY;
+    if (hour < 0 || beyondDay || minute < 0 || minute > 59 || !(micros >= 0 && micros <= 6e7)) {
       throw new SqlException(
           SqlState.DATETIME_FIELD_OVERFLOW,
           "time field value out of range: "
@@ -348,9 +331,7 @@ final class DateTimeFunctions {
               + ":"
               + TextFormat.formatDouble(seconds));
     }
-    return hour * DateTimes.MICROS_PER_HOUR
-        + minute * DateTimes.MICROS_PER_MINUTE
-        + Math.round(seconds * 1e6);
+    return hour * DateTimes.MICROS_PER_HOUR + minute * DateTimes.MICROS_PER_MINUTE + (long) micros;
   }
 
   private static long timestampOf(@Nullable Object[] a) {
@@ -360,8 +341,8 @@ final class DateTimeFunctions {
         throw new DateTimeException("no year 0");
       }
       long days = LocalDate.of(year < 0 ? year + 1 : year, small(a, 1), small(a, 2)).toEpochDay();
-      return DateTimes.checkedTimestamp(
-          days * DateTimes.MICROS_PER_DAY + timeOf(small(a, 3), small(a, 4), real(a, 5)));
+      return DateTimes.addTime(
+          DateTimes.checkedDate(days), timeOf(small(a, 3), small(a, 4), real(a, 5)));
     } catch (DateTimeException _) {
       throw new SqlException(
           SqlState.DATETIME_FIELD_OVERFLOW,
@@ -386,7 +367,8 @@ final class DateTimeFunctions {
         (a, _) -> DateTimes.fromLocal(integer(a, 1), Zone.ofOffset(Zones.offset(interval(a, 0)))));
     registry.strict(
         "timezone(interval,timestamptz) timestamp",
-        (a, _) -> DateTimes.toTimestamp(integer(a, 1), Zone.ofOffset(Zones.offset(interval(a, 0)))));
+        (a, _) ->
+            DateTimes.toTimestamp(integer(a, 1), Zone.ofOffset(Zones.offset(interval(a, 0)))));
     registry.strict(
         "to_timestamp(float8) timestamptz",
         (a, _) -> {
@@ -397,7 +379,12 @@ final class DateTimeFunctions {
           if (Double.isInfinite(seconds)) {
             return seconds > 0 ? DateTimes.INFINITY : DateTimes.NEGATIVE_INFINITY;
           }
-          return DateTimes.checkedTimestamp((long) Math.rint(seconds * 1e6));
+          // PostgreSQL counts from 2000, which decides how the last digit is rounded.
+          double micros = Math.rint((seconds - DateTimes.MICROS_2000 / 1e6) * 1e6);
+          if (Math.abs(micros + DateTimes.MICROS_2000) >= 0x1p63) {
+            throw DateTimes.outOfRange();
+          }
+          return DateTimes.checkedTimestamp((long) micros + DateTimes.MICROS_2000);
         });
     for (String type : List.of("date", "timestamp", "timestamptz")) {
       boolean isDate = type.equals("date");
@@ -417,7 +404,11 @@ final class DateTimeFunctions {
       boolean exact = name.equals("extract");
       registry.strict(
           name + "(text,date) " + result,
-          (a, _) -> DateTimeParts.ofDate(text(a, 0), integer(a, 1), exact));
+          (a, _) ->
+              exact
+                  ? DateTimeParts.ofDate(text(a, 0), integer(a, 1))
+                  : DateTimeParts.ofTimestamp(
+                      text(a, 0), DateTimes.dateToTimestamp(integer(a, 1)), null, false));
       registry.strict(
           name + "(text,time) " + result,
           (a, _) -> DateTimeParts.ofTime(text(a, 0), integer(a, 1), exact));
@@ -437,7 +428,10 @@ final class DateTimeFunctions {
     }
     registry.strict(
         "date_trunc(text,timestamp) timestamp",
-        (a, _) -> DateTimeParts.truncate(text(a, 0), integer(a, 1), "timestamp without time zone"));
+        (a, _) ->
+            DateTimes.fromLocal(
+                DateTimeParts.truncate(text(a, 0), integer(a, 1), "timestamp without time zone"),
+                Zone.UTC));
     registry
         .strict(
             "date_trunc(text,timestamptz) timestamptz",
@@ -456,23 +450,22 @@ final class DateTimeFunctions {
         "date_bin(interval,timestamptz,timestamptz) timestamptz",
         (a, _) -> bin(interval(a, 0), integer(a, 1), integer(a, 2)));
     registry.strict(
-        "age(timestamp,timestamp) interval", (a, _) -> age(integer(a, 0), integer(a, 1)));
+        "age(timestamp,timestamp) interval", (a, _) -> age(integer(a, 0), integer(a, 1), Zone.UTC));
     registry
         .strict(
             "age(timestamptz,timestamptz) interval",
-            (a, site) ->
-                age(
-                    DateTimes.toLocal(integer(a, 0), site.context().timeZone()),
-                    DateTimes.toLocal(integer(a, 1), site.context().timeZone())))
+            (a, site) -> age(integer(a, 0), integer(a, 1), site.context().timeZone()))
         .with(Flag.STABLE);
     registry
-        .strict("age(timestamp) interval", (a, site) -> age(today(site), integer(a, 0)))
+        .strict("age(timestamp) interval", (a, site) -> age(today(site), integer(a, 0), Zone.UTC))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     registry
         .strict(
             "age(timestamptz) interval",
-            (a, site) ->
-                age(today(site), DateTimes.toLocal(integer(a, 0), site.context().timeZone())))
+            (a, site) -> {
+              Zone zone = site.context().timeZone();
+              return age(DateTimes.fromLocal(today(site), zone), integer(a, 0), zone);
+            })
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
   }
 
@@ -485,10 +478,14 @@ final class DateTimeFunctions {
     long cut = DateTimeParts.truncate(field, local, "timestamp with time zone");
     // Below a day the offset stays, so each pass of a repeated hour keeps to itself.
     return DateTimes.fromLocal(
-        cut, DateTimeParts.isClockUnit(field) ? Zone.ofOffset(DateTimes.offset(micros, zone)) : zone);
+        cut,
+        DateTimeParts.isClockUnit(field) ? Zone.ofOffset(DateTimes.offset(micros, zone)) : zone);
   }
 
   private static long bin(Interval stride, long micros, long origin) {
+    if (DateTimes.isInfinite(micros)) {
+      return micros;
+    }
     if (DateTimes.isInfinite(origin)) {
       throw new SqlException(SqlState.DATETIME_FIELD_OVERFLOW, "origin out of range");
     }
@@ -497,25 +494,31 @@ final class DateTimeFunctions {
           SqlState.FEATURE_NOT_SUPPORTED,
           "timestamps cannot be binned into intervals containing months or years");
     }
-    long width = stride.days() * DateTimes.MICROS_PER_DAY + stride.micros();
-    if (width <= 0) {
-      throw new SqlException(SqlState.DATETIME_FIELD_OVERFLOW, "stride must be greater than zero");
+    try {
+      long width =
+          Math.addExact(
+              Math.multiplyExact(DateTimes.MICROS_PER_DAY, stride.days()), stride.micros());
+      if (width <= 0) {
+        throw new SqlException(
+            SqlState.DATETIME_FIELD_OVERFLOW, "stride must be greater than zero");
+      }
+      long intoBin = Math.floorMod(Math.subtractExact(micros, origin), width);
+      return DateTimes.checkedTimestamp(Math.subtractExact(micros, intoBin));
+    } catch (ArithmeticException _) {
+      throw DateTimes.intervalOutOfRange();
     }
-    return DateTimes.isInfinite(micros)
-        ? micros
-        : origin + Math.floorDiv(micros - origin, width) * width;
   }
 
-  /// Symbolic difference in years, months, days and time.
-  private static Interval age(long left, long right) {
+  /// Symbolic difference in years, months, days and time, on the calendar of the zone.
+  private static Interval age(long left, long right, Zone zone) {
     if (DateTimes.isInfinite(left) || DateTimes.isInfinite(right)) {
       throw DateTimes.outOfRange();
     }
     if (left < right) {
-      return DateTimes.negate(age(right, left));
+      return DateTimes.negate(age(right, left, zone));
     }
-    LocalDateTime a = DateTimes.local(left);
-    LocalDateTime b = DateTimes.local(right);
+    LocalDateTime a = DateTimes.local(DateTimes.toLocal(left, zone));
+    LocalDateTime b = DateTimes.local(DateTimes.toLocal(right, zone));
     long micros = (a.toLocalTime().toNanoOfDay() - b.toLocalTime().toNanoOfDay()) / 1000;
     int days = a.getDayOfMonth() - b.getDayOfMonth();
     int months = (a.getYear() - b.getYear()) * 12 + a.getMonthValue() - b.getMonthValue();

@@ -1,9 +1,9 @@
 package io.massifdb.expression;
 
+import io.massifdb.expression.zone.Zone;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import io.massifdb.expression.zone.Zone;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.IsoFields;
@@ -18,20 +18,24 @@ final class DateTimeParts {
 
   private static String canonical(String field) {
     String lower = field.toLowerCase(Locale.ROOT);
-    return switch (lower) {
+    // PostgreSQL compares the first ten characters.
+    return switch (lower.substring(0, Math.min(10, lower.length()))) {
       case "years", "y", "yr", "yrs" -> "year";
       case "months", "mon", "mons" -> "month";
       case "days", "d" -> "day";
       case "hours", "h", "hr", "hrs" -> "hour";
-      case "minutes", "m", "min", "mins" -> "minute";
+      case "minutes", "m", "mm", "min", "mins" -> "minute";
       case "seconds", "s", "sec", "secs" -> "second";
       case "weeks", "w" -> "week";
       case "qtr" -> "quarter";
-      case "millisecond", "ms", "msec", "msecs" -> "milliseconds";
-      case "microsecond", "us", "usec", "usecs" -> "microseconds";
-      case "decades", "dec" -> "decade";
+      case "millisecon", "ms", "msec", "msecs", "msecond", "mseconds" -> "milliseconds";
+      case "microsecon", "us", "usec", "usecs", "usecond", "useconds" -> "microseconds";
+      case "decades", "dec", "decs" -> "decade";
       case "centuries", "c", "cent" -> "century";
-      case "millenniums", "millennia", "mil", "mils" -> "millennium";
+      case "millennium", "millennia", "mil", "mils" -> "millennium";
+      case "j", "jd" -> "julian";
+      case "timezone_h" -> "timezone_hour";
+      case "timezone_m" -> "timezone_minute";
       default -> lower;
     };
   }
@@ -83,18 +87,22 @@ final class DateTimeParts {
     };
   }
 
-  static @Nullable Object ofDate(String field, long days, boolean exact) {
+  /// For extract; date_part reads a date as a timestamp.
+  static @Nullable Object ofDate(String field, long days) {
     String part = canonical(field);
     if (DateTimes.isInfiniteDate(days)) {
-      return ofInfinity(part, "date", days > 0, exact);
+      if (isClockUnit(part) || part.startsWith("timezone")) {
+        throw unknown(part, "date", isKnown(part));
+      }
+      return ofInfinity(part, "date", days > 0, true);
     }
     if (part.equals("epoch")) {
-      return whole(days * 86_400, exact);
+      return whole(days * 86_400, true);
     }
     if (part.equals("julian")) {
-      return whole(DateTimes.date(days).getLong(JulianFields.JULIAN_DAY), exact);
+      return whole(days + DateTimes.JULIAN_1970, true);
     }
-    Object value = ofCalendar(part, DateTimes.date(days), exact);
+    Object value = ofCalendar(part, DateTimes.date(days), true);
     if (value == null) {
       throw unknown(part, "date", isKnown(part));
     }
@@ -286,7 +294,7 @@ final class DateTimeParts {
               LocalDate.of(Math.floorDiv(year - 1, 100) * 100 + 1, 1, 1).atStartOfDay();
           case "millennium" ->
               LocalDate.of(Math.floorDiv(year - 1, 1000) * 1000 + 1, 1, 1).atStartOfDay();
-          default -> throw unknown(part, type, isKnown(part));
+          default -> throw notTruncatable(part, type);
         };
     return DateTimes.micros(cut);
   }
@@ -308,8 +316,13 @@ final class DateTimeParts {
       case "decade" -> new Interval(months / 120 * 120, 0, 0);
       case "century" -> new Interval(months / 1200 * 1200, 0, 0);
       case "millennium" -> new Interval(months / 12_000 * 12_000, 0, 0);
-      default -> throw unknown(part, "interval", isKnown(part));
+      default -> throw notTruncatable(part, "interval");
     };
+  }
+
+  private static SqlException notTruncatable(String part, String type) {
+    return unknown(
+        part, type, isKnown(part) && (part.equals("week") || part.startsWith("timezone")));
   }
 
   private static Interval cut(Interval interval, long unit) {

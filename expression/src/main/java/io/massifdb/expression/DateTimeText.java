@@ -187,7 +187,8 @@ final class DateTimeText {
     if (!match.group(4).isEmpty()) {
       throw invalid();
     }
-    return (int) (hours * 3600 + minutes * 60 + seconds) * (signed.startsWith("-") ? -1 : 1);
+    int size = (int) (hours * 3600 + minutes * 60 + seconds);
+    return signed.startsWith("-") ? -size : size;
   }
 
   SqlException invalid() {

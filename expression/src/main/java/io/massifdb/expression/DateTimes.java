@@ -1,9 +1,9 @@
 package io.massifdb.expression;
 
+import io.massifdb.expression.zone.Zone;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import io.massifdb.expression.zone.Zone;
 import java.time.ZoneOffset;
 
 /// Calendar arithmetic on the datums of dates and times. Dates are days and timestamps µs since
@@ -21,7 +21,7 @@ public final class DateTimes {
   /// The Julian day of 1970-01-01.
   static final long JULIAN_1970 = 2_440_588;
 
-  private static final long MICROS_2000 = 10_957 * MICROS_PER_DAY;
+  static final long MICROS_2000 = 10_957 * MICROS_PER_DAY;
 
   /// 4714-11-24 BC and 5874898-01-01, the bounds of date; timestamps end at 294247-01-01
   /// (PostgreSQL, which counts from 2000, goes 30 years farther).
@@ -145,7 +145,9 @@ public final class DateTimes {
 
   /// Rounds half away from 2000-01-01, from which PostgreSQL counts.
   static long roundTimestamp(long micros, int digits) {
-    return isInfinite(micros) ? micros : round(micros - MICROS_2000, digits) + MICROS_2000;
+    return isInfinite(micros) || digits < 0 || digits >= 6
+        ? micros
+        : checkedTimestamp(round(micros - MICROS_2000, digits) + MICROS_2000);
   }
 
   /// Adds months (the day is cut to the length of the month), then days, then µs.

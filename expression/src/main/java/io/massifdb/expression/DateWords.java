@@ -12,13 +12,15 @@ final class DateWords {
               .split(" "));
   static final List<String> WEEKDAYS =
       List.of("Sunday Monday Tuesday Wednesday Thursday Friday Saturday".split(" "));
-  static final List<String> ROMAN_MONTHS = List.of("I II III IV V VI VII VIII IX X XI XII".split(" "));
+  static final List<String> ROMAN_MONTHS =
+      List.of("I II III IV V VI VII VIII IX X XI XII".split(" "));
 
   /// Each says what the number after it is, as in `J2460000` and `T101500`.
   static final Set<String> LABELS = Set.of("y", "m", "d", "h", "mm", "s", "j", "jd", "julian", "t");
 
   private static final Set<String> OTHERS =
-      Set.of("ad allballs am at bc dst epoch infinity now on pm today tomorrow yesterday".split(" "));
+      Set.of(
+          "ad allballs am at bc dst epoch infinity now on pm today tomorrow yesterday".split(" "));
 
   private DateWords() {}
 

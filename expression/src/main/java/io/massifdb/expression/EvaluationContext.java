@@ -1,7 +1,7 @@
 package io.massifdb.expression;
 
-import io.massifdb.kvapi.admission.Work;
 import io.massifdb.expression.zone.Zone;
+import io.massifdb.kvapi.admission.Work;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -2,6 +2,7 @@ package io.massifdb.expression;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,12 +15,17 @@ final class IntervalParser {
           "\\s*(?:([+-]?)(\\d+):(\\d{1,9}(?:\\.\\d*(?![\\d:]))?)(?::(\\d+(?:\\.\\d*)?))?|([+-]?)(\\d+)-(\\d+)(?!\\d)"
               + "|([+-]?(?:\\d+(?:\\.\\d*)?|\\.\\d+))\\s*([a-z]*)|(@)|(ago))\\s*");
   private static final Pattern ISO_PART =
-      Pattern.compile("([+-]?(?:\\d+(?:\\.\\d*)?|\\.\\d+))([ymwdhs])");
+      Pattern.compile("([+-]?(?:\\d+(?:\\.\\d*)?|\\.\\d+)(?:e[+-]?\\d{1,2})?)([ymwdhs])");
 
-  /// The other form of ISO 8601, `P0001-02-03T04:05:06`.
-  private static final Pattern ISO_DATE = Pattern.compile("(\\d+)-(\\d+)-(\\d+)");
+  /// The other forms of ISO 8601, `P0001-02-03T04:05:06` and `P00010203T040506`.
+  private static final Pattern ISO_DATE =
+      Pattern.compile("(\\d{4})(\\d\\d)(\\d\\d)|(\\d+)(?:-(\\d+)(?:-(\\d+))?)?");
 
-  private static final Pattern ISO_TIME = Pattern.compile("(\\d+):(\\d+):(\\d+(?:\\.\\d*)?)");
+  private static final Pattern ISO_TIME =
+      Pattern.compile("(\\d\\d)(\\d\\d)(\\d\\d)|(\\d+)(?::(\\d+)(?::(\\d+(?:\\.\\d*)?))?)?");
+
+  /// Punctuation that only separates fields, as in `1 day, 2 hours`.
+  private static final Pattern SEPARATOR = Pattern.compile("[\\p{Punct}&&[^-+.:@/]]");
 
   /// A minus, and no other sign but the dash between years and months.
   private static final Pattern ONE_SIGN = Pattern.compile("-(?:[^+-]|(?<=\\d)-)++");
@@ -51,11 +57,21 @@ final class IntervalParser {
         "invalid input syntax for type interval: \"" + original + "\"");
   }
 
+  private SqlException fieldOutOfRange() {
+    return new SqlException(
+        SqlState.INTERVAL_FIELD_OVERFLOW,
+        "interval field value out of range: \"" + original + "\"");
+  }
+
   private Interval parse(String text) {
     if (text.startsWith("p") && text.length() > 1) {
       parseIso(text);
       return build(false);
     }
+    return parseFields(SEPARATOR.matcher(text).replaceAll(" ").strip());
+  }
+
+  private Interval parseFields(String text) {
     Matcher matcher = TOKEN.matcher(text);
     int at = 0;
     boolean ago = false;
@@ -69,6 +85,9 @@ final class IntervalParser {
         addTime(matcher);
         any = true;
       } else if (matcher.group(7) != null) {
+        if (new BigDecimal(matcher.group(7)).compareTo(BigDecimal.valueOf(12)) >= 0) {
+          throw fieldOutOfRange();
+        }
         BigDecimal sum =
             new BigDecimal(matcher.group(6))
                 .multiply(BigDecimal.valueOf(12))
@@ -108,7 +127,8 @@ final class IntervalParser {
     if (seconds == null
         && (IntervalFields.isMinuteToSecond(fields) || matcher.group(3).contains("."))) {
       seconds = matcher.group(3);
-      minutes = Long.parseLong(hours);
+      // Anything above 59 is refused below.
+      minutes = new BigDecimal(hours).min(BigDecimal.valueOf(60)).longValue();
       hours = "0";
     }
     BigDecimal sum =
@@ -120,9 +140,7 @@ final class IntervalParser {
     }
     if (minutes > 59
         || (seconds != null && new BigDecimal(seconds).compareTo(BigDecimal.valueOf(61)) >= 0)) {
-      throw new SqlException(
-          SqlState.DATETIME_FIELD_OVERFLOW,
-          "interval field value out of range: \"" + original + "\"");
+      throw fieldOutOfRange();
     }
     micros = micros.add("-".equals(matcher.group(1)) ? sum.negate() : sum);
   }
@@ -176,7 +194,7 @@ final class IntervalParser {
   /// Fractions of a year are rounded to months.
   private void addYears(BigDecimal amount, int factor) {
     BigDecimal sum = amount.multiply(BigDecimal.valueOf(12L * factor));
-    months = months.add(sum.setScale(0, RoundingMode.HALF_UP));
+    months = months.add(sum.setScale(0, RoundingMode.HALF_EVEN));
   }
 
   private void parseIso(String text) {
@@ -190,9 +208,13 @@ final class IntervalParser {
   private void parseIsoPart(String text, boolean time) {
     Matcher plain = (time ? ISO_TIME : ISO_DATE).matcher(text);
     if (plain.matches()) {
-      addUnit(new BigDecimal(plain.group(1)), time ? "hour" : "year");
-      addUnit(new BigDecimal(plain.group(2)), time ? "minute" : "mon");
-      addUnit(new BigDecimal(plain.group(3)), time ? "second" : "day");
+      List<String> units =
+          time ? List.of("hour", "minute", "second") : List.of("year", "mon", "day");
+      for (int group = 1; group <= plain.groupCount(); group++) {
+        if (plain.group(group) != null) {
+          addUnit(new BigDecimal(plain.group(group)), units.get((group - 1) % 3));
+        }
+      }
       return;
     }
     Matcher matcher = ISO_PART.matcher(text);
@@ -217,12 +239,10 @@ final class IntervalParser {
           new Interval(
               months.intValueExact(),
               days.intValueExact(),
-              micros.setScale(0, RoundingMode.HALF_EVEN).longValueExact());
+              micros.setScale(0, RoundingMode.HALF_DOWN).longValueExact());
       return ago ? DateTimes.negate(interval) : interval;
     } catch (ArithmeticException _) {
-      throw new SqlException(
-          SqlState.INTERVAL_FIELD_OVERFLOW,
-          "interval field value out of range: \"" + original + "\"");
+      throw fieldOutOfRange();
     }
   }
 }

@@ -209,7 +209,7 @@ final class JsonFunctions {
   private static String stamp(long micros, @Nullable Zone zone) {
     String text =
         TextFormat.formatTimestamp(micros, zone, DateStyle.DEFAULT).replaceFirst(" ", "T");
-    return text.matches(".*[+-]\\d\\d") ? text + ":00" : text;
+    return text.replaceFirst("([+-]\\d+)( BC)?$", "$1:00$2");
   }
 
   private static void registerContainment(FunctionRegistry registry) {

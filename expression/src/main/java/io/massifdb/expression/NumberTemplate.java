@@ -71,9 +71,14 @@ final class NumberTemplate {
 
   static String format(Numeric value, String template) {
     NumberPattern pattern = new NumberPattern(template);
-    return value.isFinite()
-        ? format(value.value(), pattern, RoundingMode.HALF_UP)
-        : notFinite(value.doubleValue(), pattern, pattern.decimals());
+    if (value.isFinite()) {
+      return format(value.value(), pattern, RoundingMode.HALF_UP);
+    }
+    if (pattern.has(Kind.ROMAN)) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "RN does not support NaN and infinity");
+    }
+    return notFinite(value.doubleValue(), pattern, pattern.decimals());
   }
 
   /// As C prints it: the nearest to its exact value, a zero with its sign, and no more digits than
@@ -82,7 +87,8 @@ final class NumberTemplate {
   /// @param digitsMax 6 for real, 15 for double precision
   static String format(double value, int digitsMax, String template) {
     NumberPattern pattern = new NumberPattern(template);
-    double shifted = value * Math.pow(10, pattern.shift());
+    double product = value * Math.pow(10, pattern.shift());
+    double shifted = digitsMax == 6 ? (float) product : product;
     if (!Double.isFinite(shifted)) {
       int length = Double.isNaN(shifted) ? "NaN".length() : "Infinity".length();
       return notFinite(shifted, pattern, Math.clamp(digitsMax - length, 0, pattern.decimals()));
@@ -106,7 +112,8 @@ final class NumberTemplate {
       return String.format(
           Locale.ROOT, "% ." + pattern.decimals() + "e", rounded.stripTrailingZeros());
     }
-    BigDecimal rounded = value.movePointRight(pattern.shift()).setScale(pattern.decimals(), rounding);
+    BigDecimal rounded =
+        value.movePointRight(pattern.shift()).setScale(pattern.decimals(), rounding);
     return new NumberTemplate(
             pattern, rounded.abs().toPlainString(), rounded.signum() < 0, pattern.decimals())
         .format();
@@ -163,13 +170,12 @@ final class NumberTemplate {
     out.append(TemplateTexts.ordinal(digits, written));
   }
 
-  /// Fills the position of a digit or of the point. Returns false when the number has no digit
-  /// left for it, which ends the output.
+  /// Fills the position of a digit or of the point. Returns false when the number has no digit left
+  /// for it, which ends the output.
   private boolean appendPosition(Kind kind) {
     boolean zeroFilled = pattern.firstZero() >= 0 && pattern.firstZero() <= position;
     // The 0 of 0.5 is printed only on request, or when nothing else would be.
-    boolean optionalZero =
-        pattern.firstZero() < 0 && next == 0 && digits.startsWith("0.");
+    boolean optionalZero = pattern.firstZero() < 0 && next == 0 && digits.startsWith("0.");
     boolean noDecimals = lastKept >= 0 && digits.charAt(lastKept) == '.';
     if (!signWritten && (position >= padding || zeroFilled) && (!optionalZero || noDecimals)) {
       appendLeadingSign();

@@ -65,10 +65,13 @@ final class StringFunctions {
           (a, _) -> factor * text(a, 0).getBytes(StandardCharsets.UTF_8).length);
       registry.strict(name + "(bytea) int4", (a, _) -> factor * Arguments.bytes(a, 0).length);
     }
-    // Unlike the other lengths, this one counts the padding.
-    registry.strict(
-        "octet_length(bpchar) int4",
-        (a, _) -> (long) text(a, 0).getBytes(StandardCharsets.UTF_8).length);
+    // Unlike the other lengths, this one counts the padding. It stays at the gateway because an
+    // older node does not know its signature.
+    registry
+        .strict(
+            "octet_length(bpchar) int4",
+            (a, _) -> (long) text(a, 0).getBytes(StandardCharsets.UTF_8).length)
+        .with(Flag.GATEWAY_ONLY);
   }
 
   private static void registerParts(FunctionRegistry registry) {
@@ -434,9 +437,7 @@ final class StringFunctions {
     registry
         .strict(
             "quote_literal(anyelement) text",
-            (a, site) ->
-                Quoting.literal(
-                    TextFormat.format(value(a, 0), site.arguments().getFirst(), site.context())))
+            (a, site) -> Quoting.literal(asText(value(a, 0), site.arguments().getFirst(), site)))
         .with(Flag.STABLE);
     registry
         .lax(
@@ -444,9 +445,7 @@ final class StringFunctions {
             (a, site) ->
                 a[0] == null
                     ? "NULL"
-                    : Quoting.literal(
-                        TextFormat.format(
-                            value(a, 0), site.arguments().getFirst(), site.context())))
+                    : Quoting.literal(asText(value(a, 0), site.arguments().getFirst(), site)))
         .with(Flag.STABLE);
     registry.strict(
         "parse_ident(text) text[]",

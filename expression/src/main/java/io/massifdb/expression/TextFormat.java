@@ -1,12 +1,12 @@
 package io.massifdb.expression;
 
 import io.massifdb.expression.zone.Offsets;
+import io.massifdb.expression.zone.Zone;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import io.massifdb.expression.zone.Zone;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -189,7 +189,8 @@ public final class TextFormat {
     if (zone != null && style.form() == DateStyle.Form.ISO) {
       text.append(Offsets.format(DateTimes.offset(micros, zone)));
     } else if (zone != null) {
-      text.append(' ').append(zone.abbreviationAt(Math.floorDiv(micros, DateTimes.MICROS_PER_SECOND)));
+      text.append(' ')
+          .append(zone.abbreviationAt(Math.floorDiv(micros, DateTimes.MICROS_PER_SECOND)));
     }
     return local.getYear() <= 0 ? text.append(" BC").toString() : text.toString();
   }

@@ -52,9 +52,10 @@ public final class TextParser {
       case TIME -> DateTimes.round(DateTimeParser.parseTime(text, context), type.precision());
       case TIMETZ -> ZonedTimes.round(DateTimeParser.parseTimeTz(text, context), type.precision());
       case TIMESTAMP ->
-          DateTimes.round(DateTimeParser.parseTimestamp(text, context), type.precision());
+          DateTimes.roundTimestamp(DateTimeParser.parseTimestamp(text, context), type.precision());
       case TIMESTAMPTZ ->
-          DateTimes.round(DateTimeParser.parseTimestampTz(text, context), type.precision());
+          DateTimes.roundTimestamp(
+              DateTimeParser.parseTimestampTz(text, context), type.precision());
       case INTERVAL ->
           Casts.applyModifiers(
               IntervalParser.parse(text, type.scale(), context.textStyle().intervals()),

@@ -70,7 +70,9 @@ final class ZonedTimes {
   }
 
   static long plus(long datum, long micros) {
-    return of(Math.floorMod(time(datum) + micros % DateTimes.MICROS_PER_DAY, DateTimes.MICROS_PER_DAY), offset(datum));
+    return of(
+        Math.floorMod(time(datum) + micros % DateTimes.MICROS_PER_DAY, DateTimes.MICROS_PER_DAY),
+        offset(datum));
   }
 
   /// The same instant on the clocks of another offset.

@@ -37,7 +37,6 @@ class ZonedTimesTest {
   void sumsStayWithinADay() {
     long late = ZonedTimes.of(23 * HOUR, 3600);
     assertThat(ZonedTimes.plus(late, 2 * HOUR)).isEqualTo(ZonedTimes.of(HOUR, 3600));
-    assertThat(ZonedTimes.atOffset(late, 3 * 3600))
-        .isEqualTo(ZonedTimes.of(HOUR, 3 * 3600));
+    assertThat(ZonedTimes.atOffset(late, 3 * 3600)).isEqualTo(ZonedTimes.of(HOUR, 3 * 3600));
   }
 }

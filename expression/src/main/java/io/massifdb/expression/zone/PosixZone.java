@@ -20,7 +20,8 @@ public final class PosixZone implements Zone {
           "(<[^>]*>|(?!<)[^\\d,+-]*+)(%s)(?:(<[^>]+>|(?!<)[^\\d,+-]++)(%s)?(?:,([^,]+),([^,]+))?)?"
               .formatted(TIME, TIME));
   private static final Pattern RULE =
-      Pattern.compile("(?:M(1[0-2]|0?[1-9])\\.([1-5])\\.([0-6])|(J?)(\\d{1,3}))(?:/(" + TIME + "))?");
+      Pattern.compile(
+          "(?:M(1[0-2]|0?[1-9])\\.([1-5])\\.([0-6])|(J?)(\\d{1,3}))(?:/(" + TIME + "))?");
 
   /// A yearly transition.
   ///
@@ -55,7 +56,8 @@ public final class PosixZone implements Zone {
     if (match.group(3) == null) {
       return standard;
     }
-    Integer summer = match.group(4) == null ? Integer.valueOf(west - 3600) : seconds(match.group(4));
+    Integer summer =
+        match.group(4) == null ? Integer.valueOf(west - 3600) : seconds(match.group(4));
     // Without rules, those of the United States apply.
     Rule start = rule(match.group(5) == null ? "M3.2.0" : match.group(5));
     Rule end = rule(match.group(6) == null ? "M11.1.0" : match.group(6));

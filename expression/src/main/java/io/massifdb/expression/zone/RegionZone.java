@@ -31,8 +31,20 @@ public record RegionZone(ZoneId id) implements Zone {
           """
               .split(" "));
 
+  /// Zones to which the JDK lends the name of a neighbour.
+  private static final Set<String> UNNAMED =
+      Set.of(
+          "Africa/Casablanca",
+          "Africa/El_Aaiun",
+          "Antarctica/Casey",
+          "Antarctica/Troll",
+          "Asia/Colombo",
+          "Atlantic/Azores",
+          "Europe/Minsk");
+
   static {
     ZoneId.getAvailableZoneIds().forEach(name -> NAMES.put(name, name));
+    NAMES.put("ROC", "Asia/Taipei");
   }
 
   /// The zone of this name, in any case.
@@ -68,7 +80,12 @@ public record RegionZone(ZoneId id) implements Zone {
     String name =
         TimeZone.getTimeZone(id)
             .getDisplayName(rules.isDaylightSavings(at), TimeZone.SHORT, Locale.ENGLISH);
-    if (ABBREVIATIONS.contains(name + offset / 60)) {
+    if (name.equals("MSK") && rules.isDaylightSavings(at)) {
+      name = "MSD";
+    } else if (name.equals("HAST") || name.equals("HADT")) {
+      name = name.replace("A", "");
+    }
+    if (ABBREVIATIONS.contains(name + offset / 60) && !UNNAMED.contains(id.getId())) {
       return name;
     }
     return Offsets.format(offset).replace(":", "");

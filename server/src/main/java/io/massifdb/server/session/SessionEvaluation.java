@@ -1,18 +1,18 @@
 package io.massifdb.server.session;
 
-import io.massifdb.expression.TimeZoneSetting;
 import io.massifdb.expression.CatalogFunctions;
 import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.SequenceAccess;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.TextStyle;
+import io.massifdb.expression.TimeZoneSetting;
+import io.massifdb.expression.zone.Zone;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.sqlfrontend.catalog.CatalogNames;
 import java.time.Duration;
-import io.massifdb.expression.zone.Zone;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

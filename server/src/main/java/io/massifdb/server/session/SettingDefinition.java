@@ -1,11 +1,11 @@
 package io.massifdb.server.session;
 
-import io.massifdb.expression.TimeZoneSetting;
 import io.massifdb.expression.DateStyle;
 import io.massifdb.expression.IntervalStyle;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.TextEncoding;
+import io.massifdb.expression.TimeZoneSetting;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.expression.EvaluationContext;
-import io.massifdb.expression.TextFormat;
-import io.massifdb.expression.TextParser;
-import io.massifdb.expression.SqlType;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
+import io.massifdb.expression.EvaluationContext;
+import io.massifdb.expression.SqlType;
+import io.massifdb.expression.TextFormat;
+import io.massifdb.expression.TextParser;
 import io.massifdb.sqlfrontend.parser.Statement.TransactionModes;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import java.util.ArrayList;
@@ -242,6 +242,7 @@ final class SessionParser {
     if (in.accept("interval")) {
       return new Statement.SetVariable("timezone", List.of(zoneInterval()), local);
     }
+    in.accept(PLUS);
     return new Statement.SetVariable("timezone", value(), local);
   }
 
