@@ -71,6 +71,29 @@ public final class RejectedRows {
     return duplicate;
   }
 
+  /// The row of the batch that has the key of a duplicate found later, by the commit or the
+  /// ingestion. It evaluates nothing, so it finds no key with a default or a computed part.
+  ///
+  /// @param names of the batch's columns
+  public static @Nullable Place withKey(
+      TableLayout table, List<String> names, Batch batch, SqlException failure) {
+    // Of several rows with the key, the last is surely at fault.
+    for (int i = batch.size() - 1; i >= 0; i--) {
+      @Nullable Object[] row = new @Nullable Object[table.columns().size()];
+      for (int c = 0; c < row.length; c++) {
+        int given = names.indexOf(table.columns().get(c).name());
+        row[c] = given < 0 ? null : batch.get(i, given);
+      }
+      for (IndexLayout index : table.indexes()) {
+        boolean known = index.keyOrdinals().stream().allMatch(ordinal -> row[ordinal] != null);
+        if (known && isShown(table, index, row, failure, EvaluationContext.NONE)) {
+          return new Place(i, null);
+        }
+      }
+    }
+    return null;
+  }
+
   private static Batch single(Batch batch, int row) {
     Vector[] values = new Vector[batch.columnCount()];
     for (int c = 0; c < values.length; c++) {
@@ -90,18 +113,24 @@ public final class RejectedRows {
     return id;
   }
 
-  /// An error that does not show its key fits no row.
   private boolean hasDuplicateKey(Batch row, SqlException failure) {
-    String detail = failure.detail();
-    if (detail == null || !failure.state().equals(SqlState.UNIQUE_VIOLATION)) {
-      return false;
-    }
     @Nullable Object[] values = new RowWrites(row).row(0);
-    for (IndexLayout index : table.indexes()) {
-      if (index.name().equals(failure.subject().constraint()) && index.includes(values)) {
-        return detail.equals(DuplicateKeys.error(table, index.key(values), evaluation).detail());
-      }
-    }
-    return false;
+    return table.indexes().stream()
+        .anyMatch(index -> isShown(table, index, values, failure, evaluation));
+  }
+
+  /// Whether the failure shows the row's key in this index as a duplicate.
+  private static boolean isShown(
+      TableLayout table,
+      IndexLayout index,
+      @Nullable Object[] row,
+      SqlException failure,
+      EvaluationContext evaluation) {
+    String detail = failure.detail();
+    return detail != null
+        && failure.state().equals(SqlState.UNIQUE_VIOLATION)
+        && index.name().equals(failure.subject().constraint())
+        && index.mayConflict(row)
+        && detail.equals(DuplicateKeys.error(table, index.key(row), evaluation).detail());
   }
 }

@@ -48,6 +48,10 @@ public final class BatchCodec {
     if (in.readCount() != types.size()) {
       throw ByteReader.corrupted();
     }
+    // A row takes a bit at least, so a wrong count allocates nothing.
+    if (!types.isEmpty() && rows / Byte.SIZE > in.remaining()) {
+      throw ByteReader.corrupted();
+    }
     Vector[] columns = new Vector[types.size()];
     for (int c = 0; c < columns.length; c++) {
       Vector column = Vector.create(types.get(c), rows);

@@ -81,7 +81,7 @@ public final class BinaryFormat {
         out.writeLong(uuid.getMostSignificantBits());
         out.writeLong(uuid.getLeastSignificantBits());
       }
-      case JSONB -> {
+      case JSONB, JSONPATH -> {
         out.writeByte(1);
         out.writeBytes(encoding.encode(value.toString()));
       }
@@ -157,6 +157,12 @@ public final class BinaryFormat {
           throw malformed("unsupported jsonb version number");
         }
         yield JsonText.canonical(readText(in, encoding));
+      }
+      case JSONPATH -> {
+        if (in.readByte() != 1) {
+          throw malformed("unsupported jsonpath version number");
+        }
+        yield JsonPathText.of(JsonPathParser.parse(readText(in, encoding)));
       }
       case JSON -> {
         String text = readText(in, encoding);
@@ -313,6 +319,9 @@ public final class BinaryFormat {
 
   private static @Nullable Object readElement(ByteReader in, SqlType type, TextEncoding encoding) {
     int length = in.readInt();
+    if (length < -1) {
+      throw malformed("invalid length of an element");
+    }
     return length < 0 ? null : decode(in.readBytes(length), type, encoding);
   }
 
@@ -332,7 +341,12 @@ public final class BinaryFormat {
     for (int i = 0; i < depth; i++) {
       int length = in.readInt();
       dimensions.add(length);
-      lowerBounds.add(in.readInt());
+      int lowerBound = in.readInt();
+      lowerBounds.add(lowerBound);
+      if ((long) lowerBound + length > Integer.MAX_VALUE) {
+        throw new SqlException(
+            SqlState.PROGRAM_LIMIT_EXCEEDED, "array lower bound is too large: " + lowerBound);
+      }
       count *= length;
       if (length < 0 || count * 4 > in.remaining()) {
         throw malformed("invalid array dimensions");

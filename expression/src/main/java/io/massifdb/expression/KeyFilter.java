@@ -109,7 +109,11 @@ public final class KeyFilter {
     long minimum = in.readLong();
     long maximum = in.readLong();
     boolean exact = in.readByte() == 1;
-    long[] words = new long[in.readCount()];
+    int count = in.readCount();
+    if (count > in.remaining() / Long.BYTES) {
+      throw ByteReader.corrupted();
+    }
+    long[] words = new long[count];
     for (int i = 0; i < words.length; i++) {
       words[i] = in.readLong();
     }

@@ -29,9 +29,11 @@ public final class ErrorDetails {
     if (rights.isUnrestricted() || mayRead(error, detail, databaseId, rights)) {
       return error;
     }
-    return new SqlException(
-            error.state(), error.message(), withoutValues(error, detail), error.hint())
-        .withSubject(error.subject());
+    SqlException hidden =
+        new SqlException(error.state(), error.message(), withoutValues(error, detail), error.hint())
+            .withSubject(error.subject());
+    String context = error.context();
+    return context == null ? hidden : hidden.withContext(context);
   }
 
   private static boolean showsValues(SqlException error, String detail) {

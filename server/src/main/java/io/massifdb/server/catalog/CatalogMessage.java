@@ -3,6 +3,7 @@ package io.massifdb.server.catalog;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,15 +107,22 @@ record CatalogMessage(
     long base = buffer.getLong();
     List<KeyValue> changes = new ArrayList<>();
     for (int count = buffer.getInt(); count > 0; count--) {
-      byte[] key = new byte[buffer.getInt()];
-      int length = buffer.getInt();
-      byte[] value = length < 0 ? null : new byte[length];
-      buffer.get(key);
-      if (value != null) {
-        buffer.get(value);
-      }
+      int keyLength = buffer.getInt();
+      int valueLength = buffer.getInt();
+      byte[] key = take(buffer, keyLength);
+      byte[] value = valueLength < 0 ? null : take(buffer, valueLength);
       changes.add(new KeyValue(new Key(key), value));
     }
     return new CatalogMessage(kind, version, nonce, now, tables, base, changes);
+  }
+
+  /** Allocates nothing for a length that the message cannot hold. */
+  private static byte[] take(ByteBuffer buffer, int length) {
+    if (length < 0 || length > buffer.remaining()) {
+      throw new BufferUnderflowException();
+    }
+    byte[] bytes = new byte[length];
+    buffer.get(bytes);
+    return bytes;
   }
 }

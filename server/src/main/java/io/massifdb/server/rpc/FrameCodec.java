@@ -103,6 +103,9 @@ final class FrameCodec {
     if (!hello.getProtocol().equals(PROTOCOL)) {
       throw new CorruptedFrameException("not " + PROTOCOL);
     }
+    if (hello.getOldestVersion() < 1 || hello.getNewestVersion() < hello.getOldestVersion()) {
+      throw new CorruptedFrameException("no range of format versions");
+    }
     return new Frame.Greeting(
         hello.getClusterId(),
         hello.getNode(),

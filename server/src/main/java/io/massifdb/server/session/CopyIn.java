@@ -36,6 +36,10 @@ final class CopyIn implements CopyReader.Sink, AutoCloseable {
 
   private final @Nullable String[] texts = new @Nullable String[Batch.CAPACITY];
   private Vector[] batch;
+
+  /** The batch that {@link #lines} is about, once it is written. */
+  private @Nullable Batch lastWritten;
+
   private int batchRows;
   private long batchBytes;
 
@@ -87,6 +91,7 @@ final class CopyIn implements CopyReader.Sink, AutoCloseable {
 
   @Override
   public void row(List<@Nullable Object> values, long line, @Nullable String text) {
+    lastWritten = null;
     lines[batchRows] = line;
     texts[batchRows] = text;
     Work.checkpoint();
@@ -102,12 +107,25 @@ final class CopyIn implements CopyReader.Sink, AutoCloseable {
     if (batchRows == 0) {
       return;
     }
-    load.add(new Batch(batchRows, batch), this::locate);
+    Batch rows = new Batch(batchRows, batch);
+    load.add(rows, this::locate);
+    lastWritten = rows;
     Arrays.fill(texts, 0, batchRows, null);
     progress.addTuples(batchRows);
     batch = Batch.vectors(types, batchRows);
     batchRows = 0;
     batchBytes = 0;
+  }
+
+  /**
+   * Names the line of a duplicate key that is found after its batch, if it is in the last batch.
+   */
+  SqlException locateDuplicate(SqlException error) {
+    RejectedRows.Place place =
+        lastWritten == null
+            ? null
+            : RejectedRows.withKey(load.table(), columns, lastWritten, error);
+    return place == null ? error : locate(error, place);
   }
 
   private SqlException locate(SqlException error, RejectedRows.Place place) {

@@ -96,7 +96,10 @@ final class CopySubprotocol {
       interruption.check();
       body.accept(open);
     } catch (RuntimeException e) {
-      throw attempts.translated(e);
+      RuntimeException error = attempts.translated(e);
+      throw error instanceof SqlException sql && sql.state().equals(SqlState.UNIQUE_VIOLATION)
+          ? open.locateDuplicate(sql)
+          : error;
     }
   }
 

@@ -7,6 +7,7 @@ import io.massifdb.execution.RejectedRows;
 import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.SqlException;
+import io.massifdb.planner.layout.TableLayout;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.Set;
 import java.util.TreeSet;
@@ -69,6 +70,10 @@ final class TableLoad implements AutoCloseable {
   private static boolean isAboutData(SqlException error) {
     String code = error.state().code();
     return code.startsWith("22") || code.startsWith("23");
+  }
+
+  TableLayout table() {
+    return inserter.plan().table();
   }
 
   /** Returns the number of rows. */

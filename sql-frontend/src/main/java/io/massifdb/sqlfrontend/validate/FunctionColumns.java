@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.RowType;
 import io.massifdb.expression.RowType.Field;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TypeKind;
 import io.massifdb.sqlfrontend.parser.ColumnNames;
@@ -61,6 +63,12 @@ final class FunctionColumns {
     if (function.equals("unnest") && arguments.size() > 1) {
       List<Field> fields = new ArrayList<>();
       for (SqlType array : arguments) {
+        TypeKind kind = array.kind();
+        if (!array.isArray() && kind != TypeKind.INT2VECTOR && kind != TypeKind.OIDVECTOR) {
+          throw new SqlException(
+              SqlState.UNDEFINED_FUNCTION,
+              "function unnest(" + array.sqlName() + ") does not exist");
+        }
         fields.add(new Field(ColumnNames.again(function, fields.size() + 1), array.elementType()));
       }
       return fields;
