@@ -89,7 +89,7 @@ final class ArrayParser {
 
   /// Parses `{...}`; returns the number of entries.
   private void parseLevel(int depth) {
-    if (depth > 6) {
+    if (depth >= 6) {
       throw new SqlException(
           SqlState.PROGRAM_LIMIT_EXCEEDED,
           "number of array dimensions exceeds the maximum allowed (6)");

@@ -204,6 +204,7 @@ final class LargeStatementsTest {
   void sizesAreLimited() throws SQLException {
     run(connection, "CREATE TABLE big (id int PRIMARY KEY, s text)");
     assertRefused("54000", "INSERT INTO big VALUES (1, repeat('x', 3400001))");
+    assertRefused("54000", "SELECT '{{{{{{{1}}}}}}}'::int[]");
     assertEquals("f", value("SELECT 1e-20000 = 0"));
     assertRefused("22003", "SELECT 1e-999999999");
     assertRefused("54000", "SELECT '" + "x".repeat(64 << 20) + "'");
