@@ -579,11 +579,12 @@ final class StatementRunner {
   }
 
   private void runCommand(ParsedStatement parsed, Arguments arguments, boolean describeRows) {
-    if (schema.isSchemaStatement(parsed.statement())) {
-      schema.run(parsed, arguments);
-    } else {
-      commands.run(parsed, arguments, describeRows);
-    }
+    boolean definition = schema.isSchemaStatement(parsed.statement());
+    Runnable body =
+        definition
+            ? () -> schema.run(parsed, arguments)
+            : () -> commands.run(parsed, arguments, describeRows);
+    transaction.audit().run(parsed, definition, body);
   }
 
   void dropTemporary() {

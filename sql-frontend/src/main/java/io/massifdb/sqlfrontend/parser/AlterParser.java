@@ -2,13 +2,17 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement.AlterAction;
 import io.massifdb.sqlfrontend.parser.Statement.ObjectKind;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
@@ -66,10 +70,27 @@ final class AlterParser {
     if (in.word(1, "reset") || (in.word(1, "set") && !in.word(2, "tablespace"))) {
       return new SessionParser(statements).defaultSetting(ObjectKind.DATABASE, null, name);
     }
-    if (!in.word(1, "rename") && !in.word(1, "owner")) {
-      throw in.unsupported("ALTER DATABASE " + in.peek(1).image, in.peek(1));
-    }
-    return new Statement.Alter(ObjectKind.DATABASE, name, false, List.of(action()));
+    AlterAction action = in.word(1, "rename") || in.word(1, "owner") ? action() : databaseLimits();
+    return new Statement.Alter(ObjectKind.DATABASE, name, false, List.of(action));
+  }
+
+  private AlterAction databaseLimits() throws ParseException {
+    in.accept(WITH);
+    Map<String, String> options = new LinkedHashMap<>();
+    do {
+      if (!in.word(1, "connection") && !in.word(1, "allow_connections")) {
+        throw in.unsupported("ALTER DATABASE " + in.peek(1).image, in.peek(1));
+      }
+      String option = in.next().value;
+      if (option.equals("connection")) {
+        in.expect("limit");
+      }
+      in.accept(EQ);
+      if (options.put(option, statements.optionValue()) != null) {
+        throw new SqlException(SqlState.SYNTAX_ERROR, "conflicting or redundant options");
+      }
+    } while (!in.at(EOF));
+    return new AlterAction.SetLimits(options);
   }
 
   private Statement sequence() throws ParseException {

@@ -1,0 +1,289 @@
+package io.massifdb.server.login;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.massifdb.sqlfrontend.protocol.Passwords;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Logins, their limits and the audit log, on a cluster with certificates and passwords. */
+class SecureLoginTest {
+  private static final byte[] SSL_REQUEST =
+      ByteBuffer.allocate(8).putInt(8).putInt(80877103).array();
+
+  @TempDir static Path directory;
+  private static SecureNodes nodes;
+  private static Connection admin;
+  private static Socket silent;
+
+  @BeforeAll
+  static void start() throws Exception {
+    nodes = new SecureNodes(directory);
+    silent = nodes.socket(1);
+    admin = nodes.connect("massif", SecureNodes.PASSWORD, "massif");
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    silent.close();
+    admin.close();
+    nodes.close();
+  }
+
+  @Test
+  void aQuickClientCompletesEveryHandshake() throws IOException {
+    for (int i = 0; i < 60; i++) {
+      try (Socket socket = encrypted(0)) {
+        socket.getOutputStream().write(startup(0, "massif"));
+        assertThat(new String(read(socket, 'R'), UTF_8)).contains("SCRAM-SHA-256-PLUS");
+      }
+    }
+  }
+
+  @Test
+  void plainTextBehindTheSslRequestIsRefused() throws IOException {
+    byte[] startup = startup(0, "massif");
+    try (Socket socket = nodes.socket(0)) {
+      socket
+          .getOutputStream()
+          .write(ByteBuffer.allocate(8 + startup.length).put(SSL_REQUEST).put(startup).array());
+      assertThat(new String(read(socket, 'E'), UTF_8)).contains("08P01");
+    }
+  }
+
+  @Test
+  void aNewerProtocolIsNegotiatedDown() throws Exception {
+    try (Socket socket = encrypted(0)) {
+      socket.getOutputStream().write(startup(2, "massif"));
+      assertThat(ByteBuffer.wrap(read(socket, 'v')).getInt()).isEqualTo(0x00030000);
+    }
+    nodes.connect("massif", SecureNodes.PASSWORD, "massif?protocolVersion=3.2").close();
+  }
+
+  @Test
+  void channelBindingCanBeRequired() throws SQLException {
+    try (Connection bound =
+        nodes.connect("massif", SecureNodes.PASSWORD, "massif?channelBinding=require")) {
+      assertThat(value(bound, "SHOW ssl")).isEqualTo("on");
+    }
+  }
+
+  @Test
+  void aSilentSocketIsClosed() throws IOException {
+    assertThat(silent.getInputStream().read()).isEqualTo(-1);
+  }
+
+  @Test
+  void anUnknownUserHasOneSaltOnAllNodes() throws IOException {
+    assertThat(salt(0, "nobody"))
+        .isEqualTo(salt(0, "nobody"))
+        .isEqualTo(salt(1, "nobody"))
+        .isNotEqualTo(salt(0, "nobody2"))
+        .hasSameSizeAs(salt(0, "massif"));
+  }
+
+  @Test
+  void aPasswordExpires() throws SQLException {
+    run(admin, "SET TIME ZONE 'Asia/Tokyo'");
+    run(admin, "CREATE USER brief PASSWORD 'p' VALID UNTIL '2020-01-01 09:00'");
+    run(admin, "ALTER ROLE brief SET work_mem = '8MB'; ALTER ROLE brief RESET ALL");
+    assertThat(
+            value(
+                admin,
+                "SELECT rolvaliduntil = '2020-01-01 00:00+00' FROM pg_roles WHERE rolname ="
+                    + " 'brief'"))
+        .isEqualTo("t");
+    assertThat(refusal("brief", "p", "massif")).isEqualTo("28P01");
+    assertThat(state(() -> run(admin, "ALTER ROLE brief VALID UNTIL 'soon'"))).isEqualTo("22007");
+    run(admin, "ALTER ROLE brief VALID UNTIL 'infinity'");
+    try (Connection own = nodes.connect("brief", "p", "massif")) {
+      assertThat(state(() -> run(own, "ALTER ROLE brief PASSWORD 'q' VALID UNTIL '2999-01-01'")))
+          .isEqualTo("42501");
+    }
+    run(admin, "ALTER ROLE brief NOLOGIN");
+    assertThat(refusal("brief", "p", "massif")).isEqualTo("28000");
+  }
+
+  @Test
+  void rolesAndDatabasesHaveLimitsThatSuperusersPass() throws SQLException {
+    run(admin, "CREATE USER single PASSWORD 'p' CONNECTION LIMIT 1");
+    for (int i = 0; i < 2; i++) {
+      try (var _ = nodes.connect("single", "p", "massif")) {
+        assertThat(refusal("single", "p", "massif")).isEqualTo("53300");
+      }
+    }
+    assertThat(state(() -> run(admin, "ALTER ROLE single CONNECTION LIMIT -2"))).isEqualTo("22023");
+    run(admin, "CREATE DATABASE small CONNECTION LIMIT 0");
+    assertThat(refusal("single", "p", "small")).isEqualTo("53300");
+    nodes.connect("massif", SecureNodes.PASSWORD, "small").close();
+    run(admin, "ALTER DATABASE small WITH ALLOW_CONNECTIONS false CONNECTION LIMIT = 5");
+    assertThat(refusal("massif", SecureNodes.PASSWORD, "small")).isEqualTo("55000");
+    assertThat(
+            value(
+                admin,
+                "SELECT datconnlimit FROM pg_database WHERE datname = 'small' AND NOT"
+                    + " datallowconn"))
+        .isEqualTo("5");
+    run(admin, "ALTER DATABASE small ALLOW_CONNECTIONS true");
+    try (Connection stranger = nodes.connect("single", "p", "small")) {
+      assertThat(state(() -> run(stranger, "ALTER DATABASE small CONNECTION LIMIT -1")))
+          .isEqualTo("42501");
+    }
+    assertThat(state(() -> run(admin, "ALTER DATABASE massif ALLOW_CONNECTIONS false")))
+        .isEqualTo("22023");
+  }
+
+  @Test
+  void theLastConnectionsOfANodeAreForSuperusers() throws SQLException {
+    assertThat(value(admin, "SHOW max_connections")).isEqualTo("10");
+    run(admin, "CREATE USER many PASSWORD 'p'");
+    List<Connection> open = new ArrayList<>();
+    try {
+      for (int i = 1; i < SecureNodes.MAX_CONNECTIONS - LoginSettings.RESERVED_CONNECTIONS; i++) {
+        open.add(nodes.connect("many", "p", "massif"));
+      }
+      assertThat(refusal("many", "p", "massif")).isEqualTo("53300");
+      for (int i = 0; i < LoginSettings.RESERVED_CONNECTIONS; i++) {
+        open.add(nodes.connect("massif", SecureNodes.PASSWORD, "massif"));
+      }
+      assertThat(refusal("massif", SecureNodes.PASSWORD, "massif")).isEqualTo("53300");
+    } finally {
+      for (Connection connection : open) {
+        connection.close();
+      }
+    }
+  }
+
+  @Test
+  void aHashIsNotThePassword() throws Exception {
+    byte[] digest = MessageDigest.getInstance("MD5").digest("pold".getBytes(UTF_8));
+    String md5 = "md5" + HexFormat.of().formatHex(digest);
+    for (String hash : List.of(Passwords.verifier("p", new byte[16]), md5)) {
+      run(admin, "DROP ROLE IF EXISTS old; CREATE USER old PASSWORD '" + hash + "'");
+      assertThat(refusal("old", hash, "massif")).isEqualTo("28P01");
+      nodes.connect("old", "p", "massif").close();
+    }
+    run(admin, "ALTER ROLE old RENAME TO older");
+    assertThat(value(admin, "SELECT rolpassword FROM pg_authid WHERE rolname = 'older'")).isNull();
+  }
+
+  @Test
+  void passwordsOutsideAsciiLogIn() throws SQLException {
+    run(admin, "CREATE USER wide");
+    for (String password : List.of("½😀", "½", "a\u00adb")) {
+      run(admin, "ALTER ROLE wide PASSWORD '" + password + "'");
+      nodes.connect("wide", password, "massif").close();
+    }
+  }
+
+  @Test
+  void theAuditLogTellsWhatHappenedWithoutSecrets() throws Exception {
+    int before = Files.readAllLines(nodes.auditLog()).size();
+    run(admin, "CREATE USER spy /* hush */ PASSWORD $x$hush$x$");
+    assertThat(state(() -> run(admin, "CREATE USER spy PASSWORD E'hush'"))).isEqualTo("42710");
+    run(admin, "BEGIN; CREATE TABLE kept (a int); SAVEPOINT s; GRANT SELECT ON kept TO spy");
+    run(admin, "ROLLBACK TO s; COMMIT");
+    assertThat(refusal("line\n\"break", "hush", "massif")).isEqualTo("28P01");
+    try (Connection spy = nodes.connect("spy", "hush", "massif")) {
+      assertThat(state(() -> run(spy, "SELECT 'hush' FROM kept"))).isEqualTo("42501");
+      assertThat(state(() -> run(spy, "ALTER ROLE massif PASSWORD 'hush'"))).isEqualTo("42501");
+    }
+    List<String> lines = Files.readAllLines(nodes.auditLog());
+    assertThat(lines).noneMatch(line -> line.contains("hush"));
+    assertThat(lines.subList(before, lines.size()))
+        .satisfiesExactly(
+            line -> has(line, "role", "\"CREATE USER spy PASSWORD '***'\"", "executed"),
+            line -> has(line, "transaction", "committed"),
+            line -> has(line, "role", "failed", "42710"),
+            line -> has(line, "ddl", "CREATE TABLE kept (a int)"),
+            line -> has(line, "privilege", "GRANT SELECT ON kept TO spy"),
+            line -> has(line, "transaction", "rolled_back", "\"statements\":1"),
+            line -> has(line, "transaction", "committed", "\"statements\":1"),
+            line -> has(line, "login_failed", "\"user\":\"line\\u000a\\\"break\"", "28P01"),
+            line -> has(line, "login", "\"user\":\"spy\"", "\"client\":\"127.0.0.1\""),
+            line -> has(line, "denied", "SELECT '***' FROM kept"),
+            line -> has(line, "denied", "ALTER ROLE massif PASSWORD '***'"));
+  }
+
+  private static void has(String line, String event, String... parts) {
+    assertThat(line).contains("\"event\":\"" + event + "\"").contains(parts);
+  }
+
+  private static String refusal(String user, String password, String database) {
+    return state(() -> nodes.connect(user, password, database).close());
+  }
+
+  private static String state(ThrowingCallable call) {
+    SQLException error = catchThrowableOfType(SQLException.class, call);
+    return error == null ? "no error" : error.getSQLState();
+  }
+
+  private static void run(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private static String value(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      assertThat(rows.next()).isTrue();
+      return rows.getString(1);
+    }
+  }
+
+  private static Socket encrypted(int node) throws IOException {
+    Socket plain = nodes.socket(node);
+    plain.getOutputStream().write(SSL_REQUEST);
+    assertThat(plain.getInputStream().read()).isEqualTo('S');
+    return nodes.encrypt(plain);
+  }
+
+  private static byte[] startup(int minor, String user) {
+    byte[] body = ("user\0" + user + "\0\0").getBytes(UTF_8);
+    int length = 8 + body.length;
+    return ByteBuffer.allocate(length).putInt(length).putInt((3 << 16) | minor).put(body).array();
+  }
+
+  private static byte[] read(Socket socket, char type) throws IOException {
+    DataInputStream in = new DataInputStream(socket.getInputStream());
+    assertThat((char) in.read()).isEqualTo(type);
+    return in.readNBytes(in.readInt() - 4);
+  }
+
+  /** The salt and the iterations of the server-first message. */
+  private static String salt(int node, String user) throws IOException {
+    try (Socket socket = encrypted(node)) {
+      socket.getOutputStream().write(startup(0, user));
+      read(socket, 'R');
+      byte[] mechanism = "SCRAM-SHA-256\0".getBytes(UTF_8);
+      byte[] first = "n,,n=,r=abc".getBytes(UTF_8);
+      int length = 8 + mechanism.length + first.length;
+      ByteBuffer message = ByteBuffer.allocate(1 + length).put((byte) 'p').putInt(length);
+      socket
+          .getOutputStream()
+          .write(message.put(mechanism).putInt(first.length).put(first).array());
+      String answer = new String(read(socket, 'R'), UTF_8);
+      return answer.substring(answer.indexOf(",s="));
+    }
+  }
+}
