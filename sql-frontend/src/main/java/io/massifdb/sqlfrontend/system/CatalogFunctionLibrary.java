@@ -154,7 +154,7 @@ public final class CatalogFunctionLibrary implements CatalogFunctions {
         long estimate = database.state().estimatedRows(oid(arguments, 0));
         yield estimate < 0 ? null : (Object) estimate;
       }
-      case "pg_sequence_last_value" -> database.state().lastSequenceValue(oid(arguments, 0));
+      case "pg_sequence_last_value" -> PgSequences.lastValue(oid(arguments, 0), database);
       default -> throw unsupported(function);
     };
   }
