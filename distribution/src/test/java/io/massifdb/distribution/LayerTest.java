@@ -85,6 +85,7 @@ class LayerTest {
         .resideOutsideOfPackages(
             "io.massifdb.sqlfrontend..",
             "io.massifdb.planner..",
+            "io.massifdb.server.authorization..",
             "io.massifdb.server.schema..",
             "io.massifdb.server.session..")
         .should()

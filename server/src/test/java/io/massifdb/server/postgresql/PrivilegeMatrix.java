@@ -144,7 +144,7 @@ record PrivilegeMatrix(List<String> lines, List<Row> rows) {
         return new Outcome(line.substring(6, 11), line.substring(12));
       }
     }
-    if (answer.stream().anyMatch(line -> line.startsWith("WARNING"))) {
+    if (answer.stream().anyMatch(line -> line.matches("WARNING (.*privileges|skipping).*"))) {
       return new Outcome("warn", "");
     }
     boolean shown = answer.size() == 3 && answer.getFirst().startsWith("# shown:");
