@@ -16,7 +16,7 @@ SELECT date_trunc('dow', timestamp '2023-04-05');
 SELECT date_trunc('century', timestamp '4714-11-24 BC');
 SELECT timestamp 'infinity'::time, timestamptz '-infinity'::timetz, date_bin('1 mon', timestamp 'infinity', '2001-01-01');
 SELECT '1999-01-01 00:00:00.5'::timestamp(0), timestamptz '1980-01-01 00:00:00.25'::timestamptz(1), make_time(1, 2, 0.0000005), to_timestamp(1700000000.1234565);
-SELECT interval '2562047788 hours' * 0.3, interval '1 mon 1 day 1 s' / 7, interval '1 day' / 'Infinity'::float8;
+SELECT interval '2562047788 hours' * 0.3, interval '1 mon 1 day 1 s' / 7, interval '1 day' / 'Infinity';
 SELECT make_timestamp(2000000, 1, 1, 0, 0, 0);
 SELECT date_bin('2000000000 days', timestamp '2023-04-05', '2001-01-01');
 SELECT to_json(timestamptz '0044-03-15 BC');

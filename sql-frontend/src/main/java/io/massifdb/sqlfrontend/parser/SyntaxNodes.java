@@ -22,6 +22,7 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
+import org.apache.calcite.sql.SqlOperatorBinding;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUnresolvedFunction;
 import org.apache.calcite.sql.SqlUtil;
@@ -29,6 +30,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.OperandTypes;
 import org.apache.calcite.sql.type.ReturnTypes;
+import org.apache.calcite.sql.validate.SqlMonotonicity;
 import org.jspecify.annotations.Nullable;
 
 /// The trees of calls and operators as the parser makes them. What Calcite's planner rules know by
@@ -44,7 +46,13 @@ public final class SyntaxNodes {
   private static final SqlOperator DIVIDE = arithmetic("/", SqlKind.DIVIDE, 60);
 
   private static SqlOperator arithmetic(String name, SqlKind kind, int precedence) {
-    return new SqlBinaryOperator(name, kind, precedence, true, null, null, null);
+    return new SqlBinaryOperator(name, kind, precedence, true, null, null, null) {
+      // Calcite reads a literal divisor as a number, and fails on a quoted one.
+      @Override
+      public SqlMonotonicity getMonotonicity(SqlOperatorBinding call) {
+        return SqlMonotonicity.NOT_MONOTONIC;
+      }
+    };
   }
 
   /// Marks the last argument of a call as an array of variadic arguments.
