@@ -97,6 +97,8 @@ final class ParserFuzzTest {
       assertThat(client.query("SELECT id FROM a WHERE 'b' IN (SELECT unnest(-1))").state())
           .isEqualTo("42883");
       assertThat(client.query("SELECT * FROM unnest(ARRAY[1], 2)").state()).isEqualTo("42883");
+      assertThat(client.query("SELECT '92233720368547758075:06.7'::interval").state())
+          .startsWith("22");
     }
   }
 
