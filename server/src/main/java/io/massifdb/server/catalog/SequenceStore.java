@@ -158,10 +158,6 @@ public final class SequenceStore {
     }
   }
 
-  public void set(SequenceDescriptor sequence, long value, boolean called) {
-    set(sequence, new SequencePosition(value, called));
-  }
-
   public void set(SequenceDescriptor sequence, SequencePosition position) {
     Key key = CatalogKeys.sequence(sequence.id());
     MetaCounter anywhere = new MetaCounter(Long.MIN_VALUE, Long.MAX_VALUE, false);

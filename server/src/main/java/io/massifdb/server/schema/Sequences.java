@@ -1,5 +1,6 @@
 package io.massifdb.server.schema;
 
+import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import static io.massifdb.server.schema.SchemaContext.last;
 
 import io.massifdb.expression.Quoting;
@@ -34,11 +35,9 @@ final class Sequences {
           "relation \"" + name + "\" already exists, skipping");
     }
     context.requireFree(schema.id(), name);
-    return SchemaChange.of(
-        context
-            .catalog()
-            .with(
-                created(statement.options(), context.newId().getAsLong(), schema, name, context)));
+    SequenceDescriptor sequence =
+        created(statement.options(), context.newId().getAsLong(), schema, name, context);
+    return stored(sequence, statement.options(), context);
   }
 
   private static SequenceDescriptor created(
@@ -64,12 +63,16 @@ final class Sequences {
       throw invalid("identity column type must be smallint, integer, or bigint");
     }
     SequenceOptions options = column.sequence();
+    SqlIdentifier given = options == null ? null : options.name();
+    if (given != null) {
+      context.requireFree(schema.id(), last(given));
+    }
     return define(
             options == null ? NOTHING : options,
             column.type(),
             context.newId().getAsLong(),
             schema,
-            name,
+            given == null ? name : last(given),
             context)
         .ownedBy(tableId, columnId);
   }
@@ -114,11 +117,19 @@ final class Sequences {
   /** Options not given stay as they are. */
   static SchemaChange alter(
       SequenceDescriptor sequence, SequenceOptions options, SchemaContext context) {
-    SequenceDescriptor changed = changed(sequence, options, options.type(), false);
+    SqlType type = options.type();
+    if (type == null && (options.noMinimum() || options.noMaximum())) {
+      type = typeOfOwner(sequence, context);
+    }
+    SequenceDescriptor changed = changed(sequence, options, type, false);
     SqlIdentifier owner = options.ownedBy();
     if (owner != null) {
       changed = owned(changed, owner, context);
     }
+    return stored(changed, options, context);
+  }
+
+  private static SchemaChange stored(SequenceDescriptor changed, SequenceOptions options, SchemaContext context) {
     SchemaChange change = SchemaChange.of(context.catalog().with(changed));
     if (!options.restart()) {
       return change;
@@ -134,6 +145,16 @@ final class Sequences {
                   value < changed.minimum() ? changed.minimum() : changed.maximum()));
     }
     return change.with(new SchemaChange.Restart(changed, value));
+  }
+
+  /** A sequence does not store its type; that of a serial or identity column is the column's. */
+  private static @Nullable SqlType typeOfOwner(SequenceDescriptor sequence, SchemaContext context) {
+    return context.catalog().table(sequence.ownerTableId())
+        .flatMap(table -> table.findColumn(sequence.ownerColumnId()))
+        .filter(column -> column.ownedSequenceId() == sequence.id() && column.type().kind().isInteger())
+        .map(ColumnDescriptor::type)
+        .filter(type -> sequence.maximum() <= highest(type) && sequence.minimum() >= lowest(type))
+        .orElse(null);
   }
 
   private static SequenceDescriptor owned(
@@ -173,13 +194,13 @@ final class Sequences {
     long minimum =
         or(
             options.minimum(),
-            fresh
+            fresh || options.noMinimum()
                 ? lowest
                 : type != null && isHighest(~from.minimum()) ? lowest(type) : from.minimum());
     long maximum =
         or(
             options.maximum(),
-            fresh
+            fresh || options.noMaximum()
                 ? highest
                 : type != null && isHighest(from.maximum()) ? highest(type) : from.maximum());
     if (minimum >= maximum) {

@@ -578,6 +578,14 @@ final class SchemaRunner {
   void afterCommit(SessionTransaction.Committed committed) {
     CatalogSnapshot before = requireNonNull(committed.before());
     CatalogSnapshot changed = requireNonNull(committed.catalog());
+    try {
+      // First, because publishing may wait for other transactions or be cancelled.
+      for (SchemaWork item : committed.work()) {
+        if (item instanceof SchemaWork.Restart restart) {
+          services.sequences().set(restart.sequence, restart.position);
+        }
+      }
+    } finally {
     services
         .catalog()
         .publish(
@@ -586,14 +594,14 @@ final class SchemaRunner {
             ChangedTables.of(before, changed),
             committed.fences(),
             session::checkCancelled);
+    }
     for (SchemaWork item : committed.work()) {
       switch (item) {
         case SchemaWork.FillIndex(var index, String statement) ->
             runJob(index, SchemaJob.Kind.CREATE_INDEX, statement);
         case SchemaWork.RetireIndex(var index, String statement) ->
             runJob(index, SchemaJob.Kind.DROP_INDEX, statement);
-        case SchemaWork.Restart(var restart) ->
-            services.sequences().set(restart.sequence(), restart.value(), false);
+        case SchemaWork.Restart _ -> {}
       }
     }
   }

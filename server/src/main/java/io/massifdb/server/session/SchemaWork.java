@@ -1,5 +1,7 @@
 package io.massifdb.server.session;
 
+import io.massifdb.sqlfrontend.catalog.SequencePosition;
+import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
 import io.massifdb.server.schema.SchemaChange;
 
 /** What a committed definition still asks for: it runs before the statement is acknowledged. */
@@ -10,6 +12,14 @@ sealed interface SchemaWork {
   /** Take a dropped index from WRITE_ONLY to nothing. */
   record RetireIndex(SchemaChange.NewIndex index, String statement) implements SchemaWork {}
 
-  /** Let a sequence go on elsewhere. */
-  record Restart(SchemaChange.Restart restart) implements SchemaWork {}
+  /** Store the position of a restarted sequence, which only its transaction has used so far. */
+  final class Restart implements SchemaWork {
+    final SequenceDescriptor sequence;
+    SequencePosition position;
+
+    Restart(SchemaChange.Restart restart) {
+      this.sequence = restart.sequence();
+      this.position = new SequencePosition(restart.value(), false);
+    }
+  }
 }

@@ -1,5 +1,7 @@
 package io.massifdb.server.session;
 
+import java.util.List;
+import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
 import io.massifdb.expression.CatalogFunctions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -44,6 +46,7 @@ public final class Session implements SessionPort {
   private final SessionUser user;
   private final long databaseId;
   private final SessionSettings settings;
+  private final List<IgnoredNotice> startupNotices;
   private final SessionTransaction transaction;
   private final StatementRunner runner;
   private final SessionSequences sequences;
@@ -104,6 +107,8 @@ public final class Session implements SessionPort {
             DefaultSettings.of(services.catalog().latest(), databaseId, login),
             parameters);
     start.settings();
+    this.startupNotices = start.notices();
+    writer.filterNotices(settings::wantsNotice);
     this.activity = new ShownActivity(this::nowMicros, settings.get("application_name"));
     settings.onChange(this::settingChanged);
     this.transaction =
@@ -145,7 +150,7 @@ public final class Session implements SessionPort {
             statements,
             portals.all(),
             largeObjects::all,
-            sequences);
+            sequences, settings, this::report);
     this.runner = new StatementRunner(this, services, writer, transaction);
     StatementLifecycle lifecycle =
         new StatementLifecycle(
@@ -206,6 +211,15 @@ public final class Session implements SessionPort {
   @Override
   public Map<String, String> reportedSettings() {
     return settings.reported();
+  }
+
+  @Override
+  public List<IgnoredNotice> startupNotices() {
+    return startupNotices;
+  }
+
+  void report(IgnoredNotice notice) {
+    notice.send(writer);
   }
 
   @Override

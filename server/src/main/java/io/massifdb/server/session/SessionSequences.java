@@ -48,14 +48,22 @@ final class SessionSequences implements SequenceAccess {
     if (!mayTakeForIdentity(sequence)) {
       require(sequence, "usage", "update");
     }
-    long value = reservations.next(sequence, expected);
+    SchemaWork.Restart restart = transaction.restartOf(sequenceOid);
+    long value;
+    if (restart == null) {
+      value = reservations.next(sequence, expected);
+    } else {
+      value = restart.position.next(sequence);
+      restart.position = new SequencePosition(value, true);
+    }
     obtained.put(sequenceOid, value);
     last = value;
     return value;
   }
 
   SequencePosition position(SequenceDescriptor sequence) {
-    return store.position(sequence);
+    SchemaWork.Restart restart = transaction.restartOf(sequence.id());
+    return restart == null ? store.position(sequence) : restart.position;
   }
 
   /** Null if the sequence has handed out no value since its start or restart. */
@@ -146,7 +154,12 @@ final class SessionSequences implements SequenceAccess {
     require(sequence, "update", "update");
     SequencePosition position = SequencePosition.checked(sequence, value, called);
     reservations.discard(sequenceOid);
-    store.set(sequence, position);
+    SchemaWork.Restart restart = transaction.restartOf(sequenceOid);
+    if (restart == null) {
+      store.set(sequence, position);
+    } else {
+      restart.position = position;
+    }
     if (called) {
       obtained.put(sequenceOid, value);
     }

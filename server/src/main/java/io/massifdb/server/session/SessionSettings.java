@@ -159,6 +159,15 @@ final class SessionSettings {
     restore.forEach(this::change);
   }
 
+  /** Whether {@code client_min_messages} lets a message of this severity through. */
+  boolean wantsNotice(String severity) {
+    return switch (get("client_min_messages").toLowerCase(Locale.ROOT)) {
+      case "error" -> severity.equals("INFO");
+      case "warning" -> !severity.equals("NOTICE");
+      default -> true;
+    };
+  }
+
   /** Grows whenever a value changes. */
   long version() {
     return version;

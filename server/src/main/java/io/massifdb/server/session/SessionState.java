@@ -1,5 +1,7 @@
 package io.massifdb.server.session;
 
+import java.util.function.Consumer;
+import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
 import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
 import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
 import io.massifdb.sqlfrontend.catalog.SequencePosition;
@@ -21,6 +23,8 @@ final class SessionState implements SystemState {
   private final SystemState node;
   private final LongSupplier nowMicros;
   private final SessionSequences sequences;
+  private final SessionSettings settings;
+  private final Consumer<IgnoredNotice> notices;
   private final Map<String, PreparedStatement> statements;
   private final Map<String, Portal> portals;
   private final Supplier<List<LargeObject>> largeObjects;
@@ -36,7 +40,9 @@ final class SessionState implements SystemState {
       Map<String, PreparedStatement> statements,
       Map<String, Portal> portals,
       Supplier<List<LargeObject>> largeObjects,
-      SessionSequences sequences) {
+      SessionSequences sequences, SessionSettings settings, Consumer<IgnoredNotice> notices) {
+    this.settings = settings;
+    this.notices = notices;
     this.sequences = sequences;
     this.node = node;
     this.nowMicros = nowMicros;
@@ -95,7 +101,12 @@ final class SessionState implements SystemState {
 
   @Override
   public List<Setting> settings() {
-    return node.settings();
+    return ShownSettings.of(settings);
+  }
+
+  @Override
+  public void report(IgnoredNotice notice) {
+    notices.accept(notice);
   }
 
   @Override

@@ -349,6 +349,16 @@ final class SessionTransaction {
     schemaWork.addAll(work);
   }
 
+  /** This transaction's last restart of a sequence, if there is one. */
+  SchemaWork.@Nullable Restart restartOf(long sequenceId) {
+    for (int i = schemaWork.size() - 1; i >= 0; i--) {
+      if (schemaWork.get(i) instanceof SchemaWork.Restart restart && restart.sequence.id() == sequenceId) {
+        return restart;
+      }
+    }
+    return null;
+  }
+
   /** A statement may write these tables, or keep a cursor on them. */
   void noteUse(Set<Long> tables) {
     CatalogSnapshot own = changedCatalog;

@@ -3,17 +3,21 @@ package io.massifdb.server.session;
 import io.massifdb.sqlfrontend.system.SystemState.Setting;
 import java.util.List;
 
-/** The settings as {@code pg_settings} lists them, with their defaults. */
+/** The settings as {@code pg_settings} lists them. */
 public final class ShownSettings {
   private ShownSettings() {}
 
-  /** In the order of their names. */
+  /** With their defaults, in the order of their names. */
   public static List<Setting> all() {
+    return of(new SessionSettings());
+  }
+
+  static List<Setting> of(SessionSettings session) {
     return SettingDefinition.all().stream()
         .map(definition ->
             new Setting(
                 definition.name(),
-                definition.defaultValue(),
+                session.get(definition.name()),
                 definition.unit(),
                 "Client Connection Defaults",
                 definition.description(),

@@ -130,4 +130,34 @@ class IgnoredClausesTest {
       assertThat(page).contains((kind.misleads() ? "WARNING" : "NOTICE") + " | " + kind.reason());
     }
   }
+
+  @Test
+  void unknownStartUpParametersAndUntrackedTablesWarn() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0, "massif", "massif?options=-c%20nosuch=1")) {
+      assertThat(states(connection.getWarnings())).containsExactly(WARNING);
+      assertThat(notices(connection, "SELECT * FROM pg_locks")).containsExactly(WARNING);
+    }
+  }
+
+  @Test
+  void clientMinMessagesHidesNoticesAndShowsInPgSettings() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      assertThat(states(connection.getWarnings())).isEmpty();
+      run(connection, "SET client_min_messages = warning");
+      assertThat(notices(connection, "VACUUM")).isEmpty();
+      assertThat(notices(connection, "ALTER TABLE t DISABLE TRIGGER ALL")).containsExactly(WARNING);
+      assertThat(rows(connection, "SELECT setting FROM pg_settings WHERE name = 'client_min_messages'")).containsExactly("warning");
+    }
+  }
+
+  @Test
+  void sequenceOptionsTakeEffect() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      run(connection, "CREATE SEQUENCE lifted MAXVALUE 2 RESTART 2", "ALTER SEQUENCE lifted NO MAXVALUE");
+      assertThat(rows(connection, "SELECT nextval('lifted'), nextval('lifted')")).containsExactly("2|3");
+      run(connection, "CREATE TABLE named (id int GENERATED ALWAYS AS IDENTITY (SEQUENCE NAME public.ids))");
+      run(connection, "SELECT setval('ids', 8)");
+      assertThat(rows(connection, "INSERT INTO named DEFAULT VALUES RETURNING id")).containsExactly("9");
+    }
+  }
 }

@@ -61,13 +61,10 @@ class SequencesAcrossNodesTest {
     assertThat(rows(one, "INSERT INTO invoice DEFAULT VALUES RETURNING id")).containsExactly("4");
 
     run(two, "SELECT setval('invoice_id_seq', 50, false)");
-    assertThat(rows(one, "SELECT last_value, is_called FROM invoice_id_seq"))
-        .containsExactly("50|f");
-    assertThat(rows(one, "SELECT pg_sequence_last_value('invoice_id_seq')"))
-        .containsExactly("null");
+    assertThat(rows(one, "SELECT last_value, is_called FROM invoice_id_seq")).containsExactly("50|f");
+    assertThat(rows(one, "SELECT pg_sequence_last_value('invoice_id_seq')")).containsExactly("null");
     assertThat(alternate("invoice_id_seq", 3)).containsExactly("50", "51", "52");
-    assertThat(rows(two, "SELECT last_value, is_called FROM invoice_id_seq"))
-        .containsExactly("52|t");
+    assertThat(rows(two, "SELECT last_value, is_called FROM invoice_id_seq")).containsExactly("52|t");
   }
 
   @Test
@@ -90,9 +87,25 @@ class SequencesAcrossNodesTest {
   void theEndsOfBigintDoNotOverflow() throws SQLException {
     run(one, "CREATE SEQUENCE wide MINVALUE " + Long.MIN_VALUE + " INCREMENT " + Long.MAX_VALUE);
     run(two, "SELECT setval('wide', '" + Long.MIN_VALUE + "', false)");
-    assertThat(alternate("wide", 3))
-        .containsExactly("" + Long.MIN_VALUE, "-1", "" + (Long.MAX_VALUE - 1));
+    assertThat(alternate("wide", 3)).containsExactly("" + Long.MIN_VALUE, "-1", "" + (Long.MAX_VALUE - 1));
     assertFails(two, "SELECT nextval('wide')", "2200H");
+  }
+
+  @Test
+  void aRestartIsTransactional() throws SQLException {
+    run(one, "CREATE SEQUENCE again");
+    assertThat(alternate("again", 2)).containsExactly("1", "2");
+    run(one, "BEGIN", "ALTER SEQUENCE again RESTART WITH 100");
+    assertThat(rows(one, "SELECT nextval('again')")).containsExactly("100");
+    run(one, "ROLLBACK");
+    assertThat(alternate("again", 2)).containsExactly("3", "4");
+
+    run(one, "BEGIN", "ALTER SEQUENCE again RESTART WITH 100", "SELECT nextval('again')");
+    assertThat(rows(one, "SELECT last_value FROM again")).containsExactly("100");
+    run(one, "COMMIT");
+    assertThat(alternate("again", 2)).containsExactly("101", "102");
+    run(two, "ALTER SEQUENCE again RESTART", "ALTER SEQUENCE again INCREMENT 10");
+    assertThat(alternate("again", 2)).containsExactly("1", "11");
   }
 
   @Test
@@ -121,6 +134,15 @@ class SequencesAcrossNodesTest {
   }
 
   @Test
+  void aCacheBelongsToItsSession() throws SQLException {
+    run(one, "CREATE SEQUENCE cached CACHE 10");
+    assertThat(alternate("cached", 4)).containsExactly("1", "11", "2", "12");
+    run(one, "DISCARD SEQUENCES");
+    assertFails(one, "SELECT currval('cached')", "55000");
+    assertThat(alternate("cached", 1)).containsExactly("21");
+  }
+
+  @Test
   void concurrentSessionsGetDistinctAscendingValues() throws Exception {
     run(one, "CREATE SEQUENCE busy");
     List<Future<List<Long>>> sessions = new ArrayList<>();
@@ -143,8 +165,7 @@ class SequencesAcrossNodesTest {
     try (Connection connection = CLUSTER.connect(node)) {
       for (int i = 0; i < 10; i++) {
         // Three calls reserve four values, so every statement tries to return one.
-        String row =
-            rows(connection, "SELECT nextval('busy'), nextval('busy'), nextval('busy')").getFirst();
+        String row = rows(connection, "SELECT nextval('busy'), nextval('busy'), nextval('busy')").getFirst();
         for (String value : row.split("\\|", -1)) {
           values.add(Long.parseLong(value));
         }

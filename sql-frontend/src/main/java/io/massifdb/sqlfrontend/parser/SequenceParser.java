@@ -21,6 +21,9 @@ final class SequenceParser {
   private @Nullable Long cache;
   private @Nullable Boolean cycle;
   private @Nullable SqlIdentifier ownedBy;
+  private @Nullable SqlIdentifier sequenceName;
+  private boolean noMinimum;
+  private boolean noMaximum;
   private boolean restart;
   private @Nullable Long restartWith;
 
@@ -42,7 +45,7 @@ final class SequenceParser {
       // Everything happens in the condition.
     }
     return new SequenceOptions(
-        type, start, increment, minimum, maximum, cache, cycle, ownedBy, restart, restartWith);
+        type, start, increment, minimum, maximum, cache, cycle, ownedBy, restart, restartWith, noMinimum, noMaximum, sequenceName);
   }
 
   private boolean option() throws ParseException {
@@ -65,15 +68,18 @@ final class SequenceParser {
     } else if (in.accept("no")) {
       if (in.accept("cycle")) {
         cycle = false;
-      } else if (!in.accept("minvalue")) {
+      } else if (in.accept("minvalue")) {
+        noMinimum = true;
+      } else {
         in.expect("maxvalue");
+        noMaximum = true;
       }
     } else if (in.accept("owned")) {
       in.expect("by");
       ownedBy = statements.name();
     } else if (in.accept("sequence")) {
       in.expect("name");
-      statements.name();
+      sequenceName = statements.name();
     } else if (in.accept("restart")) {
       restart = true;
       boolean with = in.accept(WITH);

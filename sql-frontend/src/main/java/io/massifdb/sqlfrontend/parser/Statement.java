@@ -343,6 +343,8 @@ public sealed interface Statement {
   ///
   /// @param ownedBy `table.column`, or `none`
   /// @param restart RESTART; `restartWith` may be null then
+  /// @param noMinimum NO MINVALUE; `noMaximum` likewise
+  /// @param name SEQUENCE NAME of an identity column
   record SequenceOptions(
       @Nullable SqlType type,
       @Nullable Long start,
@@ -353,7 +355,12 @@ public sealed interface Statement {
       @Nullable Boolean cycle,
       @Nullable SqlIdentifier ownedBy,
       boolean restart,
-      @Nullable Long restartWith) {}
+      @Nullable Long restartWith,
+      boolean noMinimum, boolean noMaximum, @Nullable SqlIdentifier name) {
+    public SequenceOptions(@Nullable SqlType type, @Nullable Long start, @Nullable Long increment, @Nullable Long minimum, @Nullable Long maximum, @Nullable Long cache, @Nullable Boolean cycle, @Nullable SqlIdentifier ownedBy, boolean restart, @Nullable Long restartWith) {
+      this(type, start, increment, minimum, maximum, cache, cycle, ownedBy, restart, restartWith, false, false, null);
+    }
+  }
 
   /// CREATE ROLE, USER or GROUP.
   record CreateRole(SqlIdentifier name, RoleOptions options) implements Statement {}
