@@ -1,6 +1,5 @@
 package io.massifdb.server.schema;
 
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import static io.massifdb.server.schema.SchemaContext.last;
 
 import io.massifdb.expression.Quoting;
@@ -8,6 +7,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TypeKind;
+import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.catalog.Relation;
 import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
 import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
@@ -129,7 +129,8 @@ final class Sequences {
     return stored(changed, options, context);
   }
 
-  private static SchemaChange stored(SequenceDescriptor changed, SequenceOptions options, SchemaContext context) {
+  private static SchemaChange stored(
+      SequenceDescriptor changed, SequenceOptions options, SchemaContext context) {
     SchemaChange change = SchemaChange.of(context.catalog().with(changed));
     if (!options.restart()) {
       return change;
@@ -149,9 +150,12 @@ final class Sequences {
 
   /** A sequence does not store its type; that of a serial or identity column is the column's. */
   private static @Nullable SqlType typeOfOwner(SequenceDescriptor sequence, SchemaContext context) {
-    return context.catalog().table(sequence.ownerTableId())
+    return context
+        .catalog()
+        .table(sequence.ownerTableId())
         .flatMap(table -> table.findColumn(sequence.ownerColumnId()))
-        .filter(column -> column.ownedSequenceId() == sequence.id() && column.type().kind().isInteger())
+        .filter(
+            column -> column.ownedSequenceId() == sequence.id() && column.type().kind().isInteger())
         .map(ColumnDescriptor::type)
         .filter(type -> sequence.maximum() <= highest(type) && sequence.minimum() >= lowest(type))
         .orElse(null);

@@ -586,14 +586,14 @@ final class SchemaRunner {
         }
       }
     } finally {
-    services
-        .catalog()
-        .publish(
-            before,
-            changed,
-            ChangedTables.of(before, changed),
-            committed.fences(),
-            session::checkCancelled);
+      services
+          .catalog()
+          .publish(
+              before,
+              changed,
+              ChangedTables.of(before, changed),
+              committed.fences(),
+              session::checkCancelled);
     }
     for (SchemaWork item : committed.work()) {
       switch (item) {

@@ -1,8 +1,8 @@
 package io.massifdb.server.session;
 
-import io.massifdb.sqlfrontend.catalog.SequencePosition;
-import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
 import io.massifdb.server.schema.SchemaChange;
+import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
+import io.massifdb.sqlfrontend.catalog.SequencePosition;
 
 /** What a committed definition still asks for: it runs before the statement is acknowledged. */
 sealed interface SchemaWork {

@@ -1,7 +1,5 @@
 package io.massifdb.server.session;
 
-import java.util.List;
-import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
 import io.massifdb.expression.CatalogFunctions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -14,6 +12,7 @@ import io.massifdb.server.backend.StatementProgress;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.CatalogTypes;
 import io.massifdb.sqlfrontend.catalog.Rights;
+import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
 import io.massifdb.sqlfrontend.protocol.Authentication;
 import io.massifdb.sqlfrontend.protocol.FrontendMessage;
 import io.massifdb.sqlfrontend.protocol.MessageWriter;
@@ -23,6 +22,7 @@ import io.massifdb.sqlfrontend.system.SystemContext;
 import io.massifdb.sqlfrontend.system.SystemState;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -150,7 +150,9 @@ public final class Session implements SessionPort {
             statements,
             portals.all(),
             largeObjects::all,
-            sequences, settings, this::report);
+            sequences,
+            settings,
+            this::report);
     this.runner = new StatementRunner(this, services, writer, transaction);
     StatementLifecycle lifecycle =
         new StatementLifecycle(

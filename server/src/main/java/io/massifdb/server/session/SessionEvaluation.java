@@ -12,6 +12,7 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.sqlfrontend.catalog.CatalogNames;
+import io.massifdb.sqlfrontend.compatibility.IgnoredOptions;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -168,6 +169,9 @@ final class SessionEvaluation implements EvaluationContext {
       session.sessionUser().set(name, value, local);
     } else {
       session.settings().set(name, value, local);
+      if (value != null) {
+        IgnoredOptions.setting(name, value).ifPresent(session::report);
+      }
     }
     return session.settings().show(name);
   }

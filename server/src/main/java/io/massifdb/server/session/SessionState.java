@@ -1,16 +1,16 @@
 package io.massifdb.server.session;
 
-import java.util.function.Consumer;
-import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
 import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
 import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
 import io.massifdb.sqlfrontend.catalog.SequencePosition;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
 import io.massifdb.sqlfrontend.system.SystemState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,9 @@ final class SessionState implements SystemState {
       Map<String, PreparedStatement> statements,
       Map<String, Portal> portals,
       Supplier<List<LargeObject>> largeObjects,
-      SessionSequences sequences, SessionSettings settings, Consumer<IgnoredNotice> notices) {
+      SessionSequences sequences,
+      SessionSettings settings,
+      Consumer<IgnoredNotice> notices) {
     this.settings = settings;
     this.notices = notices;
     this.sequences = sequences;

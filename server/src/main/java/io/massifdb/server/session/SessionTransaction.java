@@ -352,7 +352,8 @@ final class SessionTransaction {
   /** This transaction's last restart of a sequence, if there is one. */
   SchemaWork.@Nullable Restart restartOf(long sequenceId) {
     for (int i = schemaWork.size() - 1; i >= 0; i--) {
-      if (schemaWork.get(i) instanceof SchemaWork.Restart restart && restart.sequence.id() == sequenceId) {
+      if (schemaWork.get(i) instanceof SchemaWork.Restart restart
+          && restart.sequence.id() == sequenceId) {
         return restart;
       }
     }

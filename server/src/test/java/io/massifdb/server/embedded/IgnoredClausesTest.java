@@ -68,7 +68,7 @@ class IgnoredClausesTest {
           00000 | ALTER TABLE t REPLICA IDENTITY FULL
           00000 | ALTER TABLE t RESET (fillfactor)
           00000 | ALTER TABLE t ALTER b SET STATISTICS -1
-          01000 | COMMENT ON SCHEMA public IS 'lost'
+          00000 | COMMENT ON SCHEMA public IS 'lost'
           00000 | VACUUM FULL t
           00000 | VACUUM (ANALYZE) pg_catalog.pg_class
           00000 | CLUSTER t USING t_pkey
@@ -146,18 +146,28 @@ class IgnoredClausesTest {
       run(connection, "SET client_min_messages = warning");
       assertThat(notices(connection, "VACUUM")).isEmpty();
       assertThat(notices(connection, "ALTER TABLE t DISABLE TRIGGER ALL")).containsExactly(WARNING);
-      assertThat(rows(connection, "SELECT setting FROM pg_settings WHERE name = 'client_min_messages'")).containsExactly("warning");
+      assertThat(
+              rows(
+                  connection, "SELECT setting FROM pg_settings WHERE name = 'client_min_messages'"))
+          .containsExactly("warning");
     }
   }
 
   @Test
   void sequenceOptionsTakeEffect() throws SQLException {
     try (Connection connection = CLUSTER.connect(0)) {
-      run(connection, "CREATE SEQUENCE lifted MAXVALUE 2 RESTART 2", "ALTER SEQUENCE lifted NO MAXVALUE");
-      assertThat(rows(connection, "SELECT nextval('lifted'), nextval('lifted')")).containsExactly("2|3");
-      run(connection, "CREATE TABLE named (id int GENERATED ALWAYS AS IDENTITY (SEQUENCE NAME public.ids))");
+      run(
+          connection,
+          "CREATE SEQUENCE lifted MAXVALUE 2 RESTART 2",
+          "ALTER SEQUENCE lifted NO MAXVALUE");
+      assertThat(rows(connection, "SELECT nextval('lifted'), nextval('lifted')"))
+          .containsExactly("2|3");
+      run(
+          connection,
+          "CREATE TABLE named (id int GENERATED ALWAYS AS IDENTITY (SEQUENCE NAME public.ids))");
       run(connection, "SELECT setval('ids', 8)");
-      assertThat(rows(connection, "INSERT INTO named DEFAULT VALUES RETURNING id")).containsExactly("9");
+      assertThat(rows(connection, "INSERT INTO named DEFAULT VALUES RETURNING id"))
+          .containsExactly("9");
     }
   }
 }

@@ -61,10 +61,13 @@ class SequencesAcrossNodesTest {
     assertThat(rows(one, "INSERT INTO invoice DEFAULT VALUES RETURNING id")).containsExactly("4");
 
     run(two, "SELECT setval('invoice_id_seq', 50, false)");
-    assertThat(rows(one, "SELECT last_value, is_called FROM invoice_id_seq")).containsExactly("50|f");
-    assertThat(rows(one, "SELECT pg_sequence_last_value('invoice_id_seq')")).containsExactly("null");
+    assertThat(rows(one, "SELECT last_value, is_called FROM invoice_id_seq"))
+        .containsExactly("50|f");
+    assertThat(rows(one, "SELECT pg_sequence_last_value('invoice_id_seq')"))
+        .containsExactly("null");
     assertThat(alternate("invoice_id_seq", 3)).containsExactly("50", "51", "52");
-    assertThat(rows(two, "SELECT last_value, is_called FROM invoice_id_seq")).containsExactly("52|t");
+    assertThat(rows(two, "SELECT last_value, is_called FROM invoice_id_seq"))
+        .containsExactly("52|t");
   }
 
   @Test
@@ -87,7 +90,8 @@ class SequencesAcrossNodesTest {
   void theEndsOfBigintDoNotOverflow() throws SQLException {
     run(one, "CREATE SEQUENCE wide MINVALUE " + Long.MIN_VALUE + " INCREMENT " + Long.MAX_VALUE);
     run(two, "SELECT setval('wide', '" + Long.MIN_VALUE + "', false)");
-    assertThat(alternate("wide", 3)).containsExactly("" + Long.MIN_VALUE, "-1", "" + (Long.MAX_VALUE - 1));
+    assertThat(alternate("wide", 3))
+        .containsExactly("" + Long.MIN_VALUE, "-1", "" + (Long.MAX_VALUE - 1));
     assertFails(two, "SELECT nextval('wide')", "2200H");
   }
 
@@ -165,7 +169,8 @@ class SequencesAcrossNodesTest {
     try (Connection connection = CLUSTER.connect(node)) {
       for (int i = 0; i < 10; i++) {
         // Three calls reserve four values, so every statement tries to return one.
-        String row = rows(connection, "SELECT nextval('busy'), nextval('busy'), nextval('busy')").getFirst();
+        String row =
+            rows(connection, "SELECT nextval('busy'), nextval('busy'), nextval('busy')").getFirst();
         for (String value : row.split("\\|", -1)) {
           values.add(Long.parseLong(value));
         }

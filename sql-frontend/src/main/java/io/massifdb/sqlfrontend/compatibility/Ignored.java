@@ -17,6 +17,7 @@ public enum Ignored {
   DATABASE_OPTION(false, "Every database is created empty, in the same way."),
   PLANNER_SETTING(false, "The planner has no such switch."),
   SYNCHRONOUS_COMMIT(false, "Every commit waits for a majority of replicas."),
+  COMMENT(false, "Comments are stored for tables, views, columns, indexes and constraints only."),
   XML(false, "MassifDB has no XML type."),
 
   DISABLED_TRIGGERS(true, "Foreign keys are still enforced."),
@@ -26,7 +27,6 @@ public enum Ignored {
   ACCESS_METHOD(true, "MassifDB stores all tables in the same way."),
   UNKNOWN_OPTION(true, "MassifDB does not know this option."),
   DEFERRAL(true, "Only foreign keys can be deferred."),
-  COMMENT(true, "Comments are stored for tables, views, columns, indexes and constraints only."),
   GRANTOR(true, "The statement acts in the name of the current user."),
   IDENTITY_OPTION(true, "An identity sequence begins at START and belongs to its column."),
   NODE_SETTING(true, "This is a setting of the node, not of a session."),

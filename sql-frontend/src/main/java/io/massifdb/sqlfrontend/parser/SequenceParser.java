@@ -45,7 +45,19 @@ final class SequenceParser {
       // Everything happens in the condition.
     }
     return new SequenceOptions(
-        type, start, increment, minimum, maximum, cache, cycle, ownedBy, restart, restartWith, noMinimum, noMaximum, sequenceName);
+        type,
+        start,
+        increment,
+        minimum,
+        maximum,
+        cache,
+        cycle,
+        ownedBy,
+        restart,
+        restartWith,
+        noMinimum,
+        noMaximum,
+        sequenceName);
   }
 
   private boolean option() throws ParseException {

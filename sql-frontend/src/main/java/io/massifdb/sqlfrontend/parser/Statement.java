@@ -356,9 +356,34 @@ public sealed interface Statement {
       @Nullable SqlIdentifier ownedBy,
       boolean restart,
       @Nullable Long restartWith,
-      boolean noMinimum, boolean noMaximum, @Nullable SqlIdentifier name) {
-    public SequenceOptions(@Nullable SqlType type, @Nullable Long start, @Nullable Long increment, @Nullable Long minimum, @Nullable Long maximum, @Nullable Long cache, @Nullable Boolean cycle, @Nullable SqlIdentifier ownedBy, boolean restart, @Nullable Long restartWith) {
-      this(type, start, increment, minimum, maximum, cache, cycle, ownedBy, restart, restartWith, false, false, null);
+      boolean noMinimum,
+      boolean noMaximum,
+      @Nullable SqlIdentifier name) {
+    public SequenceOptions(
+        @Nullable SqlType type,
+        @Nullable Long start,
+        @Nullable Long increment,
+        @Nullable Long minimum,
+        @Nullable Long maximum,
+        @Nullable Long cache,
+        @Nullable Boolean cycle,
+        @Nullable SqlIdentifier ownedBy,
+        boolean restart,
+        @Nullable Long restartWith) {
+      this(
+          type,
+          start,
+          increment,
+          minimum,
+          maximum,
+          cache,
+          cycle,
+          ownedBy,
+          restart,
+          restartWith,
+          false,
+          false,
+          null);
     }
   }
 
