@@ -5,6 +5,11 @@ public record RangeId(long value) implements Comparable<RangeId> {
   /** Node registry, directory root, oracle window, cluster settings. */
   public static final RangeId SYSTEM = new RangeId(1);
 
+  /** Whether it is the system range, the directory or the first range of the catalog. */
+  public boolean isReserved() {
+    return value <= 3;
+  }
+
   @Override
   public int compareTo(RangeId other) {
     return Long.compare(value, other.value);

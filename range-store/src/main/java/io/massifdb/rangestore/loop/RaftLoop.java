@@ -149,6 +149,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
 
   /** Starts the threads and opens all groups that the engine knows. */
   public void start() {
+    workers.add(new ApplyWorker(this, seams.scheduler(), "raft-apply-system"));
     for (int i = 0; i < settings.applyWorkers(); i++) {
       workers.add(new ApplyWorker(this, seams.scheduler(), "raft-apply-" + i));
     }
@@ -338,8 +339,11 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return replicas.open(group);
   }
 
+  /** A node may lag seconds behind a load, and the oracle cannot wait that long for its window. */
   ApplyWorker workerOf(RangeId range) {
-    return workers.get((int) (range.value() % workers.size()));
+    return range.isReserved()
+        ? workers.getFirst()
+        : workers.get(1 + (int) (range.value() % settings.applyWorkers()));
   }
 
   void onFlusher(Runnable work) {

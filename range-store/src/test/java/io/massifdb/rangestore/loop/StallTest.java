@@ -3,6 +3,7 @@ package io.massifdb.rangestore.loop;
 import static io.massifdb.rangestore.loop.TestCluster.RANGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.kvapi.RangeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -79,6 +80,17 @@ class StallTest {
     first.loop().workerOf(RANGE).post(new CompletableFuture<Void>()::join);
     cluster.await(() -> first.loop().stall().isPresent());
     awaitLeaseLeaves(first);
+  }
+
+  @Test
+  void theSystemRangeIsAppliedWhileAllRangesOfTablesWait() {
+    RaftLoop loop = cluster.leaseholder(RANGE).loop();
+    for (long id = 4; id < 20; id++) {
+      loop.workerOf(new RangeId(id)).post(new CompletableFuture<Void>()::join);
+    }
+    CompletableFuture<Void> applied = new CompletableFuture<>();
+    loop.workerOf(RangeId.SYSTEM).post(() -> applied.complete(null));
+    assertThat(cluster.timeline.runUntil(applied::isDone, Duration.ofMillis(100))).isTrue();
   }
 
   @Test
