@@ -49,6 +49,6 @@ final class IntervalAverageAccumulator extends BoxedAccumulator<IntervalAverageA
   @Override
   public @Nullable Object result(int group) {
     Sum sum = get(group);
-    return sum == null ? null : DateTimeFunctions.divide(sum.total(), sum.count());
+    return sum == null ? null : DateTimeFunctions.divide(sum.total(), (double) sum.count());
   }
 }
