@@ -56,7 +56,7 @@ record SessionEffects(boolean changesSettings, Set<String> names, boolean untrac
   }
 
   private static SessionEffects ofStatement(List<String> tokens) {
-    return switch (tokens.getFirst()) {
+    return switch (tokens.get(0)) {
       case "set", "reset" -> ofSet(tokens);
       case "discard", "call", "do" -> SOME_SETTINGS;
       case "listen", "prepare", "load" -> UNTRACKED;
