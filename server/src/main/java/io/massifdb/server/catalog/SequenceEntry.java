@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stored position of a sequence: the last value taken (8 bytes), an epoch (8), and the next
- * value (8) while {@code is_called} is false. The epoch grows whenever the position is set or moves
- * back, so an entry never repeats. Older nodes read and write the first field alone.
+ * value (8) while {@code is_called} is false. The epoch counts in its upper half how often the
+ * position was set, and in its lower half how often unused values were returned, so an entry does
+ * not repeat. Older nodes read and write the first field alone.
  */
 final class SequenceEntry {
   static final int CALLED_BYTES = 2 * Long.BYTES;
@@ -53,5 +54,18 @@ final class SequenceEntry {
     return entry == null || entry.length < CALLED_BYTES
         ? 0
         : ByteBuffer.wrap(entry).getLong(Long.BYTES);
+  }
+
+  static long afterSet(long epoch) {
+    return epoch + (1L << Integer.SIZE);
+  }
+
+  /** The count wraps without a carry, which would look like a set. */
+  static long afterReturn(long epoch) {
+    return (epoch & (-1L << Integer.SIZE)) | Integer.toUnsignedLong((int) epoch + 1);
+  }
+
+  static boolean wasSetBetween(long earlierEpoch, long laterEpoch) {
+    return (int) (laterEpoch >> Integer.SIZE) - (int) (earlierEpoch >> Integer.SIZE) > 0;
   }
 }

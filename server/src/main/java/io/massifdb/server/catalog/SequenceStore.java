@@ -149,7 +149,7 @@ public final class SequenceStore {
       return;
     }
     SequenceDescriptor sequence = block.sequence();
-    byte[] shortened = called(sequence, block.lastUsed(), block.epoch() + 1);
+    byte[] shortened = called(sequence, block.lastUsed(), SequenceEntry.afterReturn(block.epoch()));
     if (entries.compareAndSetOnce(
         CatalogKeys.sequence(sequence.id()),
         called(sequence, block.lastReserved(), block.epoch()),
@@ -158,16 +158,24 @@ public final class SequenceStore {
     }
   }
 
+  /**
+   * Takes effect once, even if an answer is lost: a second time, it would give again the values
+   * that others took in between.
+   */
   public void set(SequenceDescriptor sequence, SequencePosition position) {
     Key key = CatalogKeys.sequence(sequence.id());
     MetaCounter anywhere = new MetaCounter(Long.MIN_VALUE, Long.MAX_VALUE, false);
-    while (true) {
-      byte[] present = entries.get(key);
-      byte[] entry = SequenceEntry.encode(sequence, position, SequenceEntry.epoch(present) + 1);
+    byte[] present = entries.get(key);
+    long began = SequenceEntry.epoch(present);
+    // If it was another session that set it meanwhile, this call counts as made just before.
+    while (!SequenceEntry.wasSetBetween(began, SequenceEntry.epoch(present))) {
+      long epoch = SequenceEntry.afterSet(SequenceEntry.epoch(present));
+      byte[] entry = SequenceEntry.encode(sequence, position, epoch);
       if (entries.update(key, present, entry, anywhere).applied()) {
         waiters(sequence).entry = entry;
         return;
       }
+      present = entries.get(key);
     }
   }
 

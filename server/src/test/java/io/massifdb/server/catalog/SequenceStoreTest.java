@@ -2,10 +2,19 @@ package io.massifdb.server.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Request;
 import io.massifdb.server.InMemoryEntries;
 import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
 import io.massifdb.sqlfrontend.catalog.SequencePosition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** {@link InMemoryEntries} knows plain compare-and-set only, like an older leaseholder. */
 class SequenceStoreTest {
@@ -42,6 +51,72 @@ class SequenceStoreTest {
     here.release(block);
 
     assertThat(here.reserve(SEQUENCE, 1, 1).next()).isEqualTo(101);
+  }
+
+  /** A store whose first write is or is not applied, and whose answer is lost meanwhile. */
+  private SequenceStore losingAnAnswer(boolean applied, Runnable meanwhile) {
+    AtomicBoolean lost = new AtomicBoolean();
+    return new SequenceStore(
+        new MetaEntries((transaction, batch, budget) -> {
+          if (!(batch.getFirst() instanceof Request.MetaPut) || lost.getAndSet(true)) {
+            return range.send(transaction, batch, budget);
+          }
+          if (applied) {
+            var _ = range.send(transaction, batch, budget);
+          }
+          meanwhile.run();
+          return List.of(new Answer.Unknown("lost"));
+        }));
+  }
+
+  private long takeOneAndReturnTheRest() {
+    SequenceBlock block = there.reserve(SEQUENCE, 10, 10);
+    long value = block.next();
+    there.release(block);
+    return value;
+  }
+
+  @Test
+  void aSetvalWhoseAnswerIsLostIsNotAppliedTwice() {
+    losingAnAnswer(true, () -> assertThat(takeOneAndReturnTheRest()).isEqualTo(101))
+        .set(SEQUENCE, new SequencePosition(100, true));
+    assertThat(here.reserve(SEQUENCE, 1, 1).next()).isEqualTo(102);
+  }
+
+  @Test
+  void aLostSetvalIsRepeatedThoughValuesWereReturnedMeanwhile() {
+    losingAnAnswer(false, () -> assertThat(takeOneAndReturnTheRest()).isEqualTo(1))
+        .set(SEQUENCE, new SequencePosition(100, true));
+    assertThat(here.reserve(SEQUENCE, 1, 1).next()).isEqualTo(101);
+  }
+
+  @Test
+  @Timeout(30)
+  void sessionsThatWaitForAWriteShareTheNext() throws Exception {
+    Semaphore passage = new Semaphore(0);
+    AtomicInteger writes = new AtomicInteger();
+    SequenceStore slow =
+        new SequenceStore(
+            new MetaEntries((transaction, batch, budget) -> {
+              if (batch.getFirst() instanceof Request.MetaPut && writes.incrementAndGet() == 1) {
+                passage.acquireUninterruptibly();
+              }
+              return range.send(transaction, batch, budget);
+            }));
+    List<FutureTask<Long>> sessions = new ArrayList<>();
+    for (int i = 0; i < 8; i++) {
+      FutureTask<Long> session = new FutureTask<>(() -> slow.reserve(SEQUENCE, 1, 1).next());
+      sessions.add(session);
+      Thread thread = Thread.ofPlatform().daemon().start(session);
+      while (thread.getState() != Thread.State.WAITING) {
+        Thread.sleep(1);
+      }
+    }
+    passage.release();
+    for (int i = 0; i < sessions.size(); i++) {
+      assertThat(sessions.get(i).get()).isEqualTo(i + 1);
+    }
+    assertThat(writes).hasValue(2);
   }
 
   @Test
