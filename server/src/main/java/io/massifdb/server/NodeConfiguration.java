@@ -57,37 +57,4 @@ public record NodeConfiguration(
       throw new IllegalArgumentException("the silence of dead nodes must be positive");
     }
   }
-
-  /** With the default limits on logins, and the audit log in the data directory. */
-  public NodeConfiguration(
-      Path data,
-      String sql,
-      String rpc,
-      String http,
-      List<String> join,
-      boolean trust,
-      @Nullable Certificates certificates,
-      long rangeSplitBytes,
-      Duration gcTtl,
-      Duration deadAfter,
-      LeaseSettings leases,
-      boolean acceptsClock,
-      NodeMemory memory) {
-    this(
-        data,
-        sql,
-        rpc,
-        http,
-        join,
-        trust,
-        certificates,
-        rangeSplitBytes,
-        gcTtl,
-        deadAfter,
-        leases,
-        acceptsClock,
-        memory,
-        LoginSettings.DEFAULT,
-        AuditSettings.DEFAULT);
-  }
 }

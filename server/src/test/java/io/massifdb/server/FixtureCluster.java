@@ -1,7 +1,9 @@
 package io.massifdb.server;
 
 import io.massifdb.rangestore.loop.LeaseSettings;
+import io.massifdb.server.audit.AuditSettings;
 import io.massifdb.server.embedded.FreePorts;
+import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,7 +79,9 @@ final class FixtureCluster implements AutoCloseable {
         NodeConfiguration.DEAD_AFTER,
         LeaseSettings.DEFAULT,
         /* acceptsClock= */ true,
-        ProcessMemory.ofThisProcess().sharedWithApplication(NODES));
+        ProcessMemory.ofThisProcess().sharedWithApplication(NODES),
+        LoginSettings.DEFAULT,
+        AuditSettings.DEFAULT);
   }
 
   NodeProcess node(int index) {

@@ -3,6 +3,8 @@ package io.massifdb.server.embedded;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
+import io.massifdb.server.audit.AuditSettings;
+import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.rpc.HostAndPort;
 import io.massifdb.server.security.PrivateDirectory;
@@ -82,7 +84,9 @@ public final class EmbeddedCluster implements AutoCloseable {
                     LeaseSettings.DEFAULT,
                     // One clock, and no operator: a file that has rested for years still opens.
                     /* acceptsClock= */ true,
-                    memory.sharedWithApplication(count))));
+                    memory.sharedWithApplication(count),
+                    LoginSettings.DEFAULT,
+                    AuditSettings.DEFAULT)));
       }
       nodes.getFirst().initialise("");
       nodes.forEach(node -> node.ready().join());

@@ -7,10 +7,12 @@ import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.Certificates;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
+import io.massifdb.server.audit.AuditSettings;
 import io.massifdb.server.cluster.ClusterMessageCodec;
 import io.massifdb.server.cluster.ClusterReply;
 import io.massifdb.server.cluster.ClusterRequest;
 import io.massifdb.server.embedded.FreePorts;
+import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.rpc.NettyTransport;
 import io.massifdb.server.rpc.TransportConfiguration;
@@ -62,7 +64,9 @@ final class SecureNodes implements AutoCloseable {
                 NodeConfiguration.DEAD_AFTER,
                 LeaseSettings.DEFAULT,
                 /* acceptsClock= */ true,
-                ProcessMemory.ofThisProcess().sharedWithApplication(rpc.size()))));
+                ProcessMemory.ofThisProcess().sharedWithApplication(rpc.size()),
+                LoginSettings.DEFAULT,
+                AuditSettings.DEFAULT)));
   }
 
   NodeProcess first() {
