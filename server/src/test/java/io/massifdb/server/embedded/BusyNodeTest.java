@@ -47,9 +47,10 @@ class BusyNodeTest {
         THREADS);
   }
 
-  private static void awaitBusy(int count) throws SQLException, InterruptedException {
+  private static void awaitSessions(String from, int count)
+      throws SQLException, InterruptedException {
     try (Connection connection = CLUSTER.connect(0)) {
-      while (rows(connection, "SELECT pid " + BUSY).size() != count) {
+      while (rows(connection, "SELECT pid " + from).size() != count) {
         Thread.sleep(20);
       }
     }
@@ -61,7 +62,7 @@ class BusyNodeTest {
     for (int i = 0; i < STATEMENTS; i++) {
       busy.add(sqlStateOfEndless(CLUSTER.connect(0)));
     }
-    awaitBusy(STATEMENTS);
+    awaitSessions(BUSY, STATEMENTS);
 
     try (Connection connection = CLUSTER.connect(0)) {
       run(connection, "CREATE TABLE t (id int PRIMARY KEY, n int)", "INSERT INTO t VALUES (1, 0)");
@@ -79,10 +80,10 @@ class BusyNodeTest {
   void aStatementEndsWhenItsSocketCloses() throws Exception {
     Connection connection = CLUSTER.connect(0);
     CompletableFuture<String> busy = sqlStateOfEndless(connection);
-    awaitBusy(1);
+    awaitSessions(BUSY, 1);
     connection.abort(THREADS);
     assertThat(busy.join()).startsWith("08");
-    awaitBusy(0);
+    awaitSessions(BUSY, 0);
   }
 
   @ParameterizedTest
@@ -96,13 +97,10 @@ class BusyNodeTest {
     Connection connection = CLUSTER.connect(0, "massif", "massif?preferQueryMode=" + mode);
     String pid = rows(connection, "SELECT pg_backend_pid()").getFirst();
     CompletableFuture<String> planning = sqlStateOf(connection, sql);
-    Thread.sleep(1_000);
+    String session = "FROM pg_stat_activity WHERE pid = " + pid;
+    awaitSessions(session + " AND state = 'active' AND query LIKE 'EXPLAIN%'", 1);
     assertThat(planning).isNotDone();
     connection.abort(THREADS);
-    try (Connection other = CLUSTER.connect(0)) {
-      while (!rows(other, "SELECT 1 FROM pg_stat_activity WHERE pid = " + pid).isEmpty()) {
-        Thread.sleep(20);
-      }
-    }
+    awaitSessions(session, 0);
   }
 }
