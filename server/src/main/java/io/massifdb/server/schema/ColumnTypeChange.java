@@ -180,10 +180,7 @@ final class ColumnTypeChange {
     return change.then(
         column.filling().isIdentity()
             ? Sequences.alter(
-                owned,
-                new Statement.SequenceOptions(
-                    type, null, null, null, null, null, null, null, false, null),
-                context.with(change.catalog()))
+                owned, Statement.SequenceOptions.ofType(type), context.with(change.catalog()))
             : SchemaChange.of(change.catalog().with(owned)));
   }
 

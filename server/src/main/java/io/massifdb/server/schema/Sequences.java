@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** CREATE and ALTER SEQUENCE, and the sequences of columns. */
 final class Sequences {
-  static final SequenceOptions NOTHING =
-      new SequenceOptions(null, null, null, null, null, null, null, null, false, null);
-
   private Sequences() {}
 
   static SchemaChange create(Statement.CreateSequence statement, SchemaContext given) {
@@ -68,7 +65,7 @@ final class Sequences {
       context.requireFree(schema.id(), last(given));
     }
     return define(
-            options == null ? NOTHING : options,
+            options == null ? SequenceOptions.NONE : options,
             column.type(),
             context.newId().getAsLong(),
             schema,

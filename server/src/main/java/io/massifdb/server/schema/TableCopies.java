@@ -116,6 +116,9 @@ final class TableCopies {
             sequence.cycle(),
             null,
             false,
+            null,
+            false,
+            false,
             null)
         : null;
   }

@@ -224,10 +224,7 @@ final class AlterParser {
           with = statements.integer();
         }
         yield new AlterAction.SetIdentity(
-            column,
-            null,
-            new Statement.SequenceOptions(
-                null, null, null, null, null, null, null, null, true, with));
+            column, null, Statement.SequenceOptions.restartingAt(with));
       }
       case "reset" -> {
         statements.ignored.columnOption();
@@ -243,12 +240,7 @@ final class AlterParser {
     in.expect("identity");
     Statement.SequenceOptions options = new TableParser(statements).identityOptions();
     return new AlterAction.AddIdentity(
-        column,
-        filling,
-        options == null
-            ? new Statement.SequenceOptions(
-                null, null, null, null, null, null, null, null, false, null)
-            : options);
+        column, filling, options == null ? Statement.SequenceOptions.NONE : options);
   }
 
   private ColumnDescriptor.Filling filling() {

@@ -359,31 +359,18 @@ public sealed interface Statement {
       boolean noMinimum,
       boolean noMaximum,
       @Nullable SqlIdentifier name) {
-    public SequenceOptions(
-        @Nullable SqlType type,
-        @Nullable Long start,
-        @Nullable Long increment,
-        @Nullable Long minimum,
-        @Nullable Long maximum,
-        @Nullable Long cache,
-        @Nullable Boolean cycle,
-        @Nullable SqlIdentifier ownedBy,
-        boolean restart,
-        @Nullable Long restartWith) {
-      this(
-          type,
-          start,
-          increment,
-          minimum,
-          maximum,
-          cache,
-          cycle,
-          ownedBy,
-          restart,
-          restartWith,
-          false,
-          false,
-          null);
+    public static final SequenceOptions NONE = ofType(null);
+
+    /// `AS type` alone.
+    public static SequenceOptions ofType(@Nullable SqlType type) {
+      return new SequenceOptions(
+          type, null, null, null, null, null, null, null, false, null, false, false, null);
+    }
+
+    /// `RESTART [WITH value]` alone.
+    static SequenceOptions restartingAt(@Nullable Long value) {
+      return new SequenceOptions(
+          null, null, null, null, null, null, null, null, true, value, false, false, null);
     }
   }
 
