@@ -33,6 +33,10 @@ final class AccessPaths {
   /// The wanted rows may lie later in an index than their share suggests.
   private static final double CAUTION = 2;
 
+  /// A scan of a whole table conflicts with every writer of the table, however small it is. So it
+  /// competes as if it read at least so many rows, and an index that leads to a few rows wins.
+  private static final double WHOLE_SCAN_ROWS_MIN = 1000;
+
   private static final int UNION_INPUTS_MAX = 8;
 
   /// What is read from a table.
@@ -75,6 +79,11 @@ final class AccessPaths {
       return seeks + entries * share * each;
     }
 
+    double costWithConflicts(Read read) {
+      boolean whole = spans.template().isAll() && index.condition() < 0;
+      return cost(read, 1) + (whole ? Math.max(0, WHOLE_SCAN_ROWS_MIN - entries) : 0);
+    }
+
     PhysicalPlan keys(Read read) {
       return TableReads.by(read.keysWhere(List.of()), index, spans, /* reverse= */ false);
     }
@@ -112,9 +121,9 @@ final class AccessPaths {
 
   private static Path cheapest(List<Path> paths, Read read) {
     Path best = paths.getFirst();
-    double least = best.cost(read, 1);
+    double least = best.costWithConflicts(read);
     for (Path path : paths.subList(1, paths.size())) {
-      double cost = path.cost(read, 1);
+      double cost = path.costWithConflicts(read);
       if (cost < least) {
         best = path;
         least = cost;

@@ -41,6 +41,26 @@ class RowLocksTest {
     }
   }
 
+  /** A scan of the whole table would be cheapest, and would make the two transactions conflict. */
+  @Test
+  void writersOfDifferentRowsOfASmallTableBothCommit() throws SQLException {
+    try (Connection first = CLUSTER.connect(0);
+        Connection second = CLUSTER.connect(1)) {
+      run(
+          first,
+          "CREATE TABLE branches (id int UNIQUE, balance int)",
+          "INSERT INTO branches SELECT i, 0 FROM generate_series(1, 10) i",
+          "ANALYZE branches",
+          "BEGIN",
+          "UPDATE branches SET balance = balance + 1 WHERE id = 1");
+      run(second, "BEGIN", "UPDATE branches SET balance = balance + 2 WHERE id = 2");
+      run(first, "COMMIT");
+      run(second, "COMMIT");
+      assertThat(numbers(first, "SELECT balance FROM branches WHERE id < 4 ORDER BY id"))
+          .containsExactly(1, 2, 0);
+    }
+  }
+
   private static List<Integer> numbers(Connection connection, String sql) throws SQLException {
     List<Integer> numbers = new ArrayList<>();
     try (Statement statement = connection.createStatement();
