@@ -55,12 +55,22 @@ step_snapshot() {
   passed "node 3 caught up on $rows rows of 100 kB"
 }
 
+# Until the catalog lease has lapsed, a statement waits for the oracle instead, for some seconds.
+await_timeout_without_quorum() {
+  local deadline=$((SECONDS + 40)) limit=5 out
+  until out=$(run 1 "SET statement_timeout = 200; SELECT count(*) FROM pg_class" 2>&1); [[ $out == *57014* ]]; do
+    [ "$SECONDS" -lt "$deadline" ] || fail "statement_timeout without a quorum: $out"
+    sleep 0.3
+  done
+}
+
 step_health() {
   await_health 1 /health '"ok"'
   kill_node 2
   kill_node 3
   await_health 1 /health ' 503 .*no quorum'
   await_health 1 /health/live ' 200 '
+  await_timeout_without_quorum
   start_node 2
   start_node 3
   wait_ready 2

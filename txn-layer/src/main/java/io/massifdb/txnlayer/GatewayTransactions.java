@@ -96,7 +96,8 @@ public final class GatewayTransactions implements TransactionCoordinator {
     try {
       return gateway.oracle().draw(gateway.limits().requestBudget());
     } catch (TimestampUnavailableException e) {
-      throw new TransactionUnavailableException(String.valueOf(e.getMessage()));
+      throw new TransactionUnavailableException(
+          "the timestamp oracle cannot be reached: " + e.getMessage());
     }
   }
 

@@ -117,7 +117,8 @@ final class TransactionState {
       return gateway.sender().locate(key, deadline(), cancellation);
     } catch (RoutingUnavailableException e) {
       failIfCancelled();
-      throw new TransactionUnavailableException(String.valueOf(e.getMessage()));
+      throw new TransactionUnavailableException(
+          "the timestamp oracle cannot be reached: " + e.getMessage());
     }
   }
 
@@ -189,7 +190,8 @@ final class TransactionState {
       return drawn;
     } catch (TimestampUnavailableException e) {
       failIfCancelled();
-      throw new TransactionUnavailableException(String.valueOf(e.getMessage()));
+      throw new TransactionUnavailableException(
+          "the timestamp oracle cannot be reached: " + e.getMessage());
     } finally {
       Cancellation.exit(cancellation);
     }

@@ -7,6 +7,7 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.KvSender;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
@@ -93,6 +94,7 @@ public final class CatalogStore implements AutoCloseable {
   private final LeaseBook book;
   private final NumberBlocks ids;
   private final SchemaJobs jobs;
+  private final SharedRefresh sharedRefresh;
 
   /** Held by whoever changes this node's lease entry. */
   private final ReentrantLock renewal = new ReentrantLock();
@@ -139,6 +141,7 @@ public final class CatalogStore implements AutoCloseable {
     this.peers = peers;
     this.book = new LeaseBook(clock);
     this.jobs = new SchemaJobs(self, entries, transactions);
+    this.sharedRefresh = new SharedRefresh(scheduler, this::refresh);
     this.ids = new NumberBlocks(entries, CatalogKeys.LAST_ID, IDS);
   }
 
@@ -174,7 +177,7 @@ public final class CatalogStore implements AutoCloseable {
       if (lease != null) {
         return lease;
       }
-      refresh();
+      awaitRefresh(Work::checkpoint);
     }
   }
 
@@ -191,7 +194,7 @@ public final class CatalogStore implements AutoCloseable {
         case LeaseBook.Touch.Done _ -> {
           return;
         }
-        case LeaseBook.Touch.Lapsed _ -> refresh();
+        case LeaseBook.Touch.Lapsed _ -> awaitRefresh(cancelled);
         case LeaseBook.Touch.Fenced(long tableId, long nonce, CompletableFuture<Void> change) -> {
           var _ = await(change, SLICE);
           cancelled.run();
@@ -215,6 +218,19 @@ public final class CatalogStore implements AutoCloseable {
       // What its owner committed lies before this reading.
       var _ = loadNewest();
       book.lift(nonce);
+    }
+  }
+
+  private void awaitRefresh(Runnable cancelled) {
+    CompletableFuture<Void> outcome = sharedRefresh.start();
+    while (!await(outcome, SLICE)) {
+      cancelled.run();
+      if (closed) {
+        throw stopping();
+      }
+    }
+    if (outcome.isCompletedExceptionally()) {
+      throw (RuntimeException) outcome.exceptionNow();
     }
   }
 

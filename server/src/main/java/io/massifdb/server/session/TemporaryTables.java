@@ -32,6 +32,10 @@ final class TemporaryTables {
 
   /** Before COMMIT: what ON COMMIT says. */
   void beforeCommit() {
+    // SET and SHOW must not need the catalog, which a node without a quorum cannot read.
+    if (session.searchPath().temporarySchema().isEmpty()) {
+      return;
+    }
     CatalogSnapshot catalog = transaction.catalog();
     SchemaDescriptor schema = schema(catalog).orElse(null);
     if (schema == null) {
