@@ -366,6 +366,32 @@ members() {
   passed "joined and filled in $joined s, decommissioned in $left s, replaced $died s after kill -9 (dead after 15 s); a wiped node is a new one"
 }
 
+# The hard limit too, because the JVM raises the soft one.
+start_with_few_files() { # NUMBER
+  limited() { ulimit -n 1024 && exec "$unlimited" "$@"; }
+  unlimited=$massif massif=limited start_node "$1"
+}
+
+# Node 1 gets more sockets on each port than it may have files. The RPC port is the slowest to shed them, so it is first.
+silent() {
+  step "silent sockets"
+  ulimit -Sn 4096 2>/dev/null || { echo "SKIPPED: this shell may not open 4,096 files"; return; }
+  local address socket sockets=() count out
+  for address in "${rpc[1]}" "${sql[1]}" "${http[1]}"; do
+    for ((count = 0; count < 1100; count++)); do
+      exec {socket}<>"/dev/tcp/${address%:*}/${address##*:}" || fail "socket $count to $address"
+      sockets+=("$socket")
+    done
+    out=$(PGPASSWORD=secret psql_on 1 -At -c 'SELECT 6 * 7' 2>&1) || fail "login after the sockets to $address: $out"
+    [ "$out" = 42 ] || fail "psql printed $out"
+    http_get "${http[1]}" /health/live | grep ' 200 ' >/dev/null || fail "probe after the sockets to $address"
+  done
+  out=$("$massif" node status --rpc "${rpc[1]}" --certs "$work/certs" 2>&1) || fail "node status: $out"
+  ! grep 'Too many open files' "$work/node1.${runs[1]}.log" || fail "the node ran out of files"
+  for socket in "${sockets[@]}"; do exec {socket}>&-; done
+  passed "1,100 on each port of a node with 1,024 files: logins, probes and node status are served"
+}
+
 tls() {
   step "TLS and passwords"
   command -v openssl >/dev/null && command -v psql >/dev/null || {
@@ -376,7 +402,8 @@ tls() {
   security=(--certs "$work/certs")
   rm -rf "$work"/data*
   choose_ports
-  for i in "${nodes[@]}"; do start_node "$i"; done
+  start_with_few_files 1
+  for i in 2 3; do start_node "$i"; done
   MASSIF_PASSWORD=secret initialise --certs "$work/certs" >"$work/init.out"
   for i in "${nodes[@]}"; do wait_ready "$i"; done
   local target out status=0
@@ -390,8 +417,9 @@ tls() {
     fail "node status over TLS"
   http_get "${http[1]}" /health/live | grep ' 200 ' >/dev/null || fail "plain probe of a secure node"
   http_get "${http[1]}" / | grep -E '^HTTP/1.1 (307|403) ' >/dev/null || fail "page without a login"
-  for i in "${nodes[@]}"; do stop_node "$i"; done
   passed "psql with verify-full and SCRAM; wrong password and missing certificate refused"
+  silent
+  for i in "${nodes[@]}"; do stop_node "$i"; done
 }
 
 if wanted demo; then demo; else "$massif" build; fi
