@@ -1,13 +1,23 @@
 package io.massifdb.server.authorization;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.server.schema.GrantAuthority;
 import io.massifdb.server.schema.SchemaContext;
+import io.massifdb.sqlfrontend.catalog.DatabaseDescriptor;
+import io.massifdb.sqlfrontend.catalog.Rights;
+import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
+import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * States who may run each kind of statement. The switch has no default, so a new kind does not
- * compile until it has a rule. Every refusal is an SqlException with SQLSTATE 42501.
+ * compile until it has a rule. What is known only while a statement runs, or can also be reached
+ * through a function, is decided by the other public methods. Every refusal is an SqlException with
+ * SQLSTATE 42501.
  */
 public final class Authorizer {
   private Authorizer() {}
@@ -20,8 +30,8 @@ public final class Authorizer {
     /** The statement runs a plan, and {@link AccessCheck} checks each run of a plan. */
     PRIVILEGES_OF_PLAN,
     /**
-     * The statement decides item by item, because PostgreSQL skips a forbidden item with a warning
-     * or because the items are not in the catalog.
+     * The statement asks a method of this class for each item, because it skips a forbidden item,
+     * because the items are not in the catalog, or because a function can do the same.
      */
     ITEM_BY_ITEM
   }
@@ -42,6 +52,88 @@ public final class Authorizer {
         check.accept(new Requirements(current));
       }
     }
+  }
+
+  /** What GRANT and REVOKE may change on each object. */
+  public static GrantAuthority grantAuthority(Rights user) {
+    return new GrantOptions(user);
+  }
+
+  /** A table's owner and its database's owner may. */
+  public static boolean mayAnalyze(Rights user, TableDescriptor table) {
+    return user.owns(table.owner())
+        || user.catalog()
+            .database(table.databaseId())
+            .filter(it -> user.owns(it.owner()))
+            .isPresent();
+  }
+
+  /** The statement and the error of a job can hold values of its table. */
+  public static boolean maySeeJob(Rights user, long tableId) {
+    return user.isUnrestricted()
+        || user.catalog().table(tableId).filter(it -> user.owns(it.owner())).isPresent();
+  }
+
+  /** Refuses a session in a database without CONNECT, or in one that is gone (null). */
+  public static void checkConnect(Rights user, String name, @Nullable DatabaseDescriptor database) {
+    if (database == null || !user.may("connect", database)) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied for database \"" + name + "\"",
+          "User does not have CONNECT privilege.",
+          null);
+    }
+  }
+
+  /** The session user decides, not the current one. */
+  public static void checkSetRole(Rights sessionUser, RoleDescriptor role) {
+    if (!sessionUser.isMember(role)) {
+      throw refusal("permission denied to set role \"" + role.name() + "\"");
+    }
+  }
+
+  /** Whoever logged in decides, not the session user. */
+  public static void checkSetSessionAuthorization(Rights login) {
+    if (!login.isUnrestricted()) {
+      throw refusal("permission denied to set session authorization");
+    }
+  }
+
+  /** Only its owner may read, write, remove or give away a large object. */
+  public static void checkLargeObject(Rights user, long oid, String owner) {
+    if (!user.owns(owner)) {
+      throw refusal("permission denied for large object " + oid);
+    }
+  }
+
+  /** Refuses to give a large object to a role whose privileges the user lacks. */
+  public static void checkNewOwner(Rights user, String owner) {
+    if (!user.owns(owner)) {
+      throw refusal("must be member of role \"" + owner + "\"");
+    }
+  }
+
+  /** Refuses to cancel the query of a session of {@code target}, or to terminate that session. */
+  public static void checkSignal(Rights user, String target, boolean terminate) {
+    if (user.isUnrestricted()) {
+      return;
+    }
+    RoleDescriptor role = user.catalog().role(target).orElse(null);
+    if (role == null || role.superuser()) {
+      throw refusal(
+          "must be a superuser to "
+              + (terminate ? "terminate superuser process" : "cancel superuser query"));
+    }
+    if (!user.has(role.id())) {
+      throw refusal(
+          "must be a member of the role whose "
+              + (terminate ? "process is being terminated" : "query is being canceled")
+              + " or member of pg_signal_backend");
+    }
+  }
+
+  static SqlException refusal(String message) {
+    return new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, message);
   }
 
   private static Rule rule(Statement statement) {
@@ -74,11 +166,10 @@ public final class Authorizer {
           Statement.Notify _,
           Statement.Unlisten _ ->
           Fixed.ANY_ROLE;
-      case Statement.SetVariable _, // SessionUser checks SET ROLE and SESSION AUTHORIZATION
-          Statement.Show _, // SHOW JOBS lists the jobs of the role's own tables
-          Statement.Analyze _,
-          Statement.Grant _,
-          Statement.AlterLargeObject _ ->
+      case Statement.SetVariable _, // checkSetRole, checkSetSessionAuthorization
+          Statement.Show _, // maySeeJob
+          Statement.Analyze _, // mayAnalyze
+          Statement.AlterLargeObject _ -> // checkLargeObject, checkNewOwner
           Fixed.ITEM_BY_ITEM;
       case Statement.Upkeep upkeep ->
           upkeep.command().equals("CHECKPOINT")
@@ -107,12 +198,16 @@ public final class Authorizer {
       case Statement.Drop drop -> new Requires(role -> role.drop(drop));
       case Statement.DefineType define -> new Requires(role -> role.defineType(define.change()));
       case Statement.Comment comment -> new Requires(role -> role.comment(comment));
-      case Statement.CreateRole _ -> new Requires(role -> role.manageRoles("create role"));
-      case Statement.AlterRole alter -> new Requires(role -> role.alterRole(alter.name()));
+      case Statement.Grant grant -> new Requires(role -> role.grant(grant)); // and grantAuthority
+      case Statement.CreateRole create ->
+          new Requires(role -> role.roles().create(create.options()));
+      case Statement.AlterRole alter -> new Requires(role -> role.roles().alter(alter));
       case Statement.AlterSettings alter -> new Requires(role -> role.alterSettings(alter));
-      case Statement.GrantRole grant -> new Requires(role -> role.administer(grant.roles()));
-      case Statement.GrantByDefault grant -> new Requires(role -> role.memberOf(grant.roles()));
-      case Statement.Owned owned -> new Requires(role -> role.owned(owned));
+      case Statement.GrantRole grant ->
+          new Requires(role -> role.roles().administer(grant.roles()));
+      case Statement.GrantByDefault grant ->
+          new Requires(role -> role.roles().memberOf(grant.roles()));
+      case Statement.Owned owned -> new Requires(role -> role.roles().owned(owned));
     };
   }
 }

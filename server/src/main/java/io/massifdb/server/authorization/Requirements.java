@@ -1,14 +1,13 @@
 package io.massifdb.server.authorization;
 
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
+import static io.massifdb.server.authorization.Authorizer.refusal;
+
 import io.massifdb.server.schema.SchemaContext;
 import io.massifdb.server.schema.Truncation;
 import io.massifdb.sqlfrontend.catalog.CatalogNames;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.Relation;
 import io.massifdb.sqlfrontend.catalog.Rights;
-import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
 import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement;
@@ -36,12 +35,12 @@ final class Requirements {
     this.rights = context.rights();
   }
 
-  private static SqlException refusal(String message) {
-    return new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, message);
-  }
-
   private static String last(SqlIdentifier name) {
     return name.names.getLast();
+  }
+
+  RoleRequirements roles() {
+    return new RoleRequirements(context);
   }
 
   void superuser(String action) {
@@ -98,8 +97,12 @@ final class Requirements {
   }
 
   void createDatabase() {
+    manageDatabases("create database");
+  }
+
+  private void manageDatabases(String action) {
     if (!rights.mayCreateDatabases()) {
-      throw refusal("permission denied to create database");
+      throw refusal("permission denied to " + action);
     }
   }
 
@@ -188,12 +191,29 @@ final class Requirements {
                 ownSchema(name);
                 schema(name).ifPresent(_ -> createInDatabase());
               };
-          case DATABASE -> () -> ownDatabase(name);
-          case ROLE -> () -> manageRoles("rename role");
+          case DATABASE -> () -> alterDatabase(name, alter.actions());
+          case ROLE -> () -> roles().manage("rename role", name);
           case FUNCTION, PROCEDURE, ROUTINE, AGGREGATE, EXTENSION ->
               () -> superuser("alter a built-in object");
         };
     check.run();
+  }
+
+  private void alterDatabase(SqlIdentifier name, List<AlterAction> actions) {
+    ownDatabase(name);
+    if (catalog.database(last(name)).isEmpty()) {
+      return;
+    }
+    for (AlterAction action : actions) {
+      switch (action) {
+        case AlterAction.RenameTo _ -> manageDatabases("rename database");
+        case AlterAction.SetOwner(var owner) -> {
+          context.requireMember(context.roleName(owner));
+          manageDatabases("change owner of database");
+        }
+        default -> {} // ownership is enough
+      }
+    }
   }
 
   private void alterRelation(Relation relation, List<AlterAction> actions) {
@@ -240,7 +260,7 @@ final class Requirements {
             case INDEX -> () -> ownIndex(name);
             case SCHEMA -> () -> ownSchema(name);
             case DATABASE -> () -> ownDatabase(name);
-            case ROLE -> () -> manageRoles("drop role");
+            case ROLE -> () -> roles().manage("drop role", name);
             // Users cannot create these, and DROP finds none.
             case FUNCTION, PROCEDURE, ROUTINE, AGGREGATE, EXTENSION -> () -> {};
           };
@@ -281,8 +301,8 @@ final class Requirements {
       }
       case TypeChange.Drop it ->
           it.names().forEach(name -> context.findType(name).ifPresent(this::dropRelation));
-      // CastDefinitions resolves both types and requires the owner of one.
-      case TypeChange.CreateCast _, TypeChange.DropCast _ -> {}
+      case TypeChange.CreateCast it -> new CastOwnership(context).create(it);
+      case TypeChange.DropCast it -> new CastOwnership(context).drop(it);
     }
   }
 
@@ -299,25 +319,26 @@ final class Requirements {
       case "type", "domain" -> ownType(name);
       case "schema" -> ownSchema(name);
       case "database" -> ownDatabase(name);
-      case "role" -> manageRoles("comment on role");
+      case "role" -> roles().manage("comment on role", name);
       // Dumps comment on the extensions that they create, and restores run as any role.
       case "extension" -> {}
       default -> superuser("comment on " + comment.objectKind() + " " + last(name));
     }
   }
 
-  // ---- roles
+  // ---- privileges and settings
 
-  void manageRoles(String action) {
-    if (!rights.mayCreateRoles()) {
-      throw refusal("permission denied to " + action);
-    }
-  }
-
-  /** Roles limits what a role may change about itself, and protects superusers. */
-  void alterRole(SqlIdentifier name) {
-    if (!context.roleName(name).equals(context.user()) && !rights.mayCreateRoles()) {
-      throw refusal("permission denied");
+  /** {@link GrantOptions} decides the rest. A temporary schema is nobody's to share. */
+  void grant(Statement.Grant grant) {
+    if (grant.objectKind().equals("schema")) {
+      for (SqlIdentifier name : grant.objects()) {
+        schema(name)
+            .filter(it -> CatalogNames.isTemporary(it.name()))
+            .ifPresent(it -> {
+              context.requireUsable(it);
+              context.requireOwner(it);
+            });
+      }
     }
   }
 
@@ -326,35 +347,7 @@ final class Requirements {
     if (role == null) {
       ownDatabase(Objects.requireNonNull(alter.database()));
     } else {
-      alterRole(role);
-    }
-  }
-
-  void administer(List<SqlIdentifier> roles) {
-    for (SqlIdentifier name : roles) {
-      RoleDescriptor role = context.role(last(name));
-      if (!rights.mayCreateRoles() && !rights.administers(role)) {
-        throw refusal("must have admin option on role \"" + role.name() + "\"");
-      }
-    }
-  }
-
-  void memberOf(List<SqlIdentifier> roles) {
-    roles.forEach(role -> context.requireMember(context.roleName(role)));
-  }
-
-  void owned(Statement.Owned owned) {
-    SqlIdentifier newOwner = owned.newOwner();
-    owned.roles().forEach(role -> privilegesOf(role, newOwner == null ? "drop" : "reassign"));
-    if (newOwner != null) {
-      // A view reads with its owner's rights, so giving one away would borrow those rights.
-      privilegesOf(newOwner, "reassign");
-    }
-  }
-
-  private void privilegesOf(SqlIdentifier role, String verb) {
-    if (!rights.has(context.role(context.roleName(role)).id())) {
-      throw refusal("permission denied to " + verb + " objects");
+      roles().alterSettings(role);
     }
   }
 }

@@ -4,7 +4,6 @@ import io.massifdb.expression.Casts;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TypeKind;
 import io.massifdb.expression.UserCasts;
 import io.massifdb.expression.UserCasts.UserCast;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
@@ -13,7 +12,6 @@ import io.massifdb.sqlfrontend.catalog.TypeDescriptor;
 import io.massifdb.sqlfrontend.parser.TypeChange;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** CREATE CAST and DROP CAST of conversions between a type and a string. */
 final class CastDefinitions {
@@ -22,7 +20,6 @@ final class CastDefinitions {
   static SchemaChange create(TypeChange.CreateCast create, SchemaContext context) {
     SqlType source = context.resolve(create.source());
     SqlType target = context.resolve(create.target());
-    requireOwner(source, target, context);
     if (source.oid() == target.oid()) {
       throw new SqlException(
           SqlState.INVALID_OBJECT_DEFINITION, "source data type and target data type are the same");
@@ -55,7 +52,6 @@ final class CastDefinitions {
       }
       throw new SqlException(SqlState.UNDEFINED_OBJECT, text);
     }
-    requireOwner(source, target, context);
     return with(casts.casts().stream().filter(cast -> !cast.equals(found)).toList(), context);
   }
 
@@ -90,28 +86,5 @@ final class CastDefinitions {
 
   private static String named(SqlType source, SqlType target) {
     return "cast from type " + source.displayName() + " to type " + target.displayName();
-  }
-
-  /** One of the two types must be the user's; those that are built in belong to superusers. */
-  private static void requireOwner(SqlType source, SqlType target, SchemaContext context) {
-    if (!context.rights().isUnrestricted() && !owns(source, context) && !owns(target, context)) {
-      throw new SqlException(
-          SqlState.INSUFFICIENT_PRIVILEGE,
-          "must be owner of type " + source.displayName() + " or type " + target.displayName());
-    }
-  }
-
-  private static boolean owns(SqlType type, SchemaContext context) {
-    TypeDescriptor user = descriptor(type, context);
-    return user != null && context.rights().owns(user.owner());
-  }
-
-  private static @Nullable TypeDescriptor descriptor(SqlType type, SchemaContext context) {
-    return type.kind() == TypeKind.ENUM || type.row() != null
-        ? context.catalog().types(context.databaseId()).stream()
-            .filter(user -> user.id() == type.catalogOid())
-            .findFirst()
-            .orElse(null)
-        : null;
   }
 }

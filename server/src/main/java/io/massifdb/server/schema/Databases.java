@@ -23,7 +23,6 @@ final class Databases {
     DatabaseDescriptor database = owned(name, context);
     return switch (action) {
       case AlterAction.RenameTo(var newName) -> {
-        requireCreator("rename database", context);
         if (context.catalog().database(last(newName)).isPresent()) {
           throw new SqlException(
               SqlState.DUPLICATE_DATABASE, "database \"" + last(newName) + "\" already exists");
@@ -36,7 +35,6 @@ final class Databases {
       }
       case AlterAction.SetOwner(var owner) -> {
         String newOwner = Owners.newOwner(owner, context);
-        requireCreator("change owner of database", context);
         yield SchemaChange.of(context.catalog().with(database.withOwner(newOwner)));
       }
       case AlterAction.SetLimits(var options) -> {
@@ -64,12 +62,6 @@ final class Databases {
         .orElseThrow(() ->
             new SqlException(
                 SqlState.INVALID_CATALOG_NAME, "database \"" + last(name) + "\" does not exist"));
-  }
-
-  private static void requireCreator(String what, SchemaContext context) {
-    if (!context.rights().mayCreateDatabases()) {
-      throw new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to " + what);
-    }
   }
 
   /**
@@ -105,10 +97,6 @@ final class Databases {
       @Nullable String value,
       SchemaContext context) {
     RoleDescriptor role = context.role(context.roleName(roleName));
-    Roles.requireAbove(role, context);
-    if (!context.rights().mayCreateRoles() && !role.name().equals(context.user())) {
-      throw new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, "permission denied");
-    }
     long databaseId = database == null ? 0 : existing(database, context).id();
     return role.withSettings(DefaultSetting.with(role.settings(), databaseId, name, value));
   }

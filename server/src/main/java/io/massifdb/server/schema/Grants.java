@@ -4,12 +4,13 @@ import static io.massifdb.server.schema.SchemaContext.last;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.catalog.CatalogNames;
+import io.massifdb.server.schema.GrantAuthority.Permit;
+import io.massifdb.server.schema.GrantAuthority.Target;
+import io.massifdb.server.schema.GrantAuthority.Wanted;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.DatabaseDescriptor;
 import io.massifdb.sqlfrontend.catalog.Privilege;
 import io.massifdb.sqlfrontend.catalog.Relation;
-import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
 import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
@@ -54,20 +55,21 @@ final class Grants {
 
   private final Statement.Grant statement;
   private final SchemaContext context;
-  private final Rights rights;
+  private final GrantAuthority authority;
 
-  private Grants(Statement.Grant statement, SchemaContext context) {
+  private Grants(Statement.Grant statement, SchemaContext context, GrantAuthority authority) {
     this.statement = statement;
     this.context = context;
-    this.rights = context.rights();
+    this.authority = authority;
   }
 
-  static SchemaChange grant(Statement.Grant statement, SchemaContext context) {
-    return new Grants(statement, context).run();
+  static SchemaChange grant(
+      Statement.Grant statement, SchemaContext context, GrantAuthority authority) {
+    return new Grants(statement, context, authority).run();
   }
 
   /**
-   * A list of privileges after the statement.
+   * A list of default privileges after the statement, which acts for their owner.
    *
    * @param known the privileges that there are on such an object
    */
@@ -77,7 +79,7 @@ final class Grants {
       String owner,
       List<Privilege> held,
       SchemaContext context) {
-    Grants grants = new Grants(statement, context);
+    Grants grants = new Grants(statement, context, (_, wanted) -> Permit.ofOwner(wanted));
     grants.requireRecognized();
     return grants
         .held(new Held(statement.objectKind(), owner, owner, held), grants.wanted(known, null))
@@ -173,9 +175,6 @@ final class Grants {
   }
 
   private SchemaChange schema(SchemaDescriptor schema, CatalogSnapshot catalog) {
-    if (CatalogNames.isTemporary(schema.name())) {
-      context.requireOwner(schema);
-    }
     Held held =
         held(
             new Held("schema", schema.name(), context.rights().owner(schema), schema.privileges()),
@@ -211,8 +210,6 @@ final class Grants {
           catalog, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), notices);
     }
   }
-
-  private record Wanted(String name, int columnId) {}
 
   private Set<Wanted> wanted(
       List<String> known, @org.jspecify.annotations.Nullable TableDescriptor table) {
@@ -252,18 +249,12 @@ final class Grants {
   }
 
   private Held held(Held before, Set<Wanted> wanted) {
-    List<Wanted> allowed = new ArrayList<>();
-    for (Wanted each : wanted) {
-      if (rights.mayGrant(each.name(), each.columnId(), before.owner(), before.privileges())) {
-        allowed.add(each);
-      }
-    }
+    Permit permit =
+        authority.permit(
+            new Target(before.kind(), before.name(), before.owner(), before.privileges()), wanted);
+    List<Wanted> allowed = permit.privileges();
     List<SchemaChange.Notice> notices = new ArrayList<>();
     if (allowed.size() < wanted.size()) {
-      boolean any = before.privileges().stream().anyMatch(it -> rights.has(it.roleId()));
-      if (allowed.isEmpty() && !any) {
-        throw Rights.denied(before.kind(), before.name());
-      }
       notices.add(
           new SchemaChange.Notice(
               statement.revoke() ? "01006" : "01007",
@@ -273,7 +264,6 @@ final class Grants {
                   + before.name()
                   + "\""));
     }
-    long grantor = rights.owns(before.owner()) ? Privilege.PUBLIC : rights.id();
     List<Privilege> privileges = before.privileges();
     for (SqlIdentifier grantee : statement.grantees()) {
       long roleId = grantee(grantee);
@@ -283,7 +273,8 @@ final class Grants {
       }
       for (Wanted each : allowed) {
         Privilege privilege =
-            new Privilege(roleId, each.name(), each.columnId(), statement.withOption(), grantor);
+            new Privilege(
+                roleId, each.name(), each.columnId(), statement.withOption(), permit.grantorId());
         privileges =
             statement.revoke()
                 ? revoked(privileges, privilege)

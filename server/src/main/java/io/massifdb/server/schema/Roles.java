@@ -17,14 +17,13 @@ import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** CREATE ROLE and ALTER ROLE. Only superusers and roles with CREATEROLE may. */
+/** Creates, changes and drops roles and their memberships. */
 final class Roles {
   private Roles() {}
 
   /** {@code verifier} turns a password into what is stored. */
   static SchemaChange create(
       Statement.CreateRole statement, SchemaContext context, UnaryOperator<String> verifier) {
-    requireRight(context);
     String name = last(statement.name());
     if (context.catalog().role(name).isPresent()) {
       throw new SqlException(SqlState.DUPLICATE_OBJECT, "role \"" + name + "\" already exists");
@@ -51,15 +50,6 @@ final class Roles {
     SchemaChange change = SchemaChange.of(context.catalog());
     for (SqlIdentifier name : statement.roles()) {
       RoleDescriptor role = context.role(last(name));
-      if (!context.rights().mayCreateRoles() && !context.rights().administers(role)) {
-        throw new SqlException(
-            SqlState.INSUFFICIENT_PRIVILEGE,
-            "must have admin option on role \"" + role.name() + "\"");
-      }
-      if (role.superuser() && !context.rights().isUnrestricted()) {
-        throw new SqlException(
-            SqlState.INSUFFICIENT_PRIVILEGE, "must be superuser to alter superusers");
-      }
       for (SqlIdentifier grantee : statement.grantees()) {
         SchemaContext now = context.with(change.catalog());
         RoleDescriptor member = now.role(now.roleName(grantee));
@@ -119,9 +109,7 @@ final class Roles {
 
   /** ALTER ROLE ... RENAME: the owner of what the role owned is called so too. */
   static SchemaChange rename(String name, String newName, SchemaContext context) {
-    requireRight(context);
     RoleDescriptor role = context.role(name);
-    requireAbove(role, context);
     if (name.equals(context.user())) {
       throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "current user cannot be renamed");
     }
@@ -138,13 +126,9 @@ final class Roles {
   }
 
   static SchemaChange drop(RoleDescriptor role, SchemaContext context) {
-    if (!context.rights().mayCreateRoles()) {
-      throw new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to drop role");
-    }
     if (role.name().equals(context.user())) {
       throw new SqlException(SqlState.OBJECT_IN_USE, "current user cannot be dropped");
     }
-    requireAbove(role, context);
     Owners.requireNothing(role, context.catalog());
     CatalogSnapshot catalog = context.catalog().withoutRole(role.id());
     for (RoleDescriptor other : context.catalog().roles()) {
@@ -158,44 +142,11 @@ final class Roles {
     return SchemaChange.of(catalog);
   }
 
-  /** Who is no superuser leaves superusers alone. */
-  static void requireAbove(RoleDescriptor role, SchemaContext context) {
-    if (role.superuser() && !context.rights().isUnrestricted()) {
-      throw new SqlException(
-          SqlState.INSUFFICIENT_PRIVILEGE, "must be superuser to alter superusers");
-    }
-  }
-
   static SchemaChange alter(
       Statement.AlterRole statement, SchemaContext context, UnaryOperator<String> verifier) {
-    String name = last(statement.name());
-    RoleDescriptor role = context.role(name);
-    requireAbove(role, context);
-    boolean passwordOnly = isPasswordOnly(statement.options());
-    if (!context.rights().mayCreateRoles() && !(passwordOnly && name.equals(context.user()))) {
-      throw new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, "permission denied");
-    }
+    RoleDescriptor role = context.role(context.roleName(statement.name()));
     return SchemaChange.of(
         context.catalog().with(changed(role, statement.options(), context, verifier)));
-  }
-
-  private static boolean isPasswordOnly(RoleOptions options) {
-    return options.passwordGiven()
-        && options.login() == null
-        && options.superuser() == null
-        && options.createDatabase() == null
-        && options.createRole() == null
-        && options.inherit() == null
-        && options.connectionLimit() == null
-        && options.validUntil() == null
-        && options.memberOf().isEmpty();
-  }
-
-  private static void requireRight(SchemaContext context) {
-    boolean allowed = context.rights().mayCreateRoles();
-    if (!allowed) {
-      throw new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to create role");
-    }
   }
 
   private static RoleDescriptor changed(
@@ -203,10 +154,6 @@ final class Roles {
       RoleOptions options,
       SchemaContext context,
       UnaryOperator<String> verifier) {
-    if (Boolean.TRUE.equals(options.superuser()) && !context.rights().isUnrestricted()) {
-      throw new SqlException(
-          SqlState.INSUFFICIENT_PRIVILEGE, "must be superuser to create superusers");
-    }
     String password = options.password();
     String stored = role.scramVerifier();
     if (options.passwordGiven()) {
@@ -218,7 +165,6 @@ final class Roles {
     List<Membership> memberOf = new ArrayList<>(role.memberOf());
     for (SqlIdentifier group : options.memberOf()) {
       RoleDescriptor found = context.role(last(group));
-      requireAbove(found, context);
       memberOf.removeIf(it -> it.roleId() == found.id());
       memberOf.add(new Membership(found.id(), false, context.rights().id()));
     }

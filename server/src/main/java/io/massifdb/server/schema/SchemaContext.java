@@ -322,7 +322,7 @@ public record SchemaContext(
   }
 
   /** The type that a name of the parser's means. */
-  SqlType resolve(SqlType type) {
+  public SqlType resolve(SqlType type) {
     return CatalogTypes.resolve(type, catalog, databaseId, searchPath);
   }
 

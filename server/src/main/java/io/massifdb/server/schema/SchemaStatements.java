@@ -129,8 +129,9 @@ public final class SchemaStatements {
     return Roles.alter(statement, context, verifier);
   }
 
-  public static SchemaChange grant(Statement.Grant statement, SchemaContext context) {
-    return Grants.grant(statement, context);
+  public static SchemaChange grant(
+      Statement.Grant statement, SchemaContext context, GrantAuthority authority) {
+    return Grants.grant(statement, context, authority);
   }
 
   /** {@code value} is the text of the new value, null for RESET; {@code name} null for all. */
@@ -283,10 +284,6 @@ public final class SchemaStatements {
   public static SchemaChange createDatabase(
       Statement.CreateDatabase statement, SchemaContext context) {
     String name = last(statement.name());
-    if (!context.rights().mayCreateDatabases()) {
-      throw new SqlException(
-          SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to create database");
-    }
     if (context.catalog().database(name).isPresent()) {
       throw new SqlException(
           SqlState.DUPLICATE_DATABASE, "database \"" + name + "\" already exists");

@@ -1,5 +1,6 @@
 package io.massifdb.server.session;
 
+import io.massifdb.server.authorization.Authorizer;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.catalog.SystemSchemas;
@@ -40,10 +41,8 @@ final class AnalyzeCommand {
     }
     tables.removeIf(TableDescriptor::isView);
     Rights rights = session.rights();
-    boolean ownsDatabase =
-        catalog.database(session.databaseId()).filter(it -> rights.owns(it.owner())).isPresent();
     for (TableDescriptor table : tables) {
-      if (!ownsDatabase && !rights.owns(table.owner())) {
+      if (!Authorizer.mayAnalyze(rights, table)) {
         writer.notice(
             "WARNING",
             "01000",

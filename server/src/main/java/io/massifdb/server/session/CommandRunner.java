@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TextParser;
+import io.massifdb.server.authorization.Authorizer;
 import io.massifdb.server.catalog.SchemaJob;
 import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.parser.AsOf;
@@ -337,13 +338,7 @@ final class CommandRunner {
     describe(jobColumns());
     Rights rights = session.rights();
     for (SchemaJob job : services.catalog().jobs().all()) {
-      // The statement and the error of a job can hold values of its table.
-      if (!rights.isUnrestricted()
-          && rights
-              .catalog()
-              .table(job.tableId())
-              .filter(it -> rights.owns(it.owner()))
-              .isEmpty()) {
+      if (!Authorizer.maySeeJob(rights, job.tableId())) {
         continue;
       }
       row(

@@ -261,7 +261,8 @@ final class SchemaRunner {
       case Statement.CreateRole create -> SchemaStatements.createRole(create, context, verifier);
       case Statement.AlterRole alter -> SchemaStatements.alterRole(alter, context, verifier);
       case Statement.Drop drop -> SchemaStatements.drop(drop, context);
-      case Statement.Grant grant -> SchemaStatements.grant(grant, context);
+      case Statement.Grant grant ->
+          SchemaStatements.grant(grant, context, Authorizer.grantAuthority(context.rights()));
       case Statement.GrantRole grant -> SchemaStatements.grantRole(grant, context);
       case Statement.GrantByDefault grant -> SchemaStatements.grantByDefault(grant, context);
       case Statement.AlterSettings alter -> DefaultSettings.alter(alter, context);

@@ -7,6 +7,7 @@ import io.massifdb.expression.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.server.audit.AuditLog;
 import io.massifdb.server.audit.SessionAudit;
+import io.massifdb.server.authorization.Authorizer;
 import io.massifdb.server.authorization.ErrorDetails;
 import io.massifdb.server.backend.StatementProgress;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
@@ -182,20 +183,8 @@ public final class Session implements SessionPort {
   }
 
   private void requireConnect(String database) {
-    boolean allowed =
-        services
-            .catalog()
-            .latest()
-            .database(databaseId)
-            .filter(it -> user.rights().may("connect", it))
-            .isPresent();
-    if (!allowed) {
-      throw new SqlException(
-          SqlState.INSUFFICIENT_PRIVILEGE,
-          "permission denied for database \"" + database + "\"",
-          "User does not have CONNECT privilege.",
-          null);
-    }
+    Authorizer.checkConnect(
+        user.rights(), database, services.catalog().latest().database(databaseId).orElse(null));
   }
 
   // ---- facts

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.server.authorization.Authorizer;
 import io.massifdb.server.catalog.LargeObjectEntry;
 import io.massifdb.server.catalog.LargeObjectKeys;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
@@ -235,10 +236,7 @@ final class SessionLargeObjects implements LargeObjects {
     if (catalog.role(owner).isEmpty()) {
       throw new SqlException(SqlState.UNDEFINED_OBJECT, "role \"" + owner + "\" does not exist");
     }
-    if (!user.rights().owns(owner)) {
-      throw new SqlException(
-          SqlState.INSUFFICIENT_PRIVILEGE, "must be member of role \"" + owner + "\"");
-    }
+    Authorizer.checkNewOwner(user.rights(), owner);
     long length = existing(oid);
     put(LargeObjectKeys.entry(databaseId, oid), new LargeObjectEntry(length, owner).encode());
   }
@@ -289,10 +287,7 @@ final class SessionLargeObjects implements LargeObjects {
     if (entry == null) {
       throw new SqlException(SqlState.UNDEFINED_OBJECT, "large object " + oid + " does not exist");
     }
-    if (!user.rights().owns(entry.owner())) {
-      throw new SqlException(
-          SqlState.INSUFFICIENT_PRIVILEGE, "permission denied for large object " + oid);
-    }
+    Authorizer.checkLargeObject(user.rights(), oid, entry.owner());
     return entry.length();
   }
 

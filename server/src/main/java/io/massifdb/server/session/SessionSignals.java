@@ -3,9 +3,8 @@ package io.massifdb.server.session;
 import io.massifdb.expression.Backends;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.server.authorization.Authorizer;
 import io.massifdb.server.backend.ClusterBackends;
-import io.massifdb.sqlfrontend.catalog.Rights;
-import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
 import io.massifdb.sqlfrontend.protocol.MessageWriter;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
 import java.time.Duration;
@@ -28,8 +27,7 @@ final class SessionSignals implements Backends {
 
   @Override
   public boolean cancel(int processId) {
-    return mayReach(processId, "cancel superuser query", "query is being canceled")
-        && backends.cancel(processId);
+    return mayReach(processId, /* terminate= */ false) && backends.cancel(processId);
   }
 
   @Override
@@ -38,7 +36,7 @@ final class SessionSignals implements Backends {
       throw new SqlException(
           SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "\"timeout\" must not be negative");
     }
-    if (!mayReach(processId, "terminate superuser process", "process is being terminated")) {
+    if (!mayReach(processId, /* terminate= */ true)) {
       return false;
     }
     boolean ended = backends.terminate(processId, Duration.ofMillis(waitMillis));
@@ -52,27 +50,14 @@ final class SessionSignals implements Backends {
     return ended;
   }
 
-  private boolean mayReach(int processId, String onlySuperusers, String onlyMembers) {
+  private boolean mayReach(int processId, boolean terminate) {
     Optional<SessionActivity> target = backends.find(processId);
     if (target.isEmpty()) {
       writer.notice(
           "WARNING", "01000", "PID " + processId + " is not a PostgreSQL backend process");
       return false;
     }
-    Rights rights = session.rights();
-    Optional<RoleDescriptor> role = session.systemContext().catalog().role(target.get().user());
-    if (rights.isUnrestricted()) {
-      return true;
-    }
-    if (role.isEmpty() || role.get().superuser()) {
-      throw new SqlException(
-          SqlState.INSUFFICIENT_PRIVILEGE, "must be a superuser to " + onlySuperusers);
-    }
-    if (!rights.has(role.get().id())) {
-      throw new SqlException(
-          SqlState.INSUFFICIENT_PRIVILEGE,
-          "must be a member of the role whose " + onlyMembers + " or member of pg_signal_backend");
-    }
+    Authorizer.checkSignal(session.rights(), target.get().user(), terminate);
     return true;
   }
 }

@@ -2,6 +2,7 @@ package io.massifdb.server.session;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.server.authorization.Authorizer;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
@@ -92,10 +93,7 @@ final class SessionUser {
   void setRole(@Nullable String value, boolean local) {
     String role = value == null ? NONE : value;
     if (!role.equals(NONE) && !role.equals(session())) {
-      if (!rightsOf(session()).isMember(existing(role))) {
-        throw new SqlException(
-            SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to set role \"" + role + "\"");
-      }
+      Authorizer.checkSetRole(rightsOf(session()), existing(role));
     }
     settings.set(ROLE, role, local);
     settings.fix("is_superuser", rights().isUnrestricted() ? "on" : "off");
@@ -106,10 +104,7 @@ final class SessionUser {
     String user = value == null ? login : value;
     if (!user.equals(login)) {
       var _ = existing(user);
-      if (!rightsOf(login).isUnrestricted()) {
-        throw new SqlException(
-            SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to set session authorization");
-      }
+      Authorizer.checkSetSessionAuthorization(rightsOf(login));
     }
     settings.set(ROLE, NONE, local);
     settings.set(SESSION, user, local);
