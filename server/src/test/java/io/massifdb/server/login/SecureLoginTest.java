@@ -11,24 +11,33 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import javax.crypto.Mac;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+import javax.crypto.spec.SecretKeySpec;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Logins, their limits and the audit log, on a cluster with certificates and passwords. */
 class SecureLoginTest {
   private static final byte[] SSL_REQUEST =
       ByteBuffer.allocate(8).putInt(8).putInt(80877103).array();
+  private static final String CLIENT_FIRST = "n=,r=abc";
 
   @TempDir static Path directory;
   private static SecureNodes nodes;
@@ -99,6 +108,24 @@ class SecureLoginTest {
         .isEqualTo(salt(1, "nobody"))
         .isNotEqualTo(salt(0, "nobody2"))
         .hasSameSizeAs(salt(0, "massif"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SELECT 1, ready",
+    "DROP ROLE racer, 28P01",
+    "DROP ROLE racer; CREATE USER racer SUPERUSER PASSWORD 'p', 28000"
+  })
+  void aRoleDroppedBetweenTheScramMessagesIsNotLetIn(String between, String outcome)
+      throws Exception {
+    run(admin, "DROP ROLE IF EXISTS racer; CREATE USER racer PASSWORD 'p'");
+    try (Socket socket = encrypted(0)) {
+      byte[] answer = clientFinal(serverFirst(socket, "racer"), "p").getBytes(UTF_8);
+      run(admin, between);
+      ByteBuffer message = ByteBuffer.allocate(5 + answer.length).put((byte) 'p');
+      socket.getOutputStream().write(message.putInt(4 + answer.length).put(answer).array());
+      assertThat(endOfLogin(socket)).contains(outcome);
+    }
   }
 
   @Test
@@ -259,7 +286,7 @@ class SecureLoginTest {
   }
 
   private static byte[] startup(int minor, String user) {
-    byte[] body = ("user\0" + user + "\0\0").getBytes(UTF_8);
+    byte[] body = ("user\0" + user + "\0database\0massif\0\0").getBytes(UTF_8);
     int length = 8 + body.length;
     return ByteBuffer.allocate(length).putInt(length).putInt((3 << 16) | minor).put(body).array();
   }
@@ -270,20 +297,63 @@ class SecureLoginTest {
     return in.readNBytes(in.readInt() - 4);
   }
 
+  /** "ready", or the fields of the error. */
+  private static String endOfLogin(Socket socket) throws IOException {
+    DataInputStream in = new DataInputStream(socket.getInputStream());
+    while (true) {
+      byte type = in.readByte();
+      String body = new String(in.readNBytes(in.readInt() - 4), UTF_8);
+      if (type == 'E' || type == 'Z') {
+        return type == 'E' ? body : "ready";
+      }
+    }
+  }
+
   /** The salt and the iterations of the server-first message. */
   private static String salt(int node, String user) throws IOException {
     try (Socket socket = encrypted(node)) {
-      socket.getOutputStream().write(startup(0, user));
-      read(socket, 'R');
-      byte[] mechanism = "SCRAM-SHA-256\0".getBytes(UTF_8);
-      byte[] first = "n,,n=,r=abc".getBytes(UTF_8);
-      int length = 8 + mechanism.length + first.length;
-      ByteBuffer message = ByteBuffer.allocate(1 + length).put((byte) 'p').putInt(length);
-      socket
-          .getOutputStream()
-          .write(message.put(mechanism).putInt(first.length).put(first).array());
-      String answer = new String(read(socket, 'R'), UTF_8);
+      String answer = serverFirst(socket, user);
       return answer.substring(answer.indexOf(",s="));
     }
+  }
+
+  private static String serverFirst(Socket socket, String user) throws IOException {
+    socket.getOutputStream().write(startup(0, user));
+    read(socket, 'R');
+    byte[] mechanism = "SCRAM-SHA-256\0".getBytes(UTF_8);
+    byte[] first = ("n,," + CLIENT_FIRST).getBytes(UTF_8);
+    int length = 8 + mechanism.length + first.length;
+    ByteBuffer message = ByteBuffer.allocate(1 + length).put((byte) 'p').putInt(length);
+    socket.getOutputStream().write(message.put(mechanism).putInt(first.length).put(first).array());
+    byte[] answer = read(socket, 'R');
+    return new String(answer, 4, answer.length - 4, UTF_8);
+  }
+
+  /** The proof of RFC 5802. */
+  private static String clientFinal(String serverFirst, String password)
+      throws GeneralSecurityException {
+    String[] fields = serverFirst.split(",", -1);
+    byte[] salt = Base64.getDecoder().decode(fields[1].substring(2));
+    int iterations = Integer.parseInt(fields[2].substring(2));
+    byte[] salted =
+        SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+            .generateSecret(new PBEKeySpec(password.toCharArray(), salt, iterations, 256))
+            .getEncoded();
+    byte[] proof = hmac(salted, "Client Key");
+    String head = "c=biws," + fields[0];
+    byte[] signature =
+        hmac(
+            MessageDigest.getInstance("SHA-256").digest(proof),
+            String.join(",", CLIENT_FIRST, serverFirst, head));
+    for (int i = 0; i < proof.length; i++) {
+      proof[i] ^= signature[i];
+    }
+    return head + ",p=" + Base64.getEncoder().encodeToString(proof);
+  }
+
+  private static byte[] hmac(byte[] key, String text) throws GeneralSecurityException {
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(key, "HmacSHA256"));
+    return mac.doFinal(text.getBytes(UTF_8));
   }
 }
