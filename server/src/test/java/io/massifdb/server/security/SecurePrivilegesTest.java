@@ -129,9 +129,12 @@ class SecurePrivilegesTest {
     return error.getMessage();
   }
 
+  /** One by one, so that the node repeats DDL that meets the cleanup of a closed session. */
   private static void run(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
+      for (String part : sql.split("; ", -1)) {
+        statement.execute(part);
+      }
     }
   }
 
