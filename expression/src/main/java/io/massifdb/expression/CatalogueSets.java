@@ -1,16 +1,14 @@
 package io.massifdb.expression;
 
 import io.massifdb.expression.Function.Flag;
-import io.massifdb.expression.zone.RegionZone;
+import io.massifdb.expression.zone.ZoneState;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -78,16 +76,10 @@ final class CatalogueSets {
   /// The zones by name, as they are at a moment.
   private static List<RecordValue> zones(Instant now) {
     List<SqlType> types = List.of(SqlType.TEXT, SqlType.TEXT, SqlType.INTERVAL, SqlType.BOOLEAN);
-    List<RecordValue> rows = new ArrayList<>();
-    for (String name : new TreeSet<>(ZoneId.getAvailableZoneIds())) {
-      ZoneId zone = ZoneId.of(name);
-      boolean summer = zone.getRules().isDaylightSavings(now);
-      String abbreviation = new RegionZone(zone).abbreviationAt(now.getEpochSecond());
-      long micros = zone.getRules().getOffset(now).getTotalSeconds() * 1_000_000L;
-      rows.add(
-          new RecordValue(types, List.of(name, abbreviation, new Interval(0, 0, micros), summer)));
-    }
-    return rows;
+    return ZoneState.ofRegions(now.getEpochSecond()).stream()
+        .map(it ->
+            new RecordValue(types, List.of(it.name(), it.abbreviation(), it.offset(), it.summer())))
+        .toList();
   }
 
   /// `pg_size_bytes`: a number and perhaps a unit.

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A value of type record: what `ROW(a, b)` makes.
 public record RecordValue(List<SqlType> types, List<@Nullable Object> values) {
-  public RecordValue {
-    types = List.copyOf(types);
-    values = Collections.unmodifiableList(new ArrayList<>(values));
+  public RecordValue(List<SqlType> types, List<@Nullable Object> values) {
+    this.types = List.copyOf(types);
+    this.values = Collections.unmodifiableList(new ArrayList<>(values));
   }
 }

@@ -1,7 +1,9 @@
 package io.massifdb.expression.zone;
 
 import java.time.ZoneId;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +86,16 @@ public final class Abbreviations {
       Pacific/Rarotonga CKT
       """;
 
+  /// Those with a constant offset that mean daylight saving time.
+  private static final Set<String> SUMMER =
+      Set.of(
+          """
+          ACDT ACSST ADT AEDT AESST AKDT ALMST AWSST AZOST BDST BRST BST CADT CDT CEST CETDST \
+          CHADT CLST EDT EEST EETDST EGST FJST FNST IDT KDT KGST MDT MEST MESZ METDST MSD MUST NDT \
+          NZDT PDT PKST PMDT PYST SADT ULAST UYST UZST WADT WDT WEST WETDST WGST YEKST\
+          """
+              .split(" "));
+
   private static final Map<String, Zone> ZONES = zones();
 
   private Abbreviations() {}
@@ -91,6 +103,14 @@ public final class Abbreviations {
   /// The zone of this abbreviation, in any case.
   public static @Nullable Zone find(String abbreviation) {
     return ZONES.get(abbreviation);
+  }
+
+  static Map<String, Zone> all() {
+    return Collections.unmodifiableMap(ZONES);
+  }
+
+  static boolean isSummer(String abbreviation) {
+    return SUMMER.contains(abbreviation);
   }
 
   private static Map<String, Zone> zones() {

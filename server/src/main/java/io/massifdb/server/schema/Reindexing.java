@@ -55,7 +55,17 @@ public final class Reindexing {
     return change;
   }
 
+  private boolean isSystem(SqlIdentifier name) {
+    return SystemSchemas.isSystemName(name.names)
+        && context.findRelation(name).isEmpty()
+        && context.findIndex(name).isEmpty();
+  }
+
   private void index(SqlIdentifier name) {
+    if (isSystem(name)) {
+      noticeSystem();
+      return;
+    }
     if (context.findRelation(name).isPresent()) {
       throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + last(name) + "\" is not an index");
     }
@@ -74,13 +84,17 @@ public final class Reindexing {
   }
 
   private void table(SqlIdentifier name) {
+    if (isSystem(name)) {
+      noticeSystem();
+      return;
+    }
     TableDescriptor table = context.table(name);
     context.requireOwner(table);
     rebuildAll(table);
   }
 
   private void schema(String name) {
-    if (SystemSchemas.isSystem(name)) {
+    if (SystemSchemas.isSystem(name) || name.equals("pg_toast")) {
       noticeSystem();
       return;
     }

@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlType;
 import io.massifdb.expression.TextParser;
 import io.massifdb.server.authorization.Authorizer;
 import io.massifdb.server.catalog.SchemaJob;
+import io.massifdb.server.schema.UpkeepTargets;
 import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.parser.AsOf;
 import io.massifdb.sqlfrontend.parser.ParsedStatement;
@@ -139,7 +140,12 @@ final class CommandRunner {
         writer.commandComplete(vacuum ? "VACUUM" : "ANALYZE");
       }
       case Statement.CheckTable check -> checkTable(check);
-      case Statement.Upkeep(String command) -> writer.commandComplete(command);
+      case Statement.Upkeep upkeep -> {
+        if (!upkeep.tables().isEmpty()) {
+          UpkeepTargets.check(upkeep, statements.schemaContext());
+        }
+        writer.commandComplete(upkeep.command());
+      }
       case Statement.AlterLargeObject(long oid, SqlIdentifier owner) -> {
         transaction.ensure();
         transaction.open().beginStatement();

@@ -89,6 +89,7 @@ final class SessionState implements SystemState {
                 name,
                 portal.statement().sql(),
                 portal.holds(),
+                portal.resultFormats().length == 1 && portal.resultFormats()[0] == 1,
                 portal.scrolls(),
                 portal.createdMicros()));
       }
@@ -129,6 +130,11 @@ final class SessionState implements SystemState {
   @Override
   public SequencePosition sequencePosition(SequenceDescriptor sequence) {
     return sequences.position(sequence);
+  }
+
+  @Override
+  public Long nowMicros() {
+    return nowMicros.getAsLong();
   }
 
   @Override

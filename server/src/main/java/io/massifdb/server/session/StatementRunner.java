@@ -21,6 +21,7 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.server.authorization.AccessCheck;
 import io.massifdb.server.authorization.Authorizer;
 import io.massifdb.server.authorization.ErrorDetails;
+import io.massifdb.server.schema.SchemaContext;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.parser.AsOf;
@@ -356,12 +357,13 @@ final class StatementRunner {
 
   /** 42501 unless the user may run a statement that is neither planned nor a definition. */
   void authorize(Statement statement) {
-    Authorizer.check(
-        statement,
-        () -> {
-          transaction.ensure();
-          return schema.context(transaction.catalog());
-        });
+    Authorizer.check(statement, this::schemaContext);
+  }
+
+  /** The user and the catalog under which a command resolves its names. */
+  SchemaContext schemaContext() {
+    transaction.ensure();
+    return schema.context(transaction.catalog());
   }
 
   private void runPlanned(Portal portal, PlannedStatement plan, int maxRows, boolean describeRows) {

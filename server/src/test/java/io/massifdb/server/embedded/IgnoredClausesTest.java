@@ -32,7 +32,10 @@ class IgnoredClausesTest {
   @BeforeAll
   static void create() throws SQLException {
     try (Connection connection = CLUSTER.connect(0)) {
-      run(connection, "CREATE TABLE t (a int PRIMARY KEY, b text)");
+      run(
+          connection,
+          "CREATE TABLE t (a int PRIMARY KEY, b text)",
+          "CREATE VIEW v AS SELECT 1 AS a");
     }
   }
 
@@ -72,6 +75,11 @@ class IgnoredClausesTest {
           00000 | VACUUM FULL t
           00000 | VACUUM (ANALYZE) pg_catalog.pg_class
           00000 | CLUSTER t USING t_pkey
+          00000 | CLUSTER t_pkey ON public.t
+          00000 | VACUUM t, v, t_pkey, pg_class, pg_catalog.pg_statistic
+          00000 | REINDEX TABLE pg_class
+          00000 | REINDEX TABLE pg_catalog.pg_attribute
+          00000 | REINDEX INDEX pg_class_oid_index
           00000 | CHECKPOINT
           00000 | EXPLAIN (BUFFERS) SELECT 1
           00000 | SET enable_seqscan = off
@@ -98,6 +106,12 @@ class IgnoredClausesTest {
           42601 | ALTER TABLE t SET nonsense
           42601 | VACUUM t t t
           42P01 | VACUUM ANALYZE nosuch
+          42P01 | VACUUM t, nosuch
+          42P01 | CLUSTER nosuch
+          42P01 | REINDEX TABLE public.pg_class
+          42704 | CLUSTER t USING nosuch
+          42809 | CLUSTER t USING v
+          42809 | CLUSTER v
           """)
   void whatWouldGiveAWrongResultIsRefused(String state, String sql) throws SQLException {
     try (Connection connection = CLUSTER.connect(0)) {
@@ -120,6 +134,65 @@ class IgnoredClausesTest {
                   "SELECT n_live_tup, seq_scan, pg_stat_get_numscans(relid) FROM"
                       + " pg_stat_user_tables WHERE relname = 'counted'"))
           .containsExactly("7|null|null");
+    }
+  }
+
+  @Test
+  void pagesAndIndexEntriesAreEstimatedOrUnknown() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      run(
+          connection,
+          "CREATE TABLE sized (a int8 PRIMARY KEY, b int4)",
+          "CREATE INDEX sized_b ON sized (b)",
+          "CREATE INDEX sized_part ON sized (b) WHERE b > 5");
+      String sizes =
+          "SELECT relname, relpages, reltuples::int FROM pg_class WHERE relname LIKE 'sized%' ORDER"
+              + " BY 1";
+      assertThat(rows(connection, sizes))
+          .containsExactly("sized|0|-1", "sized_b|0|-1", "sized_part|0|-1", "sized_pkey|0|-1");
+      run(
+          connection,
+          "INSERT INTO sized SELECT i, i FROM generate_series(1, 2048) i",
+          "ANALYZE sized");
+      assertThat(rows(connection, sizes))
+          .containsExactly(
+              "sized|3|2048", "sized_b|1|2048", "sized_part|0|-1", "sized_pkey|2|2048");
+    }
+  }
+
+  @Test
+  void statementsAndCursorsShowNothingMadeUp() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      run(connection, "PREPARE p AS SELECT 1", "BEGIN");
+      run(connection, "DECLARE b BINARY CURSOR FOR SELECT 1", "DECLARE c CURSOR FOR SELECT 1");
+      assertThat(
+              rows(
+                  connection,
+                  "SELECT generic_plans, custom_plans FROM pg_prepared_statements WHERE name ="
+                      + " 'p'"))
+          .containsExactly("null|null");
+      assertThat(rows(connection, "SELECT name FROM pg_cursors WHERE is_binary"))
+          .containsExactly("b");
+    }
+  }
+
+  @Test
+  void theViewsOfTimeZonesHaveOffsets() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      assertThat(
+              rows(
+                  connection,
+                  "SELECT abbrev, utc_offset, is_dst::text FROM pg_timezone_names WHERE name ="
+                      + " 'Asia/Tokyo'"))
+          .containsExactly("JST|09:00:00|false");
+      assertThat(rows(connection, "SELECT count(*) FROM pg_timezone_names() WHERE name = 'UTC'"))
+          .containsExactly("1");
+      assertThat(
+              rows(
+                  connection,
+                  "SELECT abbrev, utc_offset, is_dst::text FROM pg_timezone_abbrevs WHERE abbrev IN"
+                      + " ('CEST', 'EST', 'SGT') ORDER BY 1"))
+          .containsExactly("CEST|02:00:00|true", "EST|-05:00:00|false", "SGT|08:00:00|false");
     }
   }
 

@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.catalog;
 
+import java.util.List;
+
 /// Names and oids of what every database has from the start.
 public final class SystemSchemas {
   public static final String PG_CATALOG = "pg_catalog";
@@ -21,6 +23,16 @@ public final class SystemSchemas {
   public static final long FIRST_USER_OID = 16384;
 
   private SystemSchemas() {}
+
+  /// Whether a relation's name is of the kind that PostgreSQL keeps for its catalogs and their
+  /// indexes. Maintenance scripts also name those that MassifDB does not have.
+  public static boolean isSystemName(List<String> parts) {
+    if (parts.size() == 1) {
+      return parts.getFirst().startsWith("pg_");
+    }
+    String schema = parts.get(parts.size() - 2);
+    return isSystem(schema) || schema.equals("pg_toast");
+  }
 
   public static boolean isSystem(String schemaName) {
     return schemaName.equals(PG_CATALOG)

@@ -39,7 +39,7 @@ final class MaintenanceParser {
     statements.ignored.add(
         Ignored.VACUUM.of(analyzes ? "VACUUM, apart from its ANALYZE," : "VACUUM"));
     List<SqlIdentifier> tables = tables();
-    return analyzes ? new Statement.Analyze(tables) : new Statement.Upkeep("VACUUM");
+    return analyzes ? new Statement.Analyze(tables) : new Statement.Upkeep("VACUUM", tables, null);
   }
 
   Statement cluster() throws ParseException {
@@ -48,13 +48,12 @@ final class MaintenanceParser {
     if (in.at(EOF)) {
       return new Statement.Upkeep("CLUSTER");
     }
-    statements.name();
+    SqlIdentifier first = statements.name();
     if (in.accept(ON)) {
-      statements.name();
-    } else if (in.accept(USING)) {
-      statements.word();
+      return new Statement.Upkeep("CLUSTER", List.of(statements.name()), first.names.getLast());
     }
-    return new Statement.Upkeep("CLUSTER");
+    String index = in.accept(USING) ? in.SimpleIdentifier().getSimple() : null;
+    return new Statement.Upkeep("CLUSTER", List.of(first), index);
   }
 
   Statement checkpoint() {

@@ -663,7 +663,14 @@ public sealed interface Statement {
   /// VACUUM, CLUSTER, CHECKPOINT: nothing to do here, but clients send them.
   ///
   /// @param command upper case, as in the command tag
-  record Upkeep(String command) implements Statement {}
+  /// @param tables those that it names, which must exist
+  /// @param index the one that CLUSTER names
+  record Upkeep(String command, List<SqlIdentifier> tables, @Nullable String index)
+      implements Statement {
+    public Upkeep(String command) {
+      this(command, List.of(), null);
+    }
+  }
 
   /// ALTER LARGE OBJECT … OWNER TO, which dumps have.
   record AlterLargeObject(long oid, SqlIdentifier owner) implements Statement {}

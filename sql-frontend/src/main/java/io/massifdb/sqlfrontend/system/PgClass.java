@@ -18,6 +18,10 @@ final class PgClass extends ListedTable {
   static final long OID = 1259;
   private static final long HEAP = 2;
   private static final long BTREE = 403;
+  private static final int PAGE_BYTES = 8192;
+
+  /// What PostgreSQL's planner assumes for a value of variable length.
+  private static final int VARIABLE_BYTES = 32;
 
   PgClass() {
     super("pg_class");
@@ -26,6 +30,7 @@ final class PgClass extends ListedTable {
   @Override
   void fill(RowSet rows, DatabaseView database) {
     for (RelationView relation : database.relations()) {
+      double tuples = rowCount(relation, database);
       RowSet.Row row =
           rows.add()
               .set("oid", relation.oid())
@@ -35,7 +40,8 @@ final class PgClass extends ListedTable {
               .set("relowner", database.roleOid(relation.owner()))
               .set("relam", accessMethod(relation.kind()))
               .set("relfilenode", relation.kind() == Kind.VIEW ? 0 : relation.oid())
-              .set("reltuples", rowCount(relation, database))
+              .set("reltuples", tuples)
+              .set("relpages", pageCount(relation, tuples))
               .set("relpersistence", CatalogNames.isTemporary(relation.schema()) ? "t" : "p")
               .set("relkind", relation.kind().letter())
               .set("relnatts", PgAttribute.count(relation))
@@ -110,7 +116,25 @@ final class PgClass extends ListedTable {
       case MATERIALIZED_VIEW -> database.state().estimatedRows(relation.oid());
       case SEQUENCE -> 1;
       case VIEW, COMPOSITE_TYPE -> -1;
-      case INDEX -> 0;
+      case INDEX ->
+          relation.descriptor() instanceof TableDescriptor table
+                  && relation.index() != null
+                  && relation.index().predicateSql() == null
+              ? database.state().estimatedRows(table.id())
+              : -1;
     };
+  }
+
+  /// From the rows and their types: to measure would ask every range at each read of `pg_class`.
+  /// With an unknown number of rows it is 0, as in PostgreSQL.
+  private static long pageCount(RelationView relation, double tuples) {
+    long width =
+        relation.attributes().stream()
+            .mapToLong(it -> TypeCatalog.of(it.type()).length())
+            .map(length -> length > 0 ? length : VARIABLE_BYTES)
+            .sum();
+    return tuples <= 0
+        ? 0
+        : Math.clamp((long) Math.ceil(tuples * width / PAGE_BYTES), 1, Integer.MAX_VALUE);
   }
 }

@@ -13,7 +13,7 @@ final class PgCursors extends ListedTable {
           .set("name", cursor.name())
           .set("statement", cursor.sql())
           .set("is_holdable", cursor.holdable())
-          .set("is_binary", false)
+          .set("is_binary", cursor.binary())
           .set("is_scrollable", cursor.scrollable())
           .set("creation_time", cursor.createdMicros());
     }

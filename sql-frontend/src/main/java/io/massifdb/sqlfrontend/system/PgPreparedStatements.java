@@ -3,7 +3,8 @@ package io.massifdb.sqlfrontend.system;
 import io.massifdb.expression.ArrayValue;
 import io.massifdb.expression.SqlType;
 
-/// `pg_catalog.pg_prepared_statements`: the named statements of the session.
+/// `pg_catalog.pg_prepared_statements`: the named statements of the session. Their plans are not
+/// counted.
 final class PgPreparedStatements extends ListedTable {
   PgPreparedStatements() {
     super("pg_prepared_statements");
@@ -21,9 +22,7 @@ final class PgPreparedStatements extends ListedTable {
               ArrayValue.of(
                   SqlType.REGTYPE,
                   prepared.types().stream().map(type -> (long) type.catalogOid()).toList()))
-          .set("from_sql", prepared.fromSql())
-          .set("generic_plans", 0)
-          .set("custom_plans", 0);
+          .set("from_sql", prepared.fromSql());
     }
   }
 }

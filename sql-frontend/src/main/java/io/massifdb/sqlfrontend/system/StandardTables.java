@@ -59,6 +59,8 @@ final class StandardTables {
         new PgLargeobjectMetadata(),
         new PgStatTables("pg_stat_user_tables", true),
         new PgStatTables("pg_stat_all_tables", false),
+        new PgTimezones("pg_timezone_names", true),
+        new PgTimezones("pg_timezone_abbrevs", false),
         new MassifNodes(),
         new MassifRanges());
   }

@@ -38,6 +38,11 @@ public interface SystemState {
     return null;
   }
 
+  /// The time, in microseconds since 1970; null without a session.
+  default @Nullable Long nowMicros() {
+    return null;
+  }
+
   /// The members of the cluster.
   default List<NodeStatus> nodes() {
     return List.of();
@@ -79,7 +84,12 @@ public interface SystemState {
 
   /// One row of `pg_cursors`. The time is microseconds since 2000-01-01 UTC.
   record OpenCursor(
-      String name, String sql, boolean holdable, boolean scrollable, long createdMicros) {}
+      String name,
+      String sql,
+      boolean holdable,
+      boolean binary,
+      boolean scrollable,
+      long createdMicros) {}
 
   /// One row of `massif_internal.massif_nodes`.
   ///
