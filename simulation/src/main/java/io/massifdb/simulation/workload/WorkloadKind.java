@@ -37,7 +37,9 @@ public enum WorkloadKind {
   /** Transactions that outgrow the write buffer, with savepoints, rollbacks and readers. */
   LARGE,
   /** A table that is truncated and loaded again by ingestion. */
-  INGESTION;
+  INGESTION,
+  /** Values of sequences, taken on all nodes while they are set. */
+  SEQUENCES;
 
   /** A workload with the details drawn. */
   public Workload draw(SeededRandom random) {
@@ -64,6 +66,7 @@ public enum WorkloadKind {
       case REFERENCES -> new ReferenceWorkload(isolation);
       case LARGE -> new LargeTransactionWorkload(random);
       case INGESTION -> new IngestionWorkload();
+      case SEQUENCES -> new SequenceWorkload(isolation, random);
       case SETS -> new SetWorkload(SetWorkload.Changes.NONE);
       case DDL -> new SetWorkload(SetWorkload.Changes.INDEXES);
       case DDL_COLUMNS -> new SetWorkload(SetWorkload.Changes.COLUMNS);
