@@ -17,7 +17,8 @@ class SimulationTest {
    * Seeds that failed once. 8: a statement that the server repeated after its schema lease had
    * ended was answered without having been run. 155: an index was gone for writers while others
    * still read it. 4: a row had a column that its reader did not know. 800590: a scan had locked a
-   * row, the lock was lost, and nobody noticed. 132: a setval whose answer was lost was applied twice.
+   * row, the lock was lost, and nobody noticed. 132: a setval whose answer was lost was applied
+   * twice.
    */
   @ParameterizedTest
   @CsvSource({"8, SEQUENTIAL", "155, DDL", "4, DDL_COLUMNS", "800590, QUEUE", "132, SEQUENCES"})
