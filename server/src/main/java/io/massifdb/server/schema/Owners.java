@@ -1,5 +1,6 @@
 package io.massifdb.server.schema;
 
+import io.massifdb.sqlfrontend.catalog.CatalogNames;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
@@ -145,6 +146,8 @@ final class Owners {
                         || mentions(it.privileges(), role)
                         || DefaultGrants.mentions(it, role))
             || catalog.schemas().stream()
+                // A temporary schema belongs to its session, whichever role made it.
+                .filter(it -> !CatalogNames.isTemporary(it.name()))
                 .anyMatch(it -> it.owner().equals(name) || mentions(it.privileges(), role))
             || catalog.relations().stream()
                 .anyMatch(it -> it.owner().equals(name) || mentions(privileges(it), role));

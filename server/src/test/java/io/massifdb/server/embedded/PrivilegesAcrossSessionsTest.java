@@ -64,6 +64,18 @@ class PrivilegesAcrossSessionsTest {
     }
   }
 
+  @Test
+  void aRoleCanBeDroppedOnceItsTemporaryTablesAreGone() throws SQLException {
+    try (Connection connection = connect(0, "massif")) {
+      run(connection, "CREATE ROLE passing", "SET ROLE passing", "CREATE TEMP TABLE notes (i int)");
+      run(connection, "RESET ROLE");
+      assertThatThrownBy(() -> run(connection, "DROP ROLE passing"))
+          .hasFieldOrPropertyWithValue("SQLState", "2BP01");
+      run(connection, "DROP TABLE notes", "DROP ROLE passing", "CREATE TEMP TABLE notes (i int)");
+      assertThat(count(connection, "SELECT FROM pg_roles WHERE rolname = 'passing'")).isZero();
+    }
+  }
+
   private static Connection makeAndConnect(Connection owner, String name) throws SQLException {
     run(owner, "CREATE ROLE " + name + " LOGIN");
     return connect(0, name);
