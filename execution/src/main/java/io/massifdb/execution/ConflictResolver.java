@@ -61,7 +61,7 @@ final class ConflictResolver {
 
   /// Inserts each row or handles its conflict.
   ///
-  /// @param written gets each row that was inserted or updated, as it is now
+  /// @param written gets each row that was inserted or updated, as it is now and then as it was
   void write(Batch batch, Consumer<@Nullable Object[]> written) {
     RowWrites source = new RowWrites(batch);
     for (int from = 0; from < batch.size(); from += Batch.CAPACITY) {
@@ -73,11 +73,12 @@ final class ConflictResolver {
       holders.clear();
       arbiters.forEach(index -> findHolders(index, rows));
       for (@Nullable Object[] row : rows) {
-        @Nullable Object[] result = write(row);
+        @Nullable Object[] present = holderOf(row);
+        @Nullable Object[] result = present == null ? insert(row) : update(present, row);
         if (result != null) {
           changed.add(table, result);
           arbiterKeys(result).forEach(key -> holders.put(key, result));
-          written.accept(result);
+          written.accept(pair(result, present));
         }
       }
       writer.flush();
@@ -125,21 +126,38 @@ final class ConflictResolver {
     return arbiters.stream().filter(it -> it.mayConflict(row)).map(it -> it.key(row)).toList();
   }
 
-  /// Returns the row that was written, null when there is none.
-  private @Nullable Object @Nullable [] write(@Nullable Object[] row) {
+  /// The table row that the row conflicts with.
+  private @Nullable Object @Nullable [] holderOf(@Nullable Object[] row) {
     for (Key key : arbiterKeys(row)) {
       @Nullable Object[] holder = holders.get(key);
       if (holder != null) {
-        return update == null ? null : update(update, holder, row);
+        return holder;
       }
     }
+    return null;
+  }
+
+  private static @Nullable Object[] pair(
+      @Nullable Object[] first, @Nullable Object @Nullable [] second) {
+    @Nullable Object[] pair = Arrays.copyOf(first, 2 * first.length);
+    if (second != null) {
+      System.arraycopy(second, 0, pair, first.length, first.length);
+    }
+    return pair;
+  }
+
+  private @Nullable Object[] insert(@Nullable Object[] row) {
     writer.insert(row);
     references.written(null, row);
     return row;
   }
 
+  /// Returns the row that was written, null when there is none.
   private @Nullable Object @Nullable [] update(
-      ConflictUpdate action, @Nullable Object[] present, @Nullable Object[] excluded) {
+      @Nullable Object[] present, @Nullable Object[] excluded) {
+    if (update == null) {
+      return null;
+    }
     if (changed.contains(table, present)) {
       throw new SqlException(
               SqlState.CARDINALITY_VIOLATION,
@@ -148,9 +166,7 @@ final class ConflictResolver {
               "Ensure that no rows proposed for insertion within the same command have duplicate"
                   + " constrained values.");
     }
-    @Nullable Object[] pair = Arrays.copyOf(present, present.length + excluded.length);
-    System.arraycopy(excluded, 0, pair, present.length, excluded.length);
-    Batch assigned = action.newRow(pair);
+    Batch assigned = update.newRow(pair(present, excluded));
     if (assigned == null) {
       return null;
     }

@@ -2,10 +2,14 @@ package io.massifdb.execution;
 
 import io.massifdb.expression.Batch;
 import io.massifdb.expression.LongVector;
+import io.massifdb.expression.SqlType;
 import io.massifdb.expression.Vector;
 import io.massifdb.planner.layout.TableColumn;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// INSERT, with or without ON CONFLICT.
@@ -41,14 +45,15 @@ final class InsertOperator extends WritingOperator {
         conflict == null
             ? null
             : new ConflictResolver(plan, conflict, update, references, changed, context);
+    Consumer<Batch> check = resolver == null ? references::check : references::checkChanged;
     if (!rows.isOnDisk() || !references.hasChecks()) {
-      rows.forEach(batch -> references.check(write(batch, resolver)));
+      rows.forEach(batch -> check.accept(write(batch, resolver)));
       return;
     }
     // A row may refer to one that comes later.
-    try (RowSpool written = new RowSpool(tableTypes(), context)) {
+    try (RowSpool written = new RowSpool(resolver == null ? tableTypes() : pairTypes(), context)) {
       rows.forEach(batch -> written.append(write(batch, resolver)));
-      written.forEach(references::check);
+      written.forEach(check);
     }
   }
 
@@ -74,8 +79,13 @@ final class InsertOperator extends WritingOperator {
     return batch;
   }
 
+  private List<SqlType> pairTypes() {
+    return Stream.concat(tableTypes().stream(), tableTypes().stream()).toList();
+  }
+
+  /// Returns each new row followed by the one that it replaced.
   private Batch resolve(Batch batch, ConflictResolver resolver) {
-    BatchBuilder results = new BatchBuilder(tableTypes());
+    BatchBuilder results = new BatchBuilder(pairTypes());
     resolver.write(
         batch,
         written -> {

@@ -165,7 +165,7 @@ final class OperatorFactory {
   private void addWriter(PhysicalPlan.Mutation plan) {
     if (enclosing != null) {
       changed.addWriter(plan.table(), isInMerge() ? enclosing : plan);
-      context.references().expectRowsOf(plan.table().tableId());
+      context.references().checkAtEnd(plan.table().tableId());
     }
   }
 

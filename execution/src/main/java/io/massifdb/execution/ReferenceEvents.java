@@ -20,7 +20,7 @@ public final class ReferenceEvents implements AutoCloseable {
           .thenComparing(KeyEvents::kind);
 
   private final List<KeyEvents> groups = new ArrayList<>();
-  private final Set<Long> growingTables = new TreeSet<>();
+  private final Set<Long> checkedAtEnd = new TreeSet<>();
 
   /// The events of each part of a statement with data-modifying CTEs, by the part's position.
   private final SortedMap<Integer, ReferenceEvents> parts = new TreeMap<>();
@@ -49,13 +49,14 @@ public final class ReferenceEvents implements AutoCloseable {
     return groups.stream().anyMatch(group -> group.keyOid() == keyOid && group.kind().removes());
   }
 
-  /// The statement may add rows to the table after it wrote rows that refer to them.
-  public void expectRowsOf(long tableId) {
-    growingTables.add(tableId);
+  /// A missing key of this table is no error until the statement ends: its row may come later, or
+  /// the reference may go.
+  public void checkAtEnd(long tableId) {
+    checkedAtEnd.add(tableId);
   }
 
-  boolean expectsRowsOf(long tableId) {
-    return growingTables.contains(tableId);
+  boolean checksAtEnd(long tableId) {
+    return checkedAtEnd.contains(tableId);
   }
 
   /// The group to which such events are added.

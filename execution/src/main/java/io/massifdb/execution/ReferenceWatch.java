@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// The foreign keys of a statement that writes. The keys of new rows are looked up in the
@@ -94,14 +95,33 @@ final class ReferenceWatch {
   /// Looks for the keys that the new rows refer to. After the statement's last write.
   void check(Batch rows) {
     for (ReferenceCheck check : checks) {
-      check(check, rows);
+      check(check, rows, _ -> false);
     }
   }
 
-  private void check(ReferenceCheck check, Batch rows) {
+  /// The same for updated rows. A reference that stays as it was is not looked up: if the statement
+  /// changed the key that it refers to, the action of the foreign key decides.
+  ///
+  /// @param pairs each new table row followed by its old one, which is all NULL for an inserted row
+  void checkChanged(Batch pairs) {
+    int width = table.columns().size();
+    for (ReferenceCheck check : checks) {
+      check(
+          check,
+          pairs,
+          row ->
+              check.columns().stream()
+                  .allMatch(i -> Objects.deepEquals(pairs.get(row, i), pairs.get(row, width + i))));
+    }
+  }
+
+  private void check(ReferenceCheck check, Batch rows, IntPredicate unchanged) {
     Vector[] values = new Expressions(check.values()).evaluate(rows, context.evaluation());
     Map<Key, Integer> wanted = new TreeMap<>();
     for (int i = 0; i < rows.size(); i++) {
+      if (unchanged.test(i)) {
+        continue;
+      }
       int nulls = 0;
       for (int ordinal : check.columns()) {
         nulls += rows.column(ordinal).isNull(rows.row(i)) ? 1 : 0;
@@ -130,7 +150,7 @@ final class ReferenceWatch {
   }
 
   private void missing(ReferenceCheck check, Batch rows, int row) {
-    if (check.deferrable() || context.references().expectsRowsOf(check.parent().tableId())) {
+    if (check.deferrable() || context.references().checksAtEnd(check.parent().tableId())) {
       note(check.keyOid(), Kind.MISSING, check.columns(), new RowWrites(rows).row(row));
       return;
     }

@@ -36,7 +36,7 @@ final class UpdateOperator extends WritingOperator {
             if (old.size() > 0) {
               Batch pairs = removeOld(old);
               addNew(pairs);
-              references.check(pairs);
+              references.checkChanged(pairs);
             }
           });
       return;
@@ -48,7 +48,7 @@ final class UpdateOperator extends WritingOperator {
       targets.forEach(rows, old -> pairs.append(removeOld(old)));
       pairs.forEach(this::addNew);
       if (references.hasChecks()) {
-        pairs.forEach(references::check);
+        pairs.forEach(references::checkChanged);
       }
     }
   }

@@ -121,7 +121,10 @@ final class ReferentialActions {
     List<String> columns = reference.childColumns();
     if (keys.kind() == KeyEvents.Kind.DELETED) {
       KeyMatch match = KeyMatch.ofOldKeys(keys, columns);
-      change("DELETE FROM " + child(reference) + " AS child_row" + match.clauses(" USING "), match);
+      change(
+          reference,
+          "DELETE FROM " + child(reference) + " AS child_row" + match.clauses(" USING "),
+          match);
       return;
     }
     // In one statement: a key may become one that another row leaves.
@@ -144,13 +147,18 @@ final class ReferentialActions {
 
   private void update(Reference reference, List<String> set, KeyMatch match) {
     change(
+        reference,
         "UPDATE %s AS child_row SET %s%s"
             .formatted(child(reference), String.join(", ", set), match.clauses(" FROM ")),
         match);
   }
 
-  private void change(String sql, KeyMatch match) {
+  private void change(Reference reference, String sql, KeyMatch match) {
     try (ResultCursor cursor = statements.openGuarding(sql, match)) {
+      if (reference.key().onUpdate() == ForeignKey.Action.CASCADE) {
+        // Another action may have removed the new key already; what that causes is still queued.
+        cursor.references().checkAtEnd(reference.parent().id());
+      }
       cursor.drain();
       ReferenceEvents caused = cursor.references();
       // Deletions share a statement. Key changes do not: one may go on from where another ended.

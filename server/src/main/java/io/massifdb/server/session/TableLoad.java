@@ -53,7 +53,7 @@ final class TableLoad implements AutoCloseable {
     ExecutionContext context =
         ingesting == null ? statements.beginInsert(inserter.plan(), tables) : ingesting;
     try (ReferenceEvents events = context.references()) {
-      events.expectRowsOf(inserter.plan().table().tableId());
+      events.checkAtEnd(inserter.plan().table().tableId());
       inserter.insert(batch, context);
       unchecked.takeFrom(events);
     } catch (SqlException e) {

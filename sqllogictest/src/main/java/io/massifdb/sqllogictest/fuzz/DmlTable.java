@@ -42,6 +42,12 @@ record DmlTable(
         parent != null && parent.arbiters.contains(new Arbiter("u", "(u)")) && choices.percent(60);
     String parentColumn = byU ? "u" : "id";
     boolean selfReference = choices.percent(35);
+    String toParent = parent == null ? "" : reference(parent.name, parentColumn, choices);
+    String toSelf = selfReference ? reference(name, "id", choices) : "";
+    if (toParent.contains("ON DELETE CASCADE")) {
+      // If cascades delete both rows, PostgreSQL's answer depends on the order of its stored rows.
+      toSelf = toSelf.replace("ON DELETE RESTRICT", "ON DELETE NO ACTION");
+    }
     List<String> definition = new ArrayList<>();
     definition.add(
         """
@@ -53,8 +59,8 @@ record DmlTable(
                 choices.percent(75) ? "PRIMARY KEY" : "NOT NULL UNIQUE",
                 choices.any("", " NOT NULL", " CHECK (v < 12)"),
                 choices.any("int", "int", "bigint"),
-                parent == null ? "" : reference(parent.name, parentColumn, choices),
-                selfReference ? reference(name, "id", choices) : ""));
+                toParent,
+                toSelf));
     List<Arbiter> arbiters = new ArrayList<>(List.of(new Arbiter("id", "(id)")));
     List<String> unique =
         List.of(
