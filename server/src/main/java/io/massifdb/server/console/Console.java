@@ -82,14 +82,18 @@ public final class Console implements AutoCloseable {
         : running.login().refusal(request);
   }
 
-  private static Response protectedRoute(Request request, @Nullable View running) {
+  private Response protectedRoute(Request request, @Nullable View running) {
     if (!request.path().equals("/")) {
       return Response.text(404, "not found");
     }
     String html =
         running == null
             ? OverviewPage.waiting()
-            : OverviewPage.render(running.self(), running.clusterId(), running.status().get());
+            : OverviewPage.render(
+                running.self(),
+                running.clusterId(),
+                running.status().get(),
+                trouble.get().orElse(null));
     return new Response(200, "text/html; charset=utf-8", html);
   }
 

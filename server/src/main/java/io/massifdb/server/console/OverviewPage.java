@@ -9,6 +9,7 @@ import io.massifdb.server.cluster.ClusterReply.StatusReport;
 import io.massifdb.server.cluster.NodeStates;
 import java.util.HexFormat;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The page: nodes, then ranges. Made on the server, without scripts; reloads itself. */
 final class OverviewPage {
@@ -49,13 +50,20 @@ final class OverviewPage {
             + "<code>massif init --rpc HOST:PORT</code></p>");
   }
 
-  static String render(NodeDescriptor self, String clusterId, StatusReport status) {
+  /** {@code trouble}: why the node cannot serve SQL; null if it can. */
+  static String render(
+      NodeDescriptor self, String clusterId, StatusReport status, @Nullable String trouble) {
     return FRAME.formatted(
-        "<h1>MassifDB</h1><p>cluster <code>%s</code>, seen from node %d, version %s</p>%s%s"
+        "<h1>MassifDB</h1><p>cluster <code>%s</code>, seen from node %d, version %s</p>%s%s%s"
             .formatted(
                 escape(clusterId),
                 self.id().value(),
                 escape(self.version()),
+                trouble == null
+                    ? ""
+                    : "<p class=\"bad\" role=\"alert\">This node cannot serve SQL: "
+                        + escape(trouble)
+                        + "</p>",
                 nodes(status),
                 ranges(status)));
   }
@@ -105,7 +113,8 @@ final class OverviewPage {
                   range.id(),
                   describe(range.start()),
                   describe(range.end()),
-                  replicas(range),
+                  replicas(range)
+                      + (hasQuorum(range, status) ? "" : " <span class=\"bad\">no quorum</span>"),
                   range.sizeBytes() / 1024,
                   range.appliedIndex()));
     }
@@ -117,6 +126,11 @@ final class OverviewPage {
     %s</table></div>
     """
         .formatted(rows);
+  }
+
+  private static boolean hasQuorum(RangeReport range, StatusReport status) {
+    long down = range.replicas().stream().filter(status.unreachable()::contains).count();
+    return 2 * down < range.replicas().size();
   }
 
   private static String replicas(RangeReport range) {

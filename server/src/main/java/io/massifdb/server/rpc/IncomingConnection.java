@@ -122,7 +122,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   private void dispatch(Caller from, Frame.Call call, Reply reply) {
     Handler handler = transport.handler(call.channel());
     if (handler == null) {
-      reply.error("channel " + call.channel() + " is not served yet");
+      reply.error("the node is starting and does not serve " + call.channel() + " yet");
     } else {
       from.access().dispatch(call.channel(), handler, from.node(), call.payload(), reply);
     }

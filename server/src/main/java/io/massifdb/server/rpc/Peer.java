@@ -231,8 +231,8 @@ final class Peer {
     String message = "connection to " + address + " was lost";
     if (unansweredGreetings > 0) {
       message +=
-          " before the greeting was answered: the node may run format version 1, which this"
-              + " build does not speak, or have other TLS settings";
+          " before the greeting was answered: give --certs on both sides or on neither. Or the"
+              + " node runs format version 1, which this build does not speak";
     }
     if (unansweredGreetings == UNANSWERED_GREETINGS_BEFORE_WARNING) {
       transport.handshake().warnOnce(message);
