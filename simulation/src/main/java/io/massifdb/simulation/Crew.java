@@ -103,6 +103,10 @@ final class Crew implements World {
     }
   }
 
+  void stopThinking() {
+    clients.forEach(Actor::stopThinking);
+  }
+
   /** Clients end after what they are doing. */
   void stop() {
     over = true;

@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Simulation {
   private static final Duration BOOT_LIMIT = Duration.ofMinutes(1);
-  private static final Duration PROGRESS_LIMIT = Duration.ofMinutes(1);
+  /** A slow client that pages through a long list can think for minutes in one transaction. */
+  private static final Duration THINKING_LIMIT = Duration.ofSeconds(30);
+
+  private static final Duration PROGRESS_LIMIT = Duration.ofSeconds(30);
   private static final Duration END_LIMIT = Duration.ofMinutes(2);
   private static final Duration SETTLE_LIMIT = Duration.ofMinutes(1);
   private static final Duration LOOK = Duration.ofMillis(250);
@@ -101,6 +104,9 @@ public final class Simulation {
     timeline.note("nemesis", "everything heals", 0);
     cluster.heal();
     List<Integer> before = crew.progress();
+    if (!timeline.runUntil(() -> isBroken() || hasProgressed(before), THINKING_LIMIT)) {
+      crew.stopThinking();
+    }
     until(
         () -> hasProgressed(before),
         PROGRESS_LIMIT,

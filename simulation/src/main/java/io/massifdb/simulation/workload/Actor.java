@@ -29,7 +29,7 @@ public final class Actor {
   private final int number;
   private final SeededRandom random;
   private final Ticks ticks;
-  private final int thinkMillisMax;
+  private int thinkMillisMax;
   private @Nullable Connection connection;
   private boolean inTransaction;
   private Set<String> tolerated = Set.of();
@@ -58,6 +58,10 @@ public final class Actor {
     this.random = random;
     this.ticks = ticks;
     this.thinkMillisMax = thinkMillisMax;
+  }
+
+  public void stopThinking() {
+    thinkMillisMax = 0;
   }
 
   public String name() {
