@@ -152,3 +152,11 @@ INSERT INTO twig VALUES (20), (30);
 WITH renamed AS (UPDATE branch SET code = code + 1 WHERE id > 1) DELETE FROM branch WHERE id = 1;
 SELECT * FROM twig;
 DROP TABLE twig, branch;
+-- The moved reference is checked before a longer cascade reaches it.
+CREATE TABLE branch (id int PRIMARY KEY, code int UNIQUE, up int REFERENCES branch ON DELETE CASCADE);
+CREATE TABLE twig (code int REFERENCES branch (code) ON DELETE CASCADE ON UPDATE CASCADE);
+INSERT INTO branch VALUES (1, 10, NULL), (2, 20, 1), (3, 30, 2);
+INSERT INTO twig VALUES (30);
+WITH renamed AS (UPDATE branch SET code = 31 WHERE id = 3) DELETE FROM branch WHERE id = 1;
+SELECT * FROM twig;
+DROP TABLE twig, branch;

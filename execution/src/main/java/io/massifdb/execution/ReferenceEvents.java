@@ -26,14 +26,20 @@ public final class ReferenceEvents implements AutoCloseable {
   private final SortedMap<Integer, ReferenceEvents> parts = new TreeMap<>();
 
   private @Nullable ReferenceEvents currentPart;
+  private boolean notesWritten;
 
   /// The events that follow belong to this part.
   void enterPart(int position) {
     currentPart = parts.computeIfAbsent(position, _ -> new ReferenceEvents());
   }
 
-  boolean hasParts() {
-    return currentPart != null;
+  /// New references are events too from now on, as they are in a statement with parts.
+  public void noteWritten() {
+    notesWritten = true;
+  }
+
+  boolean notesWritten() {
+    return notesWritten || currentPart != null;
   }
 
   /// Hands the events of the parts over to the caller, in the order of the parts.
@@ -42,6 +48,10 @@ public final class ReferenceEvents implements AutoCloseable {
     parts.clear();
     currentPart = null;
     return taken;
+  }
+
+  public boolean has(Kind kind) {
+    return groups.stream().anyMatch(group -> group.kind() == kind);
   }
 
   /// Whether keys that this foreign key references went.

@@ -62,7 +62,7 @@ final class ReferenceWatch {
 
   /// Notes the references that a part of a statement makes. `before` is null for an inserted row.
   void written(@Nullable Object @Nullable [] before, @Nullable Object[] after) {
-    if (!context.references().hasParts()) {
+    if (!context.references().notesWritten()) {
       return;
     }
     for (ReferenceCheck check : checks) {

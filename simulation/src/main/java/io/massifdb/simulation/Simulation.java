@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Simulation {
   private static final Duration BOOT_LIMIT = Duration.ofMinutes(1);
+
   /** A slow client that pages through a long list can think for minutes in one transaction. */
   private static final Duration THINKING_LIMIT = Duration.ofSeconds(30);
 

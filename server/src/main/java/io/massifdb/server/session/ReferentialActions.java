@@ -36,6 +36,9 @@ final class ReferentialActions {
   /** The keys to check when all actions have run. */
   private final ReferenceEvents unchecked = new ReferenceEvents();
 
+  /** Only then can one action remove a key to which another has just moved references. */
+  private boolean hasParts;
+
   ReferentialActions(OwnStatements statements, SessionTransaction transaction) {
     this.statements = statements;
     this.transaction = transaction;
@@ -59,6 +62,7 @@ final class ReferentialActions {
   /** Does what the events of a finished statement ask for, to the end, and uses them up. */
   void run(ReferenceEvents events) {
     queue.addAll(events.takeParts());
+    hasParts = !queue.isEmpty();
     queue.add(events); // what the actions cause comes after all parts
     try (unchecked) {
       while (!queue.isEmpty()) {
@@ -155,15 +159,18 @@ final class ReferentialActions {
 
   private void change(Reference reference, String sql, KeyMatch match) {
     try (ResultCursor cursor = statements.openGuarding(sql, match)) {
-      if (reference.key().onUpdate() == ForeignKey.Action.CASCADE) {
-        // Another action may have removed the new key already; what that causes is still queued.
+      if (hasParts && reference.key().onUpdate() == ForeignKey.Action.CASCADE) {
+        // As in PostgreSQL, the new references are checked after the actions that are queued now.
+        cursor.references().noteWritten();
         cursor.references().checkAtEnd(reference.parent().id());
       }
       cursor.drain();
       ReferenceEvents caused = cursor.references();
       // Deletions share a statement. Key changes do not: one may go on from where another ended.
       if (queue.isEmpty()
-          || caused.groups().stream().anyMatch(keys -> keys.kind() == KeyEvents.Kind.UPDATED)) {
+          || caused.has(KeyEvents.Kind.UPDATED)
+          || caused.has(KeyEvents.Kind.WRITTEN)
+          || queue.getLast().has(KeyEvents.Kind.WRITTEN)) {
         queue.add(new ReferenceEvents());
       }
       queue.getLast().takeFrom(caused);
