@@ -59,7 +59,11 @@ final class CommandTag {
     List<String> rest = new ArrayList<>(words.subList(1, words.size()));
     rest.removeIf(MODIFIERS::contains);
     String object = rest.isEmpty() ? "" : rest.getFirst();
-    return object.equals("MATERIALIZED") ? "MATERIALIZED VIEW" : object;
+    return switch (object) {
+      case "MATERIALIZED" -> "MATERIALIZED VIEW";
+      case "USER", "GROUP" -> "ROLE";
+      default -> object;
+    };
   }
 
   /** CREATE TABLE ... AS query; a column may be called AS only in quotes. */

@@ -146,14 +146,16 @@ final class DescribeCommands {
     ResultTable roles =
         runner.query(
             "SELECT r.rolname, r.rolsuper, r.rolinherit, r.rolcreaterole, r.rolcreatedb,"
-                + " r.rolcanlogin, r.rolreplication, r.rolbypassrls"
-                + " FROM pg_catalog.pg_roles r WHERE "
+                + " r.rolcanlogin, r.rolreplication, r.rolbypassrls, r.rolconnlimit,"
+                + " r.rolvaliduntil, ARRAY(SELECT b.rolname FROM pg_catalog.pg_auth_members m JOIN"
+                + " pg_catalog.pg_roles b ON m.roleid = b.oid WHERE m.member = r.oid) FROM"
+                + " pg_catalog.pg_roles r WHERE "
                 + (pattern == null ? "r.rolname NOT LIKE 'pg\\_%'" : "true")
                 + NamePattern.parse(pattern).conditions("r.rolname", "r.rolname", "")
                 + " ORDER BY 1");
     List<List<@Nullable String>> rows = new ArrayList<>();
     for (int i = 0; i < roles.rows().size(); i++) {
-      rows.add(List.of(roles.value(i, 0, ""), attributes(roles, i), "{}"));
+      rows.add(List.of(roles.value(i, 0, ""), attributes(roles, i), roles.value(i, 10, "{}")));
     }
     runner.print(
         new ResultTable(
@@ -181,7 +183,20 @@ final class DescribeCommands {
         attributes.add(names[i]);
       }
     }
-    return String.join(", ", attributes);
+    List<String> lines = new ArrayList<>();
+    if (!attributes.isEmpty()) {
+      lines.add(String.join(", ", attributes));
+    }
+    int limit = Integer.parseInt(roles.value(row, 8, "-1"));
+    if (limit >= 0) {
+      lines.add(
+          limit == 0 ? "No connections" : limit + (limit == 1 ? " connection" : " connections"));
+    }
+    String validUntil = roles.value(row, 9, "");
+    if (!validUntil.isEmpty()) {
+      lines.add("Password valid until " + validUntil);
+    }
+    return String.join("\n", lines);
   }
 
   private void functions(@Nullable String pattern, boolean system) throws SQLException {

@@ -90,3 +90,8 @@ table pg_am limit 0;
 select 'very long line very long line very long line very long line very long line', missing_column from pg_class;
 \p
 \echo done
+create role du_group connection limit 1;
+create user du_user connection limit 5 valid until 'infinity' in role du_group;
+create user du_none createdb connection limit 0;
+\du du_*
+drop role du_user, du_none, du_group;
