@@ -87,6 +87,7 @@ public record SqlState(String code) {
   public static final SqlState UNDEFINED_TABLE = new SqlState("42P01");
   public static final SqlState UNDEFINED_PARAMETER = new SqlState("42P02");
   public static final SqlState DUPLICATE_CURSOR = new SqlState("42P03");
+  public static final SqlState INVALID_CURSOR_DEFINITION = new SqlState("42P11");
   public static final SqlState DUPLICATE_DATABASE = new SqlState("42P04");
   public static final SqlState DUPLICATE_PREPARED_STATEMENT = new SqlState("42P05");
   public static final SqlState DUPLICATE_SCHEMA = new SqlState("42P06");

@@ -20,7 +20,6 @@ public final class FirstCatalog {
   static final long FIRST_ID = 16384;
 
   private static final String NAME = "massif";
-  private static final long ROLE_ID = 10;
   private static final long DATABASE_ID = 5;
   private static final long PUBLIC_SCHEMA_ID = 2200;
   private static final String TOOLS_NAME = "postgres";
@@ -49,7 +48,8 @@ public final class FirstCatalog {
                   publicSchema(TOOLS_SCHEMA_ID, TOOLS_DATABASE_ID)),
               List.of(),
               List.of(
-                  RoleDescriptor.superuser(ROLE_ID, NAME).withScramVerifier(scramVerifier),
+                  RoleDescriptor.superuser(RoleDescriptor.BOOTSTRAP_ID, NAME)
+                      .withScramVerifier(scramVerifier),
                   RoleDescriptor.databaseOwner()));
       store.write(transaction, before, first);
       transaction.commit();

@@ -37,7 +37,16 @@ final class Roles {
     for (SqlIdentifier member : options.administrators()) {
       catalog = joined(fresh, true, member, context.with(catalog));
     }
-    return SchemaChange.of(catalog);
+    return withPasswordNotice(catalog, options, name);
+  }
+
+  private static SchemaChange withPasswordNotice(
+      CatalogSnapshot catalog, RoleOptions options, String name) {
+    String password = options.password();
+    return password != null && Passwords.isEmpty(password, name)
+        ? SchemaChange.nothing(
+            catalog, "00000", "empty string is not a valid password, clearing password")
+        : SchemaChange.of(catalog);
   }
 
   private static CatalogSnapshot joined(
@@ -131,6 +140,7 @@ final class Roles {
     }
     Owners.requireNothing(role, context.catalog());
     CatalogSnapshot catalog = context.catalog().withoutRole(role.id());
+    requireAdministrator(role, catalog);
     for (RoleDescriptor other : context.catalog().roles()) {
       if (other.isDirectMemberOf(role.id())) {
         catalog =
@@ -145,8 +155,25 @@ final class Roles {
   static SchemaChange alter(
       Statement.AlterRole statement, SchemaContext context, UnaryOperator<String> verifier) {
     RoleDescriptor role = context.role(context.roleName(statement.name()));
-    return SchemaChange.of(
-        context.catalog().with(changed(role, statement.options(), context, verifier)));
+    CatalogSnapshot catalog =
+        context.catalog().with(changed(role, statement.options(), context, verifier));
+    requireAdministrator(role, catalog);
+    return withPasswordNotice(catalog, statement.options(), role.name());
+  }
+
+  /** Only a superuser can make another, so the last one that can log in must stay. */
+  private static void requireAdministrator(RoleDescriptor before, CatalogSnapshot after) {
+    if (isAdministrator(before) && after.roles().stream().noneMatch(Roles::isAdministrator)) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "role \"" + before.name() + "\" is the last superuser that can log in",
+          null,
+          "Give another role SUPERUSER, LOGIN and a password first.");
+    }
+  }
+
+  private static boolean isAdministrator(RoleDescriptor role) {
+    return role.superuser() && role.login();
   }
 
   private static RoleDescriptor changed(

@@ -14,12 +14,14 @@ import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
 import io.massifdb.planner.layout.TableLayout;
 import io.massifdb.server.check.ConstraintCheck;
+import io.massifdb.sqlfrontend.catalog.CatalogNames;
 import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.catalog.Rights;
 import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
 import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.parser.Statement;
+import io.massifdb.sqlfrontend.system.SystemTables;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -57,7 +59,27 @@ final class CheckTableCommand {
     this.tables = statement.tables().stream().map(this::ownedTable).distinct().toList();
   }
 
+  private boolean isSystem(List<String> parts) {
+    List<String> path = session.searchPath().all();
+    if (CatalogNames.relation(parts, transaction.catalog(), session.databaseId(), path)
+        .isPresent()) {
+      return false;
+    }
+    SystemTables system = services.planner().systemTables();
+    String name = parts.getLast();
+    return parts.size() > 1
+        ? system.find(parts.get(parts.size() - 2), name).isPresent()
+        : system.findInPgCatalog(name).isPresent();
+  }
+
   private TableDescriptor ownedTable(SqlIdentifier name) {
+    if (isSystem(name.names)) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          "\"" + name.names.getLast() + "\" is a system relation",
+          "Its rows are computed, not stored, so there is nothing to check.",
+          null);
+    }
     TableDescriptor table = session.searchPath().table(name);
     SchemaDescriptor schema = transaction.catalog().schema(table.schemaId()).orElseThrow();
     if (!session.rights().mayUse(schema)) {

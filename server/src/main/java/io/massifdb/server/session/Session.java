@@ -108,7 +108,6 @@ public final class Session implements SessionPort {
             DefaultSettings.of(services.catalog().latest(), databaseId, login),
             parameters);
     start.settings();
-    this.startupNotices = start.notices();
     writer.filterNotices(settings::wantsNotice);
     this.activity = new ShownActivity(this::nowMicros, settings.get("application_name"));
     settings.onChange(this::settingChanged);
@@ -117,6 +116,7 @@ public final class Session implements SessionPort {
     this.user = new SessionUser(identity, settings, this::catalogOfRights);
     requireConnect(database);
     start.role(user);
+    this.startupNotices = start.notices();
     this.searchPath = new SearchPath(transaction, databaseId, settings, user);
     this.interruption = new Interruption(services.clock(), transaction::cancel);
     this.admission = new SessionAdmission(services.admission(), interruption);

@@ -76,6 +76,9 @@ final class SessionSettings {
   String show(String name) {
     String value = get(name);
     SettingDefinition definition = definition(name);
+    if (definition != null && definition.kind() == SettingDefinition.Kind.POSTGRES) {
+      return definition.postgres().show(value);
+    }
     String unit = definition == null ? null : definition.unit();
     return unit == null || value.equals("0") ? value : withUnit(Long.parseLong(value), unit);
   }

@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.sqlfrontend.compatibility.Ignored;
 import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
 import io.massifdb.sqlfrontend.compatibility.IgnoredOptions;
+import io.massifdb.sqlfrontend.compatibility.PostgresSetting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,8 +62,16 @@ final class SessionStart {
     if (SettingDefinition.find(name) == null && !name.contains(".")) {
       notices.add(Ignored.UNKNOWN_OPTION.of("start-up parameter", name));
     }
-    IgnoredOptions.setting(name, value).ifPresent(notices::add);
-    apply(name, value);
+    try {
+      apply(name, value);
+      IgnoredOptions.setting(name, value).ifPresent(notices::add);
+    } catch (SqlException e) {
+      // Clients of the first release could log in with any value of these.
+      if (PostgresSetting.find(name) == null) {
+        throw e;
+      }
+      notices.add(Ignored.UNSUPPORTED_VALUE.of("start-up parameter", name));
+    }
   }
 
   /** What was a value when it was set may be none any more: nobody is kept out by that. */
@@ -71,6 +80,7 @@ final class SessionStart {
       apply(name, value);
     } catch (SqlException e) {
       LOG.warn("default of {} is passed over: {}", name, e.getMessage());
+      notices.add(Ignored.UNSUPPORTED_VALUE.of("default of parameter", name));
     }
   }
 
@@ -80,11 +90,19 @@ final class SessionStart {
     }
   }
 
-  /** A role that is asked for. */
+  /** A role that the client asks for must be granted; a default one keeps nobody out. */
   void role(SessionUser user) {
-    Map<String, String> given = new LinkedHashMap<>(defaults);
-    given.putAll(parameters);
+    Map<String, String> given = new LinkedHashMap<>(parameters);
     given.putAll(StartupOptions.parse(given.getOrDefault("options", "")));
+    defaults.forEach((name, value) -> {
+      if (SessionUser.isSetting(name) && !given.containsKey(name)) {
+        try {
+          user.set(name, value, false);
+        } catch (SqlException _) {
+          notices.add(Ignored.DEFAULT_ROLE.of("default " + name, value));
+        }
+      }
+    });
     given.forEach((name, value) -> {
       if (SessionUser.isSetting(name)) {
         user.set(name, value, false);

@@ -6,11 +6,13 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.TextEncoding;
 import io.massifdb.expression.TimeZoneSetting;
+import io.massifdb.sqlfrontend.compatibility.PostgresSetting;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +37,6 @@ record SettingDefinition(
     TEXT("string"),
     BOOLEAN("bool"),
     INTEGER("integer"),
-    REAL("real"),
     ENCODING("string"),
     TIME_ZONE("string"),
     DATE_STYLE("string"),
@@ -43,6 +44,8 @@ record SettingDefinition(
     BYTEA_OUTPUT("enum"),
     FLOAT_DIGITS("integer"),
     ISOLATION("enum"),
+    /** A {@link PostgresSetting}, which has a type of its own. */
+    POSTGRES("string"),
     /** Known, shown, not changeable. */
     FIXED("string");
 
@@ -50,10 +53,6 @@ record SettingDefinition(
 
     Kind(String shownType) {
       this.shownType = shownType;
-    }
-
-    String shownType() {
-      return shownType;
     }
   }
 
@@ -79,7 +78,6 @@ record SettingDefinition(
     fixed("wal_level", "logical", false, "Kept for clients that ask");
     fixed("max_connections", "1000", false, "Most connections of a node");
     fixed("max_prepared_transactions", "0", false, "No prepared transactions");
-    fixed("password_encryption", "scram-sha-256", false, "How passwords are kept");
     fixed("ssl", "off", false, "Whether TLS is on");
     define("client_encoding", Kind.ENCODING, "UTF8", true, null, "Encoding of the client");
     define("DateStyle", Kind.DATE_STYLE, "ISO, MDY", true, null, "Form of dates");
@@ -230,6 +228,20 @@ record SettingDefinition(
         null,
         "Simple statements that differ in constants only share a plan");
     define("range_split_bytes", Kind.INTEGER, "67108864", false, null, "Shown as configured");
+    for (PostgresSetting setting : PostgresSetting.all()) {
+      String description =
+          setting.supported() == null ? "No effect" : "Other behaviour is not supported";
+      define(
+          setting.name(),
+          Kind.POSTGRES,
+          setting.defaultValue(),
+          false,
+          setting.unit(),
+          description);
+      if (!setting.isListed()) {
+        ALL.remove(setting.name());
+      }
+    }
   }
 
   private static void fixed(String name, String value, boolean reported, String description) {
@@ -258,7 +270,16 @@ record SettingDefinition(
 
   static @Nullable SettingDefinition find(String name) {
     SettingDefinition found = BY_SPELLING.get(name);
-    return found != null ? found : ALL.get(name.toLowerCase(Locale.ROOT));
+    return found != null ? found : BY_SPELLING.get(name.toLowerCase(Locale.ROOT));
+  }
+
+  /** For the kind {@link Kind#POSTGRES}. */
+  PostgresSetting postgres() {
+    return Objects.requireNonNull(PostgresSetting.find(name));
+  }
+
+  String shownType() {
+    return kind == Kind.POSTGRES ? postgres().type() : kind.shownType;
   }
 
   /** The value as it will be shown; 22023 when it is not one. */
@@ -272,7 +293,7 @@ record SettingDefinition(
       case TEXT -> value;
       case BOOLEAN -> bool(value);
       case INTEGER -> integer(value);
-      case REAL -> real(value);
+      case POSTGRES -> postgres().normalise(value);
       case ENCODING -> encoding(value);
       case TIME_ZONE -> TimeZoneSetting.parse(value).name();
       case DATE_STYLE -> dateStyle(value, present);
@@ -346,14 +367,6 @@ record SettingDefinition(
       throw invalid(value);
     }
     return value.toLowerCase(Locale.ROOT);
-  }
-
-  private String real(String value) {
-    try {
-      return Double.toString(Double.parseDouble(value));
-    } catch (NumberFormatException _) {
-      throw invalid(value);
-    }
   }
 
   private String encoding(String value) {

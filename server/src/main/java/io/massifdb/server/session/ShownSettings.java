@@ -22,7 +22,7 @@ public final class ShownSettings {
                 "Client Connection Defaults",
                 definition.description(),
                 definition.kind() == SettingDefinition.Kind.FIXED ? "internal" : "user",
-                definition.kind().shownType(),
+                definition.shownType(),
                 definition.defaultValue()))
         .toList();
   }

@@ -57,6 +57,37 @@ class DefaultSettingsTest {
   }
 
   @Test
+  void aDefaultRoleCountsOnceItIsGranted() throws SQLException {
+    try (Connection administrator = CLUSTER.connect(0)) {
+      run(administrator, "CREATE USER tz", "CREATE ROLE alice", "ALTER ROLE tz SET role TO alice");
+      try (Connection tz = CLUSTER.connect(0, "tz", "massif")) {
+        assertThat(tz.getWarnings().getMessage()).contains("default role \"alice\" has no effect");
+        assertThat(show(tz, "role")).isEqualTo("none");
+      }
+      assertThatThrownBy(() -> CLUSTER.connect(0, "tz", "massif?options=-c%20role=alice"))
+          .hasMessageContaining("permission denied to set role");
+      run(administrator, "GRANT alice TO tz");
+      try (Connection tz = CLUSTER.connect(0, "tz", "massif")) {
+        assertThat(show(tz, "role")).isEqualTo("alice");
+      }
+    }
+  }
+
+  @Test
+  void theLastSuperuserThatCanLogInStays() throws SQLException {
+    try (Connection trusted = CLUSTER.connect(0, "nobody", "massif")) {
+      run(trusted, "CREATE USER heir SUPERUSER", "ALTER ROLE massif NOLOGIN");
+      try {
+        assertThatThrownBy(() -> run(trusted, "DROP ROLE heir"))
+            .hasMessageContaining("last superuser that can log in");
+      } finally {
+        run(trusted, "ALTER ROLE massif LOGIN");
+      }
+      run(trusted, "DROP ROLE heir");
+    }
+  }
+
+  @Test
   void aDatabaseInUseGoesByForceOnly() throws SQLException {
     try (Connection administrator = CLUSTER.connect(0)) {
       run(administrator, "CREATE DATABASE used");

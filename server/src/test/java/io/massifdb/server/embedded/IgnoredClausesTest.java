@@ -84,6 +84,14 @@ class IgnoredClausesTest {
           00000 | EXPLAIN (BUFFERS) SELECT 1
           00000 | SET enable_seqscan = off
           00000 | SET synchronous_commit = off
+          00000 | SET maintenance_work_mem = '1GB'
+          00000 | SET random_page_cost = 1.1
+          00000 | SET log_statement = 'all'
+          00000 | CREATE USER empty PASSWORD ''
+          01000 | SET temp_tablespaces = fast
+          none  | SET lc_time = 'C'
+          none  | SET session_replication_role = origin
+          none  | CREATE ROLE twice LOGIN LOGIN
           none  | SET synchronize_seqscans TO off
           none  | SET default_tablespace = ''
           none  | CREATE DATABASE plain TEMPLATE template0 ENCODING 'UTF8' LC_COLLATE 'C'
@@ -104,6 +112,14 @@ class IgnoredClausesTest {
           0A000 | CREATE DATABASE twin TEMPLATE massif
           0A000 | ALTER TABLE t ALTER b SET EXPRESSION AS (1)
           42601 | ALTER TABLE t SET nonsense
+          0A000 | SET session_replication_role = replica
+          0A000 | SET lc_numeric = 'de_DE.UTF-8'
+          0A000 | ALTER ROLE massif SET transform_null_equals = on
+          55000 | ALTER ROLE massif NOSUPERUSER VALID UNTIL '2020-01-01'
+          55000 | ALTER ROLE massif NOLOGIN
+          42809 | CHECK TABLE pg_class
+          42809 | CHECK TABLE information_schema.tables
+          42P01 | CHECK TABLE pg_nosuch
           42601 | VACUUM t t t
           42P01 | VACUUM ANALYZE nosuch
           42P01 | VACUUM t, nosuch
@@ -209,6 +225,14 @@ class IgnoredClausesTest {
     try (Connection connection = CLUSTER.connect(0, "massif", "massif?options=-c%20nosuch=1")) {
       assertThat(states(connection.getWarnings())).containsExactly(WARNING);
       assertThat(notices(connection, "SELECT * FROM pg_locks")).containsExactly(WARNING);
+    }
+  }
+
+  @Test
+  void anUnsupportedValueAtStartUpKeepsNobodyOut() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0, "massif", "massif?options=-c%20lc_time=de")) {
+      assertThat(states(connection.getWarnings())).containsExactly(WARNING);
+      assertThat(rows(connection, "SHOW lc_time")).containsExactly("C.UTF-8");
     }
   }
 

@@ -33,6 +33,9 @@ public record RoleDescriptor(
   /// rights there, see {@link Rights#owner}.
   public static final String DATABASE_OWNER = "pg_database_owner";
 
+  /// The id of the superuser that a cluster starts with, as in PostgreSQL.
+  public static final long BOOTSTRAP_ID = 10;
+
   private static final long DATABASE_OWNER_ID = 6171;
 
   public RoleDescriptor {
@@ -56,6 +59,11 @@ public record RoleDescriptor(
   /// The role {@link #DATABASE_OWNER}, under PostgreSQL's number.
   public static RoleDescriptor databaseOwner() {
     return plain(DATABASE_OWNER_ID, DATABASE_OWNER);
+  }
+
+  /// Only this role is shown with REPLICATION and BYPASSRLS, which are not stored.
+  public boolean isBootstrap() {
+    return id == BOOTSTRAP_ID;
   }
 
   public RoleDescriptor withScramVerifier(@Nullable String verifier) {

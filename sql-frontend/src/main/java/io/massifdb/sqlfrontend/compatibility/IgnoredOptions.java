@@ -63,7 +63,11 @@ public final class IgnoredOptions {
           case "default_table_access_method" ->
               unless(accessMethod(value).isEmpty(), Ignored.ACCESS_METHOD);
           case "range_split_bytes" -> Ignored.NODE_SETTING;
-          default -> null;
+          case "temp_tablespaces" -> unless(tablespace(value).isEmpty(), Ignored.TABLESPACE);
+          default -> {
+            PostgresSetting setting = PostgresSetting.find(name);
+            yield setting == null ? null : setting.ignored();
+          }
         };
     return notice(kind, "parameter", name);
   }

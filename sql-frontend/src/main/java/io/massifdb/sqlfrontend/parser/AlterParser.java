@@ -2,8 +2,6 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
 import io.massifdb.sqlfrontend.parser.Statement.AlterAction;
@@ -13,8 +11,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
 
 /// ALTER.
 final class AlterParser {
@@ -87,7 +87,7 @@ final class AlterParser {
       }
       in.accept(EQ);
       if (options.put(option, statements.optionValue()) != null) {
-        throw new SqlException(SqlState.SYNTAX_ERROR, "conflicting or redundant options");
+        throw StatementParser.conflictingOptions();
       }
     } while (!in.at(EOF));
     return new AlterAction.SetLimits(options);
@@ -112,12 +112,39 @@ final class AlterParser {
     do {
       actions.add(action());
       // The options of an identity follow each other without commas.
+      int first = actions.size() - 1;
       while (actions.getLast() instanceof AlterAction.SetIdentity set
           && (in.word(1, "set") || in.word(1, "restart"))) {
         actions.add(columnAction(set.column()));
       }
+      requireAgreement(actions.subList(first, actions.size()));
     } while (in.accept(COMMA));
     return new Statement.Alter(kind, name, ifExists, actions);
+  }
+
+  private static void requireAgreement(List<AlterAction> actions) {
+    Map<String, Object> given = new LinkedHashMap<>();
+    BiConsumer<String, @Nullable Object> note =
+        (option, value) -> {
+          if (value != null) {
+            given.merge(option, value, StatementParser::agreed);
+          }
+        };
+    for (AlterAction action : actions) {
+      if (action instanceof AlterAction.SetIdentity set) {
+        note.accept("generated", set.filling());
+        Statement.SequenceOptions options = set.sequence();
+        if (options != null) {
+          note.accept("start", options.start());
+          note.accept("increment", options.increment());
+          note.accept("minvalue", options.noMinimum() ? "none" : options.minimum());
+          note.accept("maxvalue", options.noMaximum() ? "none" : options.maximum());
+          note.accept("cache", options.cache());
+          note.accept("cycle", options.cycle());
+          note.accept("restart", options.restart() ? String.valueOf(options.restartWith()) : null);
+        }
+      }
+    }
   }
 
   private AlterAction action() throws ParseException {

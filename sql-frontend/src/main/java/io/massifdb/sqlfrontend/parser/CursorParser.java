@@ -2,6 +2,8 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.parser.Statement.Query;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
@@ -96,6 +98,7 @@ final class CursorParser {
   private Statement declare() throws ParseException {
     String name = statements.word();
     boolean scroll = false;
+    boolean noScroll = false;
     boolean binary = false;
     boolean hold = false;
     while (!in.word(1, "cursor")) {
@@ -103,11 +106,16 @@ final class CursorParser {
         binary = true;
       } else if (in.accept("no")) {
         in.expect("scroll");
+        noScroll = true;
       } else if (in.accept("scroll")) {
         scroll = true;
       } else if (!in.accept("insensitive") && !in.accept(ASYMMETRIC)) {
         in.expect("asensitive");
       }
+    }
+    if (scroll && noScroll) {
+      throw new SqlException(
+          SqlState.INVALID_CURSOR_DEFINITION, "cannot specify both SCROLL and NO SCROLL");
     }
     in.expect("cursor");
     if (in.accept(WITH)) {

@@ -217,7 +217,17 @@ final class DefinitionParser {
     in.expect(LPAREN);
     do {
       String name = statements.name().toString();
-      options.put(name, in.accept(EQ) ? statements.optionValue() : "true");
+      String value = in.accept(EQ) ? statements.optionValue() : "true";
+      String earlier = options.put(name, value);
+      // The other options have no effect, and get a notice.
+      if (earlier != null
+          && !earlier.equals(value)
+          && Set.of("check_option", "security_barrier", "security_invoker", "bucket_count")
+              .contains(name)) {
+        throw new SqlException(
+            SqlState.INVALID_PARAMETER_VALUE,
+            "parameter \"" + name + "\" specified more than once");
+      }
     } while (in.accept(COMMA));
     in.expect(RPAREN);
     return options;
@@ -310,7 +320,8 @@ final class DefinitionParser {
         in.expect("limit");
       }
       in.accept(EQ);
-      options.put(key, in.accept(DEFAULT_) ? "default" : statements.optionValue());
+      options.merge(
+          key, in.accept(DEFAULT_) ? "default" : statements.optionValue(), StatementParser::agreed);
     }
     // The caller would take an empty database for the copy.
     if (!Set.of("default", "template0", "template1")

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
+import static io.massifdb.sqlfrontend.parser.StatementParser.agreed;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.sqlfrontend.compatibility.Ignored;
@@ -7,6 +8,7 @@ import io.massifdb.sqlfrontend.parser.Statement.RoleOptions;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,8 @@ final class RoleParser {
   private @Nullable Boolean createDatabase;
   private @Nullable Boolean createRole;
   private @Nullable Boolean inherit;
+  private @Nullable Boolean replication;
+  private @Nullable Boolean bypassRowSecurity;
   private @Nullable Integer connectionLimit;
   private @Nullable String validUntil;
   private boolean passwordGiven;
@@ -44,10 +48,7 @@ final class RoleParser {
   Statement create() throws ParseException {
     boolean user = in.next().value.equals("user");
     SqlIdentifier name = role();
-    if (user) {
-      login = true;
-    }
-    return new Statement.CreateRole(name, options());
+    return new Statement.CreateRole(name, options(user));
   }
 
   Statement alter() throws ParseException {
@@ -72,13 +73,22 @@ final class RoleParser {
           false,
           List.of(new Statement.AlterAction.RenameTo(in.SimpleIdentifier())));
     }
-    return new Statement.AlterRole(name, options());
+    return new Statement.AlterRole(name, options(false));
   }
 
-  private RoleOptions options() throws ParseException {
+  private RoleOptions options(boolean loginByDefault) throws ParseException {
     in.accept(WITH);
     while (!in.at(EOF)) {
       option();
+    }
+    if (login == null && loginByDefault) {
+      login = true;
+    }
+    if (Boolean.TRUE.equals(replication)) {
+      statements.ignored.add(Ignored.REPLICATION.of("REPLICATION"));
+    }
+    if (Boolean.TRUE.equals(bypassRowSecurity)) {
+      statements.ignored.add(Ignored.ROW_SECURITY.of("BYPASSRLS"));
     }
     return new RoleOptions(
         login,
@@ -98,19 +108,20 @@ final class RoleParser {
   private void option() throws ParseException {
     SqlToken word = in.next();
     switch (word.value) {
-      case "login" -> login = true;
-      case "nologin" -> login = false;
-      case "superuser" -> superuser = true;
-      case "nosuperuser" -> superuser = false;
-      case "createdb" -> createDatabase = true;
-      case "nocreatedb" -> createDatabase = false;
-      case "createrole" -> createRole = true;
-      case "nocreaterole" -> createRole = false;
-      case "inherit" -> inherit = true;
-      case "noinherit" -> inherit = false;
-      case "replication" -> statements.ignored.add(Ignored.REPLICATION.of("REPLICATION"));
-      case "bypassrls" -> statements.ignored.add(Ignored.ROW_SECURITY.of("BYPASSRLS"));
-      case "noreplication", "nobypassrls" -> {}
+      case "login" -> login = agreed(login, true);
+      case "nologin" -> login = agreed(login, false);
+      case "superuser" -> superuser = agreed(superuser, true);
+      case "nosuperuser" -> superuser = agreed(superuser, false);
+      case "createdb" -> createDatabase = agreed(createDatabase, true);
+      case "nocreatedb" -> createDatabase = agreed(createDatabase, false);
+      case "createrole" -> createRole = agreed(createRole, true);
+      case "nocreaterole" -> createRole = agreed(createRole, false);
+      case "inherit" -> inherit = agreed(inherit, true);
+      case "noinherit" -> inherit = agreed(inherit, false);
+      case "replication" -> replication = agreed(replication, true);
+      case "noreplication" -> replication = agreed(replication, false);
+      case "bypassrls" -> bypassRowSecurity = agreed(bypassRowSecurity, true);
+      case "nobypassrls" -> bypassRowSecurity = agreed(bypassRowSecurity, false);
       case "encrypted" -> {
         in.expect("password");
         password();
@@ -122,11 +133,11 @@ final class RoleParser {
         if (limit != (int) limit) {
           throw in.syntaxError(word);
         }
-        connectionLimit = (int) limit;
+        connectionLimit = agreed(connectionLimit, (int) limit);
       }
       case "valid" -> {
         in.expect("until");
-        validUntil = statements.string();
+        validUntil = agreed(validUntil, statements.string());
       }
       case "in" -> {
         if (!in.accept("role")) {
@@ -147,7 +158,11 @@ final class RoleParser {
   }
 
   private void password() {
+    String given = in.accept(NULL) ? null : statements.string();
+    if (passwordGiven && !Objects.equals(password, given)) {
+      throw StatementParser.conflictingOptions();
+    }
     passwordGiven = true;
-    password = in.accept(NULL) ? null : statements.string();
+    password = given;
   }
 }

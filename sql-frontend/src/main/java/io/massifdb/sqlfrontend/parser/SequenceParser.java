@@ -1,10 +1,12 @@
 package io.massifdb.sqlfrontend.parser;
 
+import static io.massifdb.sqlfrontend.parser.StatementParser.agreed;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.expression.SqlType;
 import io.massifdb.sqlfrontend.parser.Statement.SequenceOptions;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,9 @@ final class SequenceParser {
     while (option()) {
       // Everything happens in the condition.
     }
+    if ((noMinimum && minimum != null) || (noMaximum && maximum != null)) {
+      throw StatementParser.conflictingOptions();
+    }
     return new SequenceOptions(
         type,
         start,
@@ -62,24 +67,24 @@ final class SequenceParser {
 
   private boolean option() throws ParseException {
     if (in.accept(AS)) {
-      type = TypeNames.read(in).type();
+      type = agreed(type, TypeNames.read(in).type());
     } else if (in.accept("start")) {
       in.accept(WITH);
-      start = statements.integer();
+      start = agreed(start, statements.integer());
     } else if (in.accept("increment")) {
       in.accept("by");
-      increment = statements.integer();
+      increment = agreed(increment, statements.integer());
     } else if (in.accept("minvalue")) {
-      minimum = statements.integer();
+      minimum = agreed(minimum, statements.integer());
     } else if (in.accept("maxvalue")) {
-      maximum = statements.integer();
+      maximum = agreed(maximum, statements.integer());
     } else if (in.accept("cache")) {
-      cache = statements.integer();
+      cache = agreed(cache, statements.integer());
     } else if (in.accept("cycle")) {
-      cycle = true;
+      cycle = agreed(cycle, true);
     } else if (in.accept("no")) {
       if (in.accept("cycle")) {
-        cycle = false;
+        cycle = agreed(cycle, false);
       } else if (in.accept("minvalue")) {
         noMinimum = true;
       } else {
@@ -88,19 +93,33 @@ final class SequenceParser {
       }
     } else if (in.accept("owned")) {
       in.expect("by");
-      ownedBy = statements.name();
+      ownedBy = name(ownedBy);
     } else if (in.accept("sequence")) {
       in.expect("name");
-      sequenceName = statements.name();
+      sequenceName = name(sequenceName);
     } else if (in.accept("restart")) {
-      restart = true;
-      boolean with = in.accept(WITH);
-      if (with || in.at(ICONST) || in.at(MINUS)) {
-        restartWith = statements.integer();
-      }
+      restart();
     } else {
       return false;
     }
     return true;
+  }
+
+  private SqlIdentifier name(@Nullable SqlIdentifier earlier) throws ParseException {
+    SqlIdentifier name = statements.name();
+    if (earlier != null && !earlier.names.equals(name.names)) {
+      throw StatementParser.conflictingOptions();
+    }
+    return name;
+  }
+
+  private void restart() {
+    boolean hasValue = in.accept(WITH) || in.at(ICONST) || in.at(MINUS);
+    Long value = hasValue ? Long.valueOf(statements.integer()) : null;
+    if (restart && !Objects.equals(restartWith, value)) {
+      throw StatementParser.conflictingOptions();
+    }
+    restart = true;
+    restartWith = value;
   }
 }

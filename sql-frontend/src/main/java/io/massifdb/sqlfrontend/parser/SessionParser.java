@@ -215,7 +215,8 @@ final class SessionParser {
     if (in.accept("session", "authorization")) {
       return new Statement.SetVariable("session_authorization", value(), local);
     }
-    if (in.accept("role")) {
+    int afterRole = in.peek(2).kind;
+    if (afterRole != TO && afterRole != EQ && afterRole != DOT && in.accept("role")) {
       return new Statement.SetVariable("role", value(), local);
     }
     String name = variable();

@@ -290,6 +290,20 @@ final class StatementParser {
     }
   }
 
+  /// The value of an option that may be repeated, but not contradicted.
+  ///
+  /// @param earlier null if the statement has not given the option yet
+  static <T> T agreed(@Nullable T earlier, T value) {
+    if (earlier != null && !earlier.equals(value)) {
+      throw conflictingOptions();
+    }
+    return value;
+  }
+
+  static SqlException conflictingOptions() {
+    return new SqlException(SqlState.SYNTAX_ERROR, "conflicting or redundant options");
+  }
+
   /// A value of an option: a word, a string or a number, as text.
   String optionValue() {
     if (in.at(MINUS)) {

@@ -432,24 +432,28 @@ final class TableParser {
 
   /// NOT DEFERRABLE, DEFERRABLE, INITIALLY ..., in any order.
   ForeignKey.Timing timing() {
-    boolean deferrable = false;
-    boolean deferred = false;
+    Boolean deferrable = null;
+    Boolean deferred = null;
     while (true) {
       if (in.at(NOT) && in.peek(2).kind == DEFERRABLE) {
         in.next();
         in.next();
+        deferrable = StatementParser.agreed(deferrable, false);
       } else if (in.accept(DEFERRABLE)) {
-        deferrable = true;
+        deferrable = StatementParser.agreed(deferrable, true);
       } else if (in.accept(INITIALLY)) {
-        deferred = in.accept("deferred");
-        if (!deferred) {
+        deferred = StatementParser.agreed(deferred, in.accept("deferred"));
+        if (deferred) {
+          deferrable = StatementParser.agreed(deferrable, true);
+        } else {
           in.expect("immediate");
         }
-        deferrable |= deferred;
       } else {
-        return deferred
+        return Boolean.TRUE.equals(deferred)
             ? ForeignKey.Timing.INITIALLY_DEFERRED
-            : deferrable ? ForeignKey.Timing.INITIALLY_IMMEDIATE : ForeignKey.Timing.NOT_DEFERRABLE;
+            : Boolean.TRUE.equals(deferrable)
+                ? ForeignKey.Timing.INITIALLY_IMMEDIATE
+                : ForeignKey.Timing.NOT_DEFERRABLE;
       }
     }
   }
@@ -477,22 +481,30 @@ final class TableParser {
         throw in.unsupported("MATCH PARTIAL", in.peek(1));
       }
     }
-    ForeignKey.Action onDelete = ForeignKey.Action.NO_ACTION;
-    ForeignKey.Action onUpdate = ForeignKey.Action.NO_ACTION;
+    ForeignKey.Action onDelete = null;
+    ForeignKey.Action onUpdate = null;
     List<SqlIdentifier> setOnDelete = List.of();
     while (in.accept(ON)) {
       if (in.accept("delete")) {
-        onDelete = action();
+        onDelete = StatementParser.agreed(onDelete, action());
         if (onDelete == ForeignKey.Action.SET_NULL || onDelete == ForeignKey.Action.SET_DEFAULT) {
           setOnDelete = statements.optionalColumnList();
         }
       } else {
         in.expect("update");
-        onUpdate = action();
+        onUpdate = StatementParser.agreed(onUpdate, action());
       }
     }
     return new TableConstraint.Reference(
-        name, columns, table, referenced, onDelete, onUpdate, matchFull, timing(), setOnDelete);
+        name,
+        columns,
+        table,
+        referenced,
+        onDelete == null ? ForeignKey.Action.NO_ACTION : onDelete,
+        onUpdate == null ? ForeignKey.Action.NO_ACTION : onUpdate,
+        matchFull,
+        timing(),
+        setOnDelete);
   }
 
   private ForeignKey.Action action() {

@@ -67,28 +67,32 @@ final class TypeParser {
     SqlIdentifier name = statements.name();
     in.accept(AS);
     SqlType base = TypeNames.read(in).type();
-    boolean notNull = false;
+    Boolean notNull = null;
+    String defaultText = null;
     Statement.Expression defaultValue = null;
     List<TableConstraint.Check> checks = new ArrayList<>();
     while (!in.at(EOF)) {
       if (in.accept(COLLATE)) {
         in.collate(name, in.CollationName());
       } else if (in.accept(DEFAULT_)) {
+        SqlToken first = in.peek(1);
         defaultValue = statements.defaultValue();
+        defaultText = StatementParser.agreed(defaultText, in.textSince(first));
       } else {
         SqlIdentifier constraint = in.accept(CONSTRAINT) ? in.SimpleIdentifier() : null;
         if (in.accept(NOT)) {
           in.expect(NULL);
-          notNull = true;
+          notNull = StatementParser.agreed(notNull, true);
         } else if (in.accept(NULL)) {
-          notNull = false;
+          notNull = StatementParser.agreed(notNull, false);
         } else {
           checks.add(check(constraint));
         }
       }
     }
     return new Statement.DefineType(
-        new TypeChange.CreateDomain(name, base, notNull, defaultValue, checks));
+        new TypeChange.CreateDomain(
+            name, base, Boolean.TRUE.equals(notNull), defaultValue, checks));
   }
 
   private TableConstraint.Check check(@org.jspecify.annotations.Nullable SqlIdentifier name)

@@ -90,7 +90,7 @@ final class UtilityParser {
       do {
         String name = in.next().value;
         boolean bare = in.at(COMMA) || in.at(RPAREN);
-        options.put(name, bare ? "true" : optionValue());
+        options.merge(name, bare ? "true" : optionValue(), StatementParser::agreed);
       } while (in.accept(COMMA));
       in.expect(RPAREN);
     } else {
@@ -118,12 +118,12 @@ final class UtilityParser {
     while (!in.at(EOF)) {
       SqlToken option = in.next();
       switch (option.value) {
-        case "binary", "csv" -> options.put("format", option.value);
-        case "header", "freeze" -> options.put(option.value, "true");
+        case "binary", "csv" -> options.merge("format", option.value, StatementParser::agreed);
+        case "header", "freeze" -> options.merge(option.value, "true", StatementParser::agreed);
         case "delimiter", "delimiters", "null", "quote", "escape", "encoding" -> {
           in.accept(AS);
           String name = option.value.equals("delimiters") ? "delimiter" : option.value;
-          options.put(name, statements.string());
+          options.merge(name, statements.string(), StatementParser::agreed);
         }
         default -> throw in.syntaxError(option);
       }

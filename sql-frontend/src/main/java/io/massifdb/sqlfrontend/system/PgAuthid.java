@@ -34,8 +34,8 @@ final class PgAuthid extends ListedTable {
           .set("rolcreaterole", role.createRole())
           .set("rolcreatedb", role.createDatabase())
           .set("rolcanlogin", role.login())
-          .set("rolreplication", role.superuser())
-          .set("rolbypassrls", role.superuser())
+          .set("rolreplication", role.isBootstrap())
+          .set("rolbypassrls", role.isBootstrap())
           .set("rolconnlimit", role.connectionLimit())
           .set("rolvaliduntil", role.validUntil())
           .set("rolpassword", role.scramVerifier());

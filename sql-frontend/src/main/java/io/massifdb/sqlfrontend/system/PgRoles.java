@@ -19,12 +19,12 @@ final class PgRoles extends ListedTable {
           .set("rolcreaterole", role.createRole())
           .set("rolcreatedb", role.createDatabase())
           .set("rolcanlogin", role.login())
-          .set("rolreplication", role.superuser())
+          .set("rolreplication", role.isBootstrap())
           .set("rolconnlimit", role.connectionLimit())
           .set("rolvaliduntil", role.validUntil())
           .set("rolpassword", "********")
           .set("rolconfig", PgDbRoleSetting.everywhere(role))
-          .set("rolbypassrls", role.superuser())
+          .set("rolbypassrls", role.isBootstrap())
           .set("oid", role.id());
     }
   }

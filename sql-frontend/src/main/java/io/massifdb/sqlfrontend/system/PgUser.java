@@ -20,8 +20,8 @@ final class PgUser extends ListedTable {
             .set("usecreatedb", role.createDatabase())
             .set("usesuper", role.superuser())
             .set("useconfig", PgDbRoleSetting.everywhere(role))
-            .set("userepl", role.superuser())
-            .set("usebypassrls", role.superuser())
+            .set("userepl", role.isBootstrap())
+            .set("usebypassrls", role.isBootstrap())
             .set("passwd", "********");
       }
     }
