@@ -1,0 +1,94 @@
+package io.massifdb.planner.scripts;
+
+import io.massifdb.planner.Planner;
+import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.Technique;
+import io.massifdb.planner.explain.Explanation;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.validate.Binder;
+import io.massifdb.sqlfrontend.validate.BoundStatement;
+import io.massifdb.testkit.script.Directive;
+import io.massifdb.testkit.script.Script;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/// The directives of one script:
+///
+/// - `ddl`: its input defines tables and indexes ([ScriptCatalog]).
+/// - `stats TABLE rows=N`: replaces what is known of a table ([ScriptStatistics]).
+/// - `import FILE`: the `ddl` and `stats` of another file.
+/// - `plan [SETTING=VALUE...]`: what EXPLAIN says of its input. The settings are those of a session
+///   (`enable_hashjoin=off`, `join_reorder_limit=2`, `flow_min_rows=0`) and hold for this
+///   statement.
+///
+/// A statement that fails is never an expected output, so that recording cannot hide it.
+final class PlanInterpreter {
+  private final Path folder;
+  private final ScriptCatalog catalog = new ScriptCatalog();
+  private final ScriptStatistics statistics = new ScriptStatistics();
+
+  PlanInterpreter(Path folder) {
+    this.folder = folder;
+  }
+
+  String interpret(Directive directive) {
+    try {
+      if (directive.command().equals("plan")) {
+        return plan(directive);
+      }
+      define(directive);
+      return "";
+    } catch (RuntimeException | AssertionError e) {
+      throw new AssertionError("line " + directive.line() + ": " + directive.input(), e);
+    }
+  }
+
+  private void define(Directive directive) {
+    switch (directive.command()) {
+      case "ddl" -> catalog.define(directive.input());
+      case "stats" -> statistics.replace(catalog.table(directive.words().getFirst()), directive);
+      case "import" ->
+          Script.read(folder.resolve(directive.words().getFirst()))
+              .directives()
+              .forEach(this::define);
+      default -> throw new IllegalArgumentException("no directive " + directive.command());
+    }
+  }
+
+  private String plan(Directive directive) {
+    Planner planner = new Planner(settings(directive));
+    BoundStatement bound =
+        Binder.bind(
+            SqlParser.parseOne(directive.input()).statement(), planner.binding(catalog.context()));
+    PhysicalPlan plan = planner.plan(bound, catalog.snapshot(), statistics);
+    return String.join(
+        "\n",
+        Explanation.of(plan, Planner.estimator(statistics), _ -> null, /* estimates= */ true)
+            .text());
+  }
+
+  private static PlannerSettings settings(Directive directive) {
+    int reorderLimit = PlannerSettings.DEFAULT.joinReorderLimit();
+    int flowRows = PlannerSettings.DEFAULT.flowRowsMin();
+    Set<Technique> forbidden = EnumSet.noneOf(Technique.class);
+    for (Directive.Argument setting : directive.arguments()) {
+      switch (setting.key()) {
+        case "join_reorder_limit" -> reorderLimit = Integer.parseInt(setting.values().getFirst());
+        case "flow_min_rows" -> flowRows = Integer.parseInt(setting.values().getFirst());
+        default -> forbidden.add(switchedOff(setting));
+      }
+    }
+    return new PlannerSettings(reorderLimit, flowRows, forbidden);
+  }
+
+  private static Technique switchedOff(Directive.Argument setting) {
+    return Arrays.stream(Technique.values())
+        .filter(it -> it.setting().equals(setting.key()) && setting.values().equals(List.of("off")))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("not enable_...=off: " + setting));
+  }
+}
