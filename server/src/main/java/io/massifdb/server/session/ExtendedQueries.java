@@ -182,7 +182,7 @@ final class ExtendedQueries {
         alone,
         again -> {
           ParsedStatement fresh = again ? SqlParser.parseOne(parsed.sql()) : parsed;
-          parsed.ignored().forEach(notice -> notice.send(writer));
+          parsed.ignored().forEach(writer::ignored);
           runner.runPortal(portal, fresh, maxRows);
         });
   }

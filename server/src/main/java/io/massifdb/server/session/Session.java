@@ -210,7 +210,7 @@ public final class Session implements SessionPort {
   }
 
   void report(IgnoredNotice notice) {
-    notice.send(writer);
+    writer.ignored(notice);
   }
 
   @Override

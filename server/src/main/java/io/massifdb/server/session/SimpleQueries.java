@@ -81,7 +81,7 @@ final class SimpleQueries {
           statement.sql(),
           single,
           again -> {
-            statement.ignored().forEach(notice -> notice.send(writer));
+            statement.ignored().forEach(writer::ignored);
             runner.runSimple(again ? SqlParser.parseOne(statement.sql()) : statement);
           });
     }

@@ -53,7 +53,7 @@ public enum Ignored {
     return reason;
   }
 
-  String predicate() {
+  public String predicate() {
     return this == UNTRACKED_TABLE ? "is always empty" : "has no effect";
   }
 

@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.protocol;
 
+import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
+import io.massifdb.sqlfrontend.compatibility.Ignored;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.expression.SqlException;
@@ -355,6 +357,15 @@ public final class MessageWriter {
     field('R', error.routine());
     int8(0);
     end();
+  }
+
+  public void ignored(IgnoredNotice notice) {
+    Ignored kind = notice.kind();
+    notice(
+        kind.misleads() ? "WARNING" : "NOTICE",
+        kind.misleads() ? "01000" : "00000",
+        notice.subject() + " " + kind.predicate(),
+        kind.reason());
   }
 
   /** {@code severity}: NOTICE, WARNING, INFO ... */

@@ -213,7 +213,7 @@ public final class PgConnection {
       writer.parameterStatus(MessageWriter.CLIENT_ENCODING, encoding);
     }
     reported.forEach(writer::parameterStatus);
-    opened.startupNotices().forEach(notice -> notice.send(writer));
+    opened.startupNotices().forEach(writer::ignored);
     writer.backendKeyData(opened.processId(), opened.secretKey());
     state = State.READY;
     writer.readyForQuery(opened.transactionStatus());
