@@ -22,9 +22,14 @@
     <module>raft</module>
     <module>range-store</module>
     <module>txn-layer</module>
+    <module>cluster</module>
+    <module>catalog</module>
+    <module>pgwire</module>
     <module>sql-frontend</module>
     <module>planner</module>
     <module>execution</module>
+    <module>ddl</module>
+    <module>sql-engine</module>
     <module>jdbc-driver</module>
     <module>server</module>
     <module>shell</module>
@@ -88,9 +93,14 @@
       <dependency><groupId>io.massifdb</groupId><artifactId>raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>range-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>txn-layer</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.massifdb</groupId><artifactId>cluster</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.massifdb</groupId><artifactId>catalog</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.massifdb</groupId><artifactId>pgwire</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>sql-frontend</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>planner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>execution</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.massifdb</groupId><artifactId>ddl</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.massifdb</groupId><artifactId>sql-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>jdbc-driver</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>shell</artifactId><version>${project.version}</version></dependency>

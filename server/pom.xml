@@ -4,8 +4,13 @@
   <parent><groupId>io.massifdb</groupId><artifactId>massifdb</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>server</artifactId>
   <name>MassifDB server</name>
-  <description>The composition root: node, sessions, RPC, jobs, console, metrics.</description>
+  <description>The composition root: node, commands, ports and embedded mode.</description>
   <dependencies>
+    <dependency><groupId>io.massifdb</groupId><artifactId>sql-engine</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>ddl</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>cluster</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>pgwire</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>execution</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>planner</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>sql-frontend</artifactId></dependency>
@@ -15,7 +20,6 @@
     <dependency><groupId>io.massifdb</groupId><artifactId>raft</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>kv-api</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>jdbc-driver</artifactId></dependency>
-    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-base</artifactId></dependency>

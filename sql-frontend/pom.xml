@@ -4,14 +4,14 @@
   <parent><groupId>io.massifdb</groupId><artifactId>massifdb</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>sql-frontend</artifactId>
   <name>MassifDB sql-frontend</name>
-  <description>PostgreSQL protocol, lexer, parser, validator, type system and catalog.</description>
+  <description>Lexer, parser, validator and system tables: SQL text to relational algebra.</description>
   <dependencies>
+    <dependency><groupId>io.massifdb</groupId><artifactId>catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>expression</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>kv-api</artifactId></dependency>
     <dependency><groupId>org.apache.calcite</groupId><artifactId>calcite-core</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId></dependency>
     <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
-    <dependency><groupId>com.ongres.stringprep</groupId><artifactId>stringprep</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>

@@ -30,10 +30,15 @@ final class Arrows {
     arrows.put("expression", List.of("kvapi"));
     arrows.put("rangestore", List.of("raft", "kvapi"));
     arrows.put("txnlayer", List.of("kvapi"));
-    arrows.put("sqlfrontend", List.of("expression"));
+    arrows.put("cluster", List.of("rangestore", "txnlayer", "expression"));
+    arrows.put("catalog", List.of("expression"));
+    arrows.put("pgwire", List.of("expression"));
+    arrows.put("sqlfrontend", List.of("catalog"));
     arrows.put("planner", List.of("sqlfrontend"));
     arrows.put("execution", List.of("planner", "txnlayer"));
-    arrows.put("server", List.of("execution", "rangestore", "jdbc.spi"));
+    arrows.put("ddl", List.of("planner", "cluster", "pgwire"));
+    arrows.put("sqlengine", List.of("ddl", "execution"));
+    arrows.put("server", List.of("sqlengine", "jdbc.spi"));
     arrows.put("shell", List.of("jdbc"));
     arrows.put("simulation", List.of("server", "testkit", "jdbc"));
     arrows.put("benchmarks", List.of("server", "testkit", "jdbc"));

@@ -85,16 +85,15 @@ class LayerTest {
         .resideOutsideOfPackages(
             "io.massifdb.sqlfrontend..",
             "io.massifdb.planner..",
-            "io.massifdb.server.authorization..",
-            "io.massifdb.server.schema..",
-            "io.massifdb.server.session..")
+            "io.massifdb.ddl..",
+            "io.massifdb.sqlengine..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.apache.calcite..")
         .check(ProductionClasses.all());
     noClasses()
         .that()
-        .resideOutsideOfPackages("io.massifdb.server..")
+        .resideOutsideOfPackages("io.massifdb.server..", "io.massifdb.cluster.rpc..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.netty..")

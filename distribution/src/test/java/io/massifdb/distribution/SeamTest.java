@@ -39,7 +39,7 @@ class SeamTest {
       List.of(
           "io.massifdb.rangestore.engine",
           "io.massifdb.server.seam",
-          "io.massifdb.server.rpc",
+          "io.massifdb.cluster.rpc",
           "io.massifdb.server.gateway",
           "io.massifdb.server.console",
           "io.massifdb.server.embedded",

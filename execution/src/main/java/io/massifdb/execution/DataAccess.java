@@ -1,5 +1,7 @@
 package io.massifdb.execution;
 
+import io.massifdb.execution.flow.FlowSet;
+import io.massifdb.execution.write.DuplicateKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
@@ -61,8 +63,8 @@ public interface DataAccess {
     void close();
   }
 
-  /// @param output what the program delivered, in the form of [io.massifdb.expression.ScanOutput];
-  ///   null without a program
+  /// @param output what the program delivered, in the form of
+  ///   [io.massifdb.expression.program.ScanOutput]; null without a program
   /// @param rows number of rows that passed the program's filter, or of pairs
   /// @param pairs keys and values of a scan without a program
   record Chunk(byte @Nullable [] output, long rows, List<KeyValue> pairs) {}

@@ -1,7 +1,11 @@
 package io.massifdb.execution;
 
+import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.spill.SpillSpace;
-import io.massifdb.expression.EvaluationContext;
+import io.massifdb.execution.write.ReferenceEvents;
+import io.massifdb.execution.write.RowIdSource;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.system.SystemContext;
 import io.massifdb.sqlfrontend.system.SystemTables;
@@ -31,7 +35,7 @@ public record ExecutionContext(
     ReferenceEvents references) {
 
   /// Tells whoever watches that a node wrote so many bytes to disk.
-  void noteSpill(PhysicalPlan node, long bytes) {
+  public void noteSpill(PhysicalPlan node, long bytes) {
     if (profile != null) {
       profile.measure(node).spilledBytes += bytes;
     }
@@ -61,7 +65,7 @@ public record ExecutionContext(
         other, evaluation, memory, spill, rowIds, systemTables, system, profile, references);
   }
 
-  ExecutionContext withProfile(@Nullable PlanProfile other) {
+  public ExecutionContext withProfile(@Nullable PlanProfile other) {
     return new ExecutionContext(
         data, evaluation, memory, spill, rowIds, systemTables, system, other, references);
   }

@@ -1,5 +1,6 @@
 package io.massifdb.execution;
 
+import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.planner.plan.PhysicalPlan;
 
 /// Runs physical plans.

@@ -1,6 +1,46 @@
 package io.massifdb.execution;
 
-import io.massifdb.expression.EvaluationContext;
+import io.massifdb.execution.flow.BroadcastOperator;
+import io.massifdb.execution.flow.GatherOperator;
+import io.massifdb.execution.operator.ComputeOperator;
+import io.massifdb.execution.operator.CteRows;
+import io.massifdb.execution.operator.FunctionScanOperator;
+import io.massifdb.execution.operator.LimitOperator;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.ProjectSetOperator;
+import io.massifdb.execution.operator.RecursionOperator;
+import io.massifdb.execution.operator.ScopedEvaluation;
+import io.massifdb.execution.operator.SetDifferenceOperator;
+import io.massifdb.execution.operator.UnionAllOperator;
+import io.massifdb.execution.operator.ValuesOperator;
+import io.massifdb.execution.operator.WithCtesOperator;
+import io.massifdb.execution.operator.WorkingTableOperator;
+import io.massifdb.execution.operator.aggregate.AggregateOperator;
+import io.massifdb.execution.operator.aggregate.DistinctOperator;
+import io.massifdb.execution.operator.aggregate.PartialAggregateOperator;
+import io.massifdb.execution.operator.join.ApplyOperator;
+import io.massifdb.execution.operator.join.LookupJoinOperator;
+import io.massifdb.execution.operator.join.MergeJoinOperator;
+import io.massifdb.execution.operator.join.NestedLoopJoinOperator;
+import io.massifdb.execution.operator.join.SpillingHashJoin;
+import io.massifdb.execution.operator.scan.KeyLookupOperator;
+import io.massifdb.execution.operator.scan.LockRowsOperator;
+import io.massifdb.execution.operator.scan.PointGetOperator;
+import io.massifdb.execution.operator.scan.ScanOperator;
+import io.massifdb.execution.operator.scan.SystemTableOperator;
+import io.massifdb.execution.operator.sort.SortOperator;
+import io.massifdb.execution.operator.sort.TopNOperator;
+import io.massifdb.execution.operator.window.WindowOperator;
+import io.massifdb.execution.profile.PlanProfile;
+import io.massifdb.execution.write.ChangedRows;
+import io.massifdb.execution.write.ConflictUpdate;
+import io.massifdb.execution.write.DeleteOperator;
+import io.massifdb.execution.write.InsertOperator;
+import io.massifdb.execution.write.StepRows;
+import io.massifdb.execution.write.StepsOperator;
+import io.massifdb.execution.write.TargetRows;
+import io.massifdb.execution.write.UpdateOperator;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
@@ -44,7 +84,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Turns plan nodes into operators, for one run.
-final class OperatorFactory {
+public final class OperatorFactory {
   private final ExecutionContext context;
   private final ScopedEvaluation evaluation;
   private final Map<String, RecursionOperator.WorkingRows> recursions = new TreeMap<>();
@@ -60,7 +100,7 @@ final class OperatorFactory {
   /// The innermost statement in steps around the node under construction.
   private @Nullable WithSteps enclosing;
 
-  OperatorFactory(ExecutionContext session) {
+  public OperatorFactory(ExecutionContext session) {
     this.evaluation = new ScopedEvaluation(session.evaluation());
     this.context =
         new ExecutionContext(
@@ -81,7 +121,7 @@ final class OperatorFactory {
     return changed;
   }
 
-  Operator create(PhysicalPlan plan) {
+  public Operator create(PhysicalPlan plan) {
     Operator operator = given.containsKey(plan) ? given.get(plan) : operator(plan);
     // A broadcast is measured where its rows are collected.
     return operator instanceof BroadcastOperator ? operator : measured(plan, operator);
@@ -174,7 +214,7 @@ final class OperatorFactory {
   }
 
   /// The node is to have this operator.
-  void give(PhysicalPlan node, Operator operator) {
+  public void give(PhysicalPlan node, Operator operator) {
     given.put(node, operator);
   }
 

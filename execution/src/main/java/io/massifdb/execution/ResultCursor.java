@@ -1,7 +1,12 @@
 package io.massifdb.execution;
 
 import io.massifdb.execution.bulk.BulkLoad;
-import io.massifdb.expression.Batch;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.profile.MeasuredOperator;
+import io.massifdb.execution.write.ChangedRows;
+import io.massifdb.execution.write.MutationOperator;
+import io.massifdb.execution.write.ReferenceEvents;
+import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.massifdb.execution;
 
+import io.massifdb.execution.flow.FlowSet;
+import io.massifdb.execution.flow.Flows;
 import io.massifdb.expression.SqlFailures;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;

@@ -2,6 +2,7 @@ package io.massifdb.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
 import io.massifdb.planner.plan.PhysicalPlan;

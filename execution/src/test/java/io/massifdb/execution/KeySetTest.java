@@ -3,6 +3,8 @@ package io.massifdb.execution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.KeySet;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.kvapi.Key;

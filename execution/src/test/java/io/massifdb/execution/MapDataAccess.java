@@ -1,7 +1,7 @@
 package io.massifdb.execution;
 
-import io.massifdb.expression.ScanProgramEvaluator;
 import io.massifdb.expression.SqlFailures;
+import io.massifdb.expression.program.ScanProgramEvaluator;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// A sorted map as the store of one user. Reads see the state at the start of the statement.
-final class MapDataAccess implements DataAccess {
+public final class MapDataAccess implements DataAccess {
   private static final int CHUNK_ROWS = 700;
 
   private final TreeMap<Key, byte[]> map = new TreeMap<>();

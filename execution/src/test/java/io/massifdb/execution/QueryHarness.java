@@ -1,11 +1,25 @@
 package io.massifdb.execution;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SchemaState;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.execution.bulk.IndexBackfill;
+import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.execution.memory.MemoryPool;
+import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.spill.SpillSpace;
-import io.massifdb.expression.Batch;
-import io.massifdb.expression.EvaluationContext;
+import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TextFormat;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.Planner;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Statistics;
@@ -14,22 +28,13 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.statistics.StatisticsCodec;
 import io.massifdb.planner.statistics.StatisticsSample;
 import io.massifdb.planner.statistics.TableStatistics;
-import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
-import io.massifdb.sqlfrontend.catalog.CheckConstraint;
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
-import io.massifdb.sqlfrontend.catalog.DatabaseDescriptor;
-import io.massifdb.sqlfrontend.catalog.IndexColumn;
-import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
-import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
-import io.massifdb.sqlfrontend.catalog.SchemaState;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
-import io.massifdb.sqlfrontend.parser.ParsedStatement;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.parser.Statement;
-import io.massifdb.sqlfrontend.parser.Statement.TableConstraint;
 import io.massifdb.sqlfrontend.system.SystemContext;
 import io.massifdb.sqlfrontend.system.SystemState;
 import io.massifdb.sqlfrontend.system.SystemTables;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
 import io.massifdb.sqlfrontend.validate.Binder;
 import io.massifdb.sqlfrontend.validate.ValidationContext;
 import io.massifdb.testkit.SeededRandom;
@@ -47,11 +52,11 @@ import org.jspecify.annotations.Nullable;
 
 /// A database of one user in memory: text in, rows out, through parser, binder, planner and
 /// executor.
-final class QueryHarness {
+public final class QueryHarness {
   private static final long DATABASE = 1;
 
   /// What a statement answered.
-  record Answer(String tag, List<String> columns, List<List<@Nullable String>> rows) {}
+  public record Answer(String tag, List<String> columns, List<List<@Nullable String>> rows) {}
 
   private final MapDataAccess data = new MapDataAccess();
   private final AtomicLong rowIds = new AtomicLong();
@@ -82,7 +87,7 @@ final class QueryHarness {
     return data;
   }
 
-  CatalogSnapshot catalog() {
+  public CatalogSnapshot catalog() {
     return catalog;
   }
 
@@ -95,7 +100,7 @@ final class QueryHarness {
   }
 
   /// Runs statements; the answer of the last one.
-  Answer run(String sql, @Nullable Object... parameters) {
+  public Answer run(String sql, @Nullable Object... parameters) {
     Answer last = new Answer("", List.of(), List.of());
     for (ParsedStatement parsed : SqlParser.parse(sql)) {
       last = run(parsed.statement(), parameters);
@@ -271,7 +276,7 @@ final class QueryHarness {
     if (keyIds.isEmpty()) {
       int id = columns.size() + 1;
       columns.add(
-          ColumnDescriptor.of(id, "rowid", io.massifdb.expression.SqlType.INT8, false)
+          ColumnDescriptor.of(id, "rowid", io.massifdb.expression.type.SqlType.INT8, false)
               .withHidden(true));
       keyIds = List.of(id);
     }

@@ -3,7 +3,7 @@ package io.massifdb.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.Planner;
 import io.massifdb.planner.Statistics;
 import io.massifdb.planner.plan.PhysicalPlan;

@@ -1,5 +1,10 @@
 package io.massifdb.expression;
 
+import io.massifdb.expression.codec.ExpressionCodec;
+import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

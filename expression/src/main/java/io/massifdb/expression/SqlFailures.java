@@ -1,5 +1,7 @@
 package io.massifdb.expression;
 
+import io.massifdb.expression.codec.ByteReader;
+import io.massifdb.expression.codec.ByteWriter;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +32,7 @@ public final class SqlFailures {
             readOptional(in), readOptional(in), readOptional(in), readOptional(in)));
   }
 
-  static ScanEvaluator.ProgramFailure toProgramFailure(SqlException exception) {
+  public static ScanEvaluator.ProgramFailure toProgramFailure(SqlException exception) {
     return new ScanEvaluator.ProgramFailure(encode(exception), exception.message());
   }
 

@@ -1,8 +1,16 @@
 package io.massifdb.planner;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.expression.Expression;
+import io.massifdb.planner.access.AccessPaths;
+import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.cost.ValueConditions;
+import io.massifdb.planner.dml.MutationPlanner;
+import io.massifdb.planner.join.JoinOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
+import io.massifdb.planner.rule.LogicalRewrites;
+import io.massifdb.planner.rule.Metadata;
+import io.massifdb.planner.translate.RelTranslator;
 import io.massifdb.sqlfrontend.validate.BoundStatement;
 import io.massifdb.sqlfrontend.validate.BoundStatement.RowExpressions;
 import io.massifdb.sqlfrontend.validate.RelConversion;
@@ -20,7 +28,7 @@ import org.apache.calcite.plan.hep.HepProgramBuilder;
 ///
 /// Calcite removes subqueries and correlation ([LogicalRewrites]); then one walk over the tree
 /// builds the plan ([RelTranslator]): it pushes conditions and needed columns down, orders joins
-/// ([JoinOrder]), chooses indexes ([AccessPaths]) and join algorithms ([JoinBuilder]). No search
+/// ([JoinOrder]), chooses indexes ([AccessPaths]) and join algorithms (`JoinBuilder`). No search
 /// with a cost-based planner takes place, which keeps planning near a millisecond and even joins of
 /// sixty tables cheap.
 public final class Planner {

@@ -19,7 +19,7 @@ public record PlannerSettings(int joinReorderLimit, int flowRowsMin, Set<Techniq
     return new PlannerSettings(8, 10_000, Set.of(forbidden));
   }
 
-  boolean allows(Technique technique) {
+  public boolean allows(Technique technique) {
     return !forbidden.contains(technique);
   }
 }

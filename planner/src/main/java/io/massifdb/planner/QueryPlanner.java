@@ -1,10 +1,16 @@
 package io.massifdb.planner;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
-import io.massifdb.planner.layout.TableLayout;
+import io.massifdb.planner.access.IndexExpressions;
+import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.planner.rule.LogicalRewrites;
+import io.massifdb.planner.translate.Leaves;
+import io.massifdb.planner.translate.RelTranslator;
+import io.massifdb.planner.translate.RexTranslator;
 import io.massifdb.sqlfrontend.validate.RelConversion;
 import io.massifdb.sqlfrontend.validate.ValidatedQuery;
 import java.util.List;
@@ -13,7 +19,7 @@ import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelNode;
 
 /// Plans the queries of one statement.
-final class QueryPlanner {
+public final class QueryPlanner {
   private final CatalogSnapshot catalog;
   private final RelOptCluster cluster;
   private final Leaves leaves;
@@ -34,7 +40,7 @@ final class QueryPlanner {
     this.rex = new RexTranslator(cluster.getRexBuilder());
   }
 
-  PhysicalPlan plan(ValidatedQuery query) {
+  public PhysicalPlan plan(ValidatedQuery query) {
     RelNode node = toRel(query);
     List<String> names = query.columns().stream().map(ValidatedQuery.Column::name).toList();
     return plan(node, names);
@@ -46,13 +52,13 @@ final class QueryPlanner {
   }
 
   /// Sub-queries of a single row gain nothing from becoming joins.
-  PhysicalPlan planForOneRow(RelNode node) {
+  public PhysicalPlan planForOneRow(RelNode node) {
     return new RelTranslator(rex, leaves, estimator, settings)
         .root(LogicalRewrites.rewrite(node, false), node.getRowType().getFieldNames());
   }
 
   /// The query's algebra; its columns are those of the result, in order.
-  RelNode toRel(ValidatedQuery query) {
+  public RelNode toRel(ValidatedQuery query) {
     return RelConversion.rows(query, cluster);
   }
 
@@ -60,15 +66,15 @@ final class QueryPlanner {
     return IndexExpressions.of(table, this);
   }
 
-  CatalogSnapshot catalog() {
+  public CatalogSnapshot catalog() {
     return catalog;
   }
 
-  RexTranslator rex() {
+  public RexTranslator rex() {
     return rex;
   }
 
-  TableLayout layout(TableDescriptor table) {
+  public TableLayout layout(TableDescriptor table) {
     return leaves.layout(table);
   }
 }

@@ -1,11 +1,11 @@
 package io.massifdb.server;
 
+import io.massifdb.cluster.allocator.AllocatorSettings;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.loop.LeaseSettings;
-import io.massifdb.server.allocator.AllocatorSettings;
-import io.massifdb.server.audit.AuditSettings;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.NodeMemory;
+import io.massifdb.sqlengine.audit.AuditSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.massifdb.server;
 
 import io.massifdb.rangestore.loop.LeaseSettings;
-import io.massifdb.server.audit.AuditSettings;
 import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.sqlengine.audit.AuditSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

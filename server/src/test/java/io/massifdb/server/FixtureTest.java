@@ -3,11 +3,11 @@ package io.massifdb.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.cluster.membership.ClusterMessageCodec;
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.kvapi.Keys;
-import io.massifdb.server.catalog.MetaEntries;
-import io.massifdb.server.cluster.ClusterMessageCodec;
 import io.massifdb.server.embedded.FreePorts;
-import io.massifdb.server.version.StoreFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.massifdb.simulation;
 
+import io.massifdb.cluster.rangecall.CallCodec;
 import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.seam.Transport.Channel;
-import io.massifdb.server.rangecall.CallCodec;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.massifdb.simulation;
 
+import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Transport.Channel;
-import io.massifdb.server.cluster.NodeStanding;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedNetwork;
 import io.massifdb.testkit.SimulatedNetwork.Link;

@@ -1,5 +1,6 @@
 package io.massifdb.simulation;
 
+import io.massifdb.cluster.rangecall.CallCodec;
 import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.MergeStep;
@@ -7,7 +8,6 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.rangestore.ReplicaStatus;
-import io.massifdb.server.rangecall.CallCodec;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;

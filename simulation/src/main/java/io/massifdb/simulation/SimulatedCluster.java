@@ -1,13 +1,13 @@
 package io.massifdb.simulation;
 
+import io.massifdb.cluster.membership.Identity;
+import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.rangestore.ReplicaStatus;
-import io.massifdb.server.cluster.Identity;
-import io.massifdb.server.cluster.NodeStanding;
 import io.massifdb.server.node.NodeSettings;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedNetwork;

@@ -1,18 +1,18 @@
 package io.massifdb.simulation;
 
+import io.massifdb.cluster.membership.Identity;
+import io.massifdb.cluster.membership.NodeAddresses;
+import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.Request;
 import io.massifdb.rangestore.ReplicaStatus;
-import io.massifdb.server.cluster.Identity;
-import io.massifdb.server.cluster.NodeAddresses;
-import io.massifdb.server.cluster.NodeStanding;
-import io.massifdb.server.console.Metrics;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.node.NodeSeams;
 import io.massifdb.server.node.NodeSettings;
+import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.testkit.MemoryEngine;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedDisk;

@@ -1,5 +1,6 @@
 package io.massifdb.simulation;
 
+import io.massifdb.cluster.allocator.AllocatorSettings;
 import io.massifdb.kvapi.admission.AdmissionSettings;
 import io.massifdb.rangestore.HistorySettings;
 import io.massifdb.rangestore.MvccSettings;
@@ -8,7 +9,6 @@ import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.rangestore.mvcc.IntentLimits;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
-import io.massifdb.server.allocator.AllocatorSettings;
 import io.massifdb.server.node.NodeSettings;
 import io.massifdb.simulation.Focus.TinyLimit;
 import io.massifdb.testkit.SeededRandom;

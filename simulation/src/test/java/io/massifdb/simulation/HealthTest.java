@@ -3,7 +3,7 @@ package io.massifdb.simulation;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.server.health.HealthMonitor;
+import io.massifdb.cluster.health.HealthMonitor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ class HealthTest {
 
   @Test
   void troubleAndRecoveryAreReportedOnce() {
-    Logger episodes = Logger.getLogger("io.massifdb.server.health.Episode");
+    Logger episodes = Logger.getLogger("io.massifdb.cluster.health.Episode");
     episodes.setFilter(record -> log.add(record.getMessage()));
     try {
       world.play(this::script);

@@ -2,7 +2,7 @@ package io.massifdb.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.expression.KeyCodec;
+import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Key;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.txnlayer.IsolationLevel;

@@ -24,7 +24,7 @@ class ResourceLimitsTest {
 
   @Test
   void overloadIsRefusedWithItsSqlStateAndLoggedOnce() {
-    Logger episodes = Logger.getLogger("io.massifdb.server.health.Episode");
+    Logger episodes = Logger.getLogger("io.massifdb.cluster.health.Episode");
     episodes.setFilter(record -> log.add(record.getMessage()));
     try {
       world.play(this::overload);

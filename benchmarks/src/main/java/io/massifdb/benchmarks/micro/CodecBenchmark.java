@@ -1,13 +1,13 @@
 package io.massifdb.benchmarks.micro;
 
-import io.massifdb.expression.KeyCodec;
-import io.massifdb.expression.KeyColumn;
-import io.massifdb.expression.RowCodec;
-import io.massifdb.expression.RowColumn;
-import io.massifdb.expression.RowLayout;
-import io.massifdb.expression.RowReader;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.Vector;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.codec.RowCodec;
+import io.massifdb.expression.codec.RowColumn;
+import io.massifdb.expression.codec.RowLayout;
+import io.massifdb.expression.codec.RowReader;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Vector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package io.massifdb.benchmarks.replication;
 
-import io.massifdb.server.rpc.HostAndPort;
+import io.massifdb.cluster.rpc.HostAndPort;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package io.massifdb.benchmarks.replication;
 
+import io.massifdb.cluster.rpc.NettyTransport;
+import io.massifdb.cluster.rpc.TransportConfiguration;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -20,8 +22,6 @@ import io.massifdb.rangestore.loop.RaftLoop;
 import io.massifdb.rangestore.loop.RangeStateMachine;
 import io.massifdb.rangestore.loop.ReplicaFactory;
 import io.massifdb.rangestore.loop.ReplicaGroup;
-import io.massifdb.server.rpc.NettyTransport;
-import io.massifdb.server.rpc.TransportConfiguration;
 import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
 import io.massifdb.server.seam.VirtualThreadScheduler;

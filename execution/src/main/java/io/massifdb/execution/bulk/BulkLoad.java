@@ -1,14 +1,14 @@
 package io.massifdb.execution.bulk;
 
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.DuplicateKeys;
+import io.massifdb.execution.write.DuplicateKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.planner.layout.IndexLayout;
-import io.massifdb.planner.layout.TableLayout;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.ingest.Ingester;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.massifdb.execution.bulk;
 
-import io.massifdb.execution.MemoryBudget;
+import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.spill.SpillFile;
 import io.massifdb.execution.spill.SpillReader;
 import io.massifdb.execution.spill.SpillSpace;
-import io.massifdb.expression.Batch;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.Vector;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.SortedEntries;
 import io.massifdb.kvapi.admission.Work;

@@ -1,7 +1,7 @@
 package io.massifdb.execution.bulk;
 
+import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.planner.layout.IndexLayout;
 import java.util.List;
 
 /// The transaction that has created indexes, which are still empty and which nobody else can see.

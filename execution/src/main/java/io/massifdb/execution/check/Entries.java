@@ -1,10 +1,10 @@
 package io.massifdb.execution.check;
 
+import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.execution.DataAccess;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.planner.layout.IndexLayout;
 import io.massifdb.planner.plan.Locking;
 import java.util.Collections;
 import java.util.Iterator;

@@ -2,14 +2,14 @@ package io.massifdb.execution.check;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.bulk.EntrySorter;
 import io.massifdb.execution.check.Problem.Kind;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
-import io.massifdb.planner.layout.IndexLayout;
-import io.massifdb.planner.layout.TableLayout;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;

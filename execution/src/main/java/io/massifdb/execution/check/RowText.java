@@ -1,9 +1,9 @@
 package io.massifdb.execution.check;
 
-import io.massifdb.expression.EvaluationContext;
-import io.massifdb.expression.TextFormat;
-import io.massifdb.planner.layout.TableColumn;
-import io.massifdb.planner.layout.TableLayout;
+import io.massifdb.catalog.layout.TableColumn;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.TextFormat;
 import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;

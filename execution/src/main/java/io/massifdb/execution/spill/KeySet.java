@@ -1,7 +1,7 @@
 package io.massifdb.execution.spill;
 
-import io.massifdb.expression.Batch;
-import io.massifdb.expression.MemoryAccount;
+import io.massifdb.expression.memory.MemoryAccount;
+import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.massifdb.execution.spill;
 
-import io.massifdb.expression.Batch;
-import io.massifdb.expression.BatchCodec;
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.codec.BatchCodec;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.seam.Disk.AppendFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;

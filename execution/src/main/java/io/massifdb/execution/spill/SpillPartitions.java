@@ -1,8 +1,8 @@
 package io.massifdb.execution.spill;
 
-import io.massifdb.expression.Batch;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.Vector;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

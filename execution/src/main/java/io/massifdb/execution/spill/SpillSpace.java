@@ -2,7 +2,7 @@ package io.massifdb.execution.spill;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.seam.Disk;
 import java.io.IOException;
 import java.util.List;

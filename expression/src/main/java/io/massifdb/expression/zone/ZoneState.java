@@ -1,6 +1,6 @@
 package io.massifdb.expression.zone;
 
-import io.massifdb.expression.Interval;
+import io.massifdb.expression.value.Interval;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;

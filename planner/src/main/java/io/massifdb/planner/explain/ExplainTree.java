@@ -1,10 +1,10 @@
 package io.massifdb.planner.explain;
 
+import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.expression.Expression;
-import io.massifdb.expression.ScanAggregation;
-import io.massifdb.expression.ScanProgram.Source;
+import io.massifdb.expression.program.ScanAggregation;
+import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.planner.explain.ExplainNode.Property;
-import io.massifdb.planner.layout.IndexLayout;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.PhysicalPlan;

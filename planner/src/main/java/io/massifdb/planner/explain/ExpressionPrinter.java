@@ -1,6 +1,5 @@
 package io.massifdb.planner.explain;
 
-import io.massifdb.expression.EvaluationContext;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.And;
 import io.massifdb.expression.Expression.ArrayConstructor;
@@ -21,8 +20,9 @@ import io.massifdb.expression.Expression.Parameter;
 import io.massifdb.expression.Expression.Quantified;
 import io.massifdb.expression.Expression.RowConstructor;
 import io.massifdb.expression.Expression.When;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TextFormat;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import java.util.stream.Collectors;
 

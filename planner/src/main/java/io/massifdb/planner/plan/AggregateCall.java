@@ -1,7 +1,7 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.Function;
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.type.SqlType;
 import java.util.List;
 
 /// An aggregate over columns of the input.

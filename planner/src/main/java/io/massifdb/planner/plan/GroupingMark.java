@@ -1,10 +1,10 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.Accumulator;
-import io.massifdb.expression.Batch;
-import io.massifdb.expression.Function;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.Vector;
+import io.massifdb.expression.aggregate.Accumulator;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.massifdb.planner.plan;
 
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
-import io.massifdb.sqlfrontend.parser.RowLock;
+import io.massifdb.sqlfrontend.tree.RowLock;
 
 /// Whether a read locks the rows that it delivers, and what it does about foreign locks.
 public record Locking(LockStrength strength, WaitPolicy waitPolicy) {

@@ -1,12 +1,12 @@
 package io.massifdb.planner.plan;
 
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
-import io.massifdb.expression.Function;
-import io.massifdb.expression.ScanAggregation;
-import io.massifdb.expression.ScanProgram.Source;
-import io.massifdb.expression.SqlType;
-import io.massifdb.planner.layout.IndexLayout;
-import io.massifdb.planner.layout.TableLayout;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.program.ScanAggregation;
+import io.massifdb.expression.program.ScanProgram.Source;
+import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

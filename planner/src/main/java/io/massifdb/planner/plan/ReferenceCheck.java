@@ -1,7 +1,7 @@
 package io.massifdb.planner.plan;
 
+import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.expression.Expression;
-import io.massifdb.planner.layout.IndexLayout;
 import java.util.List;
 
 /// A foreign key as a change of the referencing table sees it: the new row's key must be there.

@@ -1,6 +1,6 @@
 package io.massifdb.planner.statistics;
 
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.planner.statistics.ColumnStatistics.CommonValue;
 import java.nio.ByteBuffer;

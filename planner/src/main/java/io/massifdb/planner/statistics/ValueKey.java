@@ -1,8 +1,8 @@
 package io.massifdb.planner.statistics;
 
-import io.massifdb.expression.KeyCodec;
-import io.massifdb.expression.KeyColumn;
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.type.SqlType;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

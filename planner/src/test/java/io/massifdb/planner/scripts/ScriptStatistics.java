@@ -1,15 +1,15 @@
 package io.massifdb.planner.scripts;
 
-import io.massifdb.expression.EvaluationContext;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TextParser;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.Statistics;
 import io.massifdb.planner.statistics.ColumnStatistics;
 import io.massifdb.planner.statistics.ColumnStatistics.CommonValue;
 import io.massifdb.planner.statistics.TableStatistics;
 import io.massifdb.planner.statistics.ValueKey;
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.testkit.script.Directive;
 import io.massifdb.testkit.script.Script;
 import java.util.Map;

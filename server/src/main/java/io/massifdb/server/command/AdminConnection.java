@@ -1,13 +1,13 @@
 package io.massifdb.server.command;
 
+import io.massifdb.cluster.membership.ClusterMessageCodec;
+import io.massifdb.cluster.membership.ClusterReply;
+import io.massifdb.cluster.membership.ClusterRequest;
+import io.massifdb.cluster.rpc.HostAndPort;
+import io.massifdb.cluster.rpc.NettyTransport;
+import io.massifdb.cluster.rpc.TransportConfiguration;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.server.Certificates;
-import io.massifdb.server.cluster.ClusterMessageCodec;
-import io.massifdb.server.cluster.ClusterReply;
-import io.massifdb.server.cluster.ClusterRequest;
-import io.massifdb.server.rpc.HostAndPort;
-import io.massifdb.server.rpc.NettyTransport;
-import io.massifdb.server.rpc.TransportConfiguration;
 import io.massifdb.server.seam.SystemClock;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.massifdb.server.command;
 
+import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.rangestore.log.FileDisk;
 import io.massifdb.rangestore.log.LogInspection;
-import io.massifdb.server.version.StoreFormat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.massifdb.server.command;
 
-import io.massifdb.server.cluster.ClusterReply;
-import io.massifdb.server.cluster.ClusterRequest;
+import io.massifdb.cluster.membership.ClusterReply;
+import io.massifdb.cluster.membership.ClusterRequest;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.Callable;

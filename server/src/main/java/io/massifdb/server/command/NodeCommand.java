@@ -1,15 +1,15 @@
 package io.massifdb.server.command;
 
+import io.massifdb.cluster.membership.ClusterReply;
+import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.cluster.membership.ClusterReply.StatusReport;
+import io.massifdb.cluster.membership.ClusterRequest;
+import io.massifdb.cluster.membership.NodeStanding;
+import io.massifdb.cluster.membership.NodeStates;
+import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.server.cluster.ClusterReply;
-import io.massifdb.server.cluster.ClusterReply.RangeReport;
-import io.massifdb.server.cluster.ClusterReply.StatusReport;
-import io.massifdb.server.cluster.ClusterRequest;
-import io.massifdb.server.cluster.NodeStanding;
-import io.massifdb.server.cluster.NodeStates;
 import io.massifdb.server.seam.SystemClock;
-import io.massifdb.server.version.VersionRange;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

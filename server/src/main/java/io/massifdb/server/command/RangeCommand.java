@@ -1,8 +1,8 @@
 package io.massifdb.server.command;
 
+import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.cluster.membership.ClusterRequest;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.server.cluster.ClusterReply.RangeReport;
-import io.massifdb.server.cluster.ClusterRequest;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;

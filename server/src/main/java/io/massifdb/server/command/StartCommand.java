@@ -1,15 +1,15 @@
 package io.massifdb.server.command;
 
+import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.Certificates;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
-import io.massifdb.server.audit.AuditSettings;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.MemoryOptions;
 import io.massifdb.server.memory.MemoryPlan;
 import io.massifdb.server.memory.NodeMemory;
-import io.massifdb.server.rpc.HostAndPort;
+import io.massifdb.sqlengine.audit.AuditSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;

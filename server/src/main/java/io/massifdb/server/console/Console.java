@@ -2,8 +2,9 @@ package io.massifdb.server.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.kvapi.NodeDescriptor;
-import io.massifdb.server.cluster.ClusterReply.StatusReport;
+import io.massifdb.sqlengine.metrics.Metrics;
 import io.netty.handler.ssl.SslContext;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -2,8 +2,8 @@ package io.massifdb.server.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.massifdb.server.rpc.FileLimit;
-import io.massifdb.server.rpc.HostAndPort;
+import io.massifdb.cluster.rpc.FileLimit;
+import io.massifdb.cluster.rpc.HostAndPort;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

@@ -2,10 +2,10 @@ package io.massifdb.server.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.expression.SqlException;
-import io.massifdb.server.audit.AuditEvent;
-import io.massifdb.server.audit.AuditLog;
-import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
+import io.massifdb.sqlengine.audit.AuditEvent;
+import io.massifdb.sqlengine.audit.AuditLog;
 import java.net.InetSocketAddress;
 import java.util.Base64;
 import java.util.Optional;

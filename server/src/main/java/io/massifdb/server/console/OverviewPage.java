@@ -1,12 +1,12 @@
 package io.massifdb.server.console;
 
+import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.cluster.membership.ClusterReply.StatusReport;
+import io.massifdb.cluster.membership.NodeStates;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.server.cluster.ClusterReply.RangeReport;
-import io.massifdb.server.cluster.ClusterReply.StatusReport;
-import io.massifdb.server.cluster.NodeStates;
 import java.util.HexFormat;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package io.massifdb.server.embedded;
 
+import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
-import io.massifdb.server.audit.AuditSettings;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
-import io.massifdb.server.rpc.HostAndPort;
 import io.massifdb.server.security.PrivateDirectory;
+import io.massifdb.sqlengine.audit.AuditSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

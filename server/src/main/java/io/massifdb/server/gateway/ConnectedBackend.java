@@ -1,7 +1,7 @@
 package io.massifdb.server.gateway;
 
-import io.massifdb.server.backend.Backend;
-import io.massifdb.server.session.Session;
+import io.massifdb.sqlengine.backend.Backend;
+import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
 import java.net.InetSocketAddress;
 

@@ -1,14 +1,14 @@
 package io.massifdb.server.gateway;
 
+import io.massifdb.cluster.rpc.FileLimit;
+import io.massifdb.cluster.rpc.HostAndPort;
+import io.massifdb.cluster.rpc.NetworkThreads;
+import io.massifdb.cluster.rpc.PendingSockets;
 import io.massifdb.kvapi.seam.RandomSource;
-import io.massifdb.server.audit.AuditLog;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.login.Logins;
-import io.massifdb.server.rpc.FileLimit;
-import io.massifdb.server.rpc.HostAndPort;
-import io.massifdb.server.rpc.NetworkThreads;
-import io.massifdb.server.rpc.PendingSockets;
-import io.massifdb.server.session.SqlServices;
+import io.massifdb.sqlengine.audit.AuditLog;
+import io.massifdb.sqlengine.session.SqlServices;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;

@@ -1,10 +1,10 @@
 package io.massifdb.server.login;
 
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.sqlfrontend.catalog.DatabaseDescriptor;
-import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.massifdb.server.login;
 
-import io.massifdb.server.rpc.FileLimit;
+import io.massifdb.cluster.rpc.FileLimit;
 import java.time.Duration;
 
 /**

@@ -1,17 +1,17 @@
 package io.massifdb.server.login;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
-import io.massifdb.server.audit.AuditEvent;
-import io.massifdb.server.audit.AuditLog;
-import io.massifdb.server.catalog.CatalogStore;
-import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
-import io.massifdb.sqlfrontend.catalog.DatabaseDescriptor;
-import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
-import io.massifdb.sqlfrontend.protocol.Authenticator;
-import io.massifdb.sqlfrontend.protocol.Passwords;
+import io.massifdb.pgwire.auth.Authenticator;
+import io.massifdb.pgwire.auth.Passwords;
+import io.massifdb.sqlengine.audit.AuditEvent;
+import io.massifdb.sqlengine.audit.AuditLog;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;

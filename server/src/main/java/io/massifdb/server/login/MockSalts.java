@@ -2,10 +2,10 @@ package io.massifdb.server.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.seam.RandomSource;
-import io.massifdb.server.catalog.MetaEntries;
-import io.massifdb.sqlfrontend.protocol.Passwords;
+import io.massifdb.pgwire.auth.Passwords;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import javax.crypto.Mac;

@@ -1,7 +1,7 @@
 package io.massifdb.server.node;
 
 import io.massifdb.kvapi.admission.Admission;
-import io.massifdb.server.console.Metrics;
+import io.massifdb.sqlengine.metrics.Metrics;
 
 /** Publishes the state of a node's admission control. */
 final class AdmissionMetrics {

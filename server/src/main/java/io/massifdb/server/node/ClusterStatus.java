@@ -1,5 +1,10 @@
 package io.massifdb.server.node;
 
+import io.massifdb.cluster.membership.ClusterMessageCodec;
+import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.cluster.membership.ClusterReply.StatusReport;
+import io.massifdb.cluster.membership.NodeAddresses;
+import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -8,11 +13,6 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.rangestore.ReplicaStatus;
-import io.massifdb.server.cluster.ClusterMessageCodec;
-import io.massifdb.server.cluster.ClusterReply.RangeReport;
-import io.massifdb.server.cluster.ClusterReply.StatusReport;
-import io.massifdb.server.cluster.NodeAddresses;
-import io.massifdb.server.cluster.NodeStanding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

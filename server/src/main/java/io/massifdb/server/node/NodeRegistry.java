@@ -1,5 +1,10 @@
 package io.massifdb.server.node;
 
+import io.massifdb.cluster.membership.KnownCluster;
+import io.massifdb.cluster.membership.KnownClusterFile;
+import io.massifdb.cluster.membership.NodeAddresses;
+import io.massifdb.cluster.membership.NodeStanding;
+import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
@@ -9,11 +14,6 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
-import io.massifdb.server.catalog.MetaEntries;
-import io.massifdb.server.cluster.KnownCluster;
-import io.massifdb.server.cluster.KnownClusterFile;
-import io.massifdb.server.cluster.NodeAddresses;
-import io.massifdb.server.cluster.NodeStanding;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;

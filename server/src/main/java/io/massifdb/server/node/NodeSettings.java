@@ -1,11 +1,11 @@
 package io.massifdb.server.node;
 
+import io.massifdb.cluster.allocator.AllocatorSettings;
 import io.massifdb.kvapi.admission.AdmissionSettings;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
-import io.massifdb.server.allocator.AllocatorSettings;
 import io.massifdb.txnlayer.TransactionLimits;
 import java.time.Duration;
 import java.util.function.Consumer;

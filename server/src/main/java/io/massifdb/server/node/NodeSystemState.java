@@ -1,18 +1,18 @@
 package io.massifdb.server.node;
 
-import io.massifdb.expression.KeyCodec;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.cluster.membership.ClusterReply.StatusReport;
+import io.massifdb.cluster.membership.NodeStates;
+import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.planner.statistics.TableStatistics;
-import io.massifdb.server.cluster.ClusterReply.RangeReport;
-import io.massifdb.server.cluster.ClusterReply.StatusReport;
-import io.massifdb.server.cluster.NodeStates;
-import io.massifdb.server.session.ShownSettings;
-import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
-import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
-import io.massifdb.sqlfrontend.catalog.Relation;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.sqlengine.settings.ShownSettings;
 import io.massifdb.sqlfrontend.system.SystemState;
 import java.util.HexFormat;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.KvSender;
-import io.massifdb.server.session.RangeAdministration;
+import io.massifdb.sqlengine.session.RangeAdministration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

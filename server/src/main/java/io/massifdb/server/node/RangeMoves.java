@@ -1,12 +1,12 @@
 package io.massifdb.server.node;
 
+import io.massifdb.cluster.membership.ClusterReply;
+import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.KvSender;
-import io.massifdb.server.cluster.ClusterReply;
-import io.massifdb.server.cluster.ClusterReply.RangeReport;
-import io.massifdb.server.cluster.ClusterReply.StatusReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

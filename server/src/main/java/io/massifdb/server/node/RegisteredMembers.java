@@ -1,10 +1,10 @@
 package io.massifdb.server.node;
 
+import io.massifdb.cluster.membership.ClusterReply.StatusReport;
+import io.massifdb.cluster.membership.NodeStanding;
+import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.server.cluster.ClusterReply.StatusReport;
-import io.massifdb.server.cluster.NodeStanding;
-import io.massifdb.server.version.ClusterVersion;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,17 +1,17 @@
 package io.massifdb.server.security;
 
+import io.massifdb.cluster.membership.ClusterMessageCodec;
+import io.massifdb.cluster.membership.ClusterReply;
+import io.massifdb.cluster.membership.ClusterRequest;
+import io.massifdb.cluster.rpc.CallerPolicy;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.seam.Transport.Handler;
 import io.massifdb.kvapi.seam.Transport.Reply;
-import io.massifdb.server.audit.AuditEvent;
-import io.massifdb.server.audit.AuditLog;
-import io.massifdb.server.cluster.ClusterMessageCodec;
-import io.massifdb.server.cluster.ClusterReply;
-import io.massifdb.server.cluster.ClusterRequest;
-import io.massifdb.server.rpc.CallerPolicy;
 import io.massifdb.server.security.CertificateRoles.Role;
+import io.massifdb.sqlengine.audit.AuditEvent;
+import io.massifdb.sqlengine.audit.AuditLog;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;

@@ -5,11 +5,11 @@ import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.kvapi.Key;
-import io.massifdb.planner.layout.IndexLayout;
-import io.massifdb.planner.layout.TableLayout;
-import io.massifdb.server.session.SqlServices;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import java.sql.Connection;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.massifdb.server.rpc.HostAndPort;
+import io.massifdb.cluster.rpc.HostAndPort;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;

@@ -2,7 +2,7 @@ package io.massifdb.server.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.server.rpc.HostAndPort;
+import io.massifdb.cluster.rpc.HostAndPort;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;

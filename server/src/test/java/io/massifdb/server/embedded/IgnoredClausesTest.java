@@ -5,7 +5,7 @@ import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.massifdb.sqlfrontend.compatibility.Ignored;
+import io.massifdb.expression.ignored.Ignored;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.server.session.Session;
-import io.massifdb.server.session.SqlServices;
-import io.massifdb.sqlfrontend.protocol.Authentication;
-import io.massifdb.sqlfrontend.protocol.MessageWriter;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.auth.Authentication;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SqlServices;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

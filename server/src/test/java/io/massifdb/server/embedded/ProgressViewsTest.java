@@ -4,9 +4,9 @@ import static io.massifdb.server.embedded.TestCluster.rows;
 import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.server.backend.Backend;
-import io.massifdb.server.backend.LocalBackends;
-import io.massifdb.server.backend.StatementProgress;
+import io.massifdb.sqlengine.backend.Backend;
+import io.massifdb.sqlengine.backend.LocalBackends;
+import io.massifdb.sqlengine.backend.StatementProgress;
 import io.massifdb.sqlfrontend.system.Progress.IndexCommand;
 import io.massifdb.sqlfrontend.system.Progress.IndexPhase;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;

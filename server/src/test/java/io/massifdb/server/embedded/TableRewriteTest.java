@@ -5,7 +5,7 @@ import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.massifdb.server.session.SqlServices;
+import io.massifdb.sqlengine.session.SqlServices;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -5,7 +5,7 @@ import static io.massifdb.server.input.ByteClient.message;
 import static io.massifdb.server.input.ByteClient.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.expression.TextEncoding;
+import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.server.input.ByteClient.Answer;
 import java.io.IOException;
 import java.util.List;

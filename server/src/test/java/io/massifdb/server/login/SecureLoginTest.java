@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.massifdb.sqlfrontend.protocol.Passwords;
+import io.massifdb.pgwire.auth.Passwords;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;

@@ -2,13 +2,13 @@ package io.massifdb.server.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.Certificates;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
-import io.massifdb.server.audit.AuditSettings;
 import io.massifdb.server.memory.ProcessMemory;
-import io.massifdb.server.rpc.HostAndPort;
+import io.massifdb.sqlengine.audit.AuditSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

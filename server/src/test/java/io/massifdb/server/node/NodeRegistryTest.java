@@ -2,15 +2,15 @@ package io.massifdb.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.cluster.membership.InitialRanges;
+import io.massifdb.cluster.membership.KnownClusterFile;
+import io.massifdb.cluster.membership.NodeAddresses;
+import io.massifdb.cluster.membership.NodeStanding;
+import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.server.InMemoryEntries;
-import io.massifdb.server.catalog.MetaEntries;
-import io.massifdb.server.cluster.InitialRanges;
-import io.massifdb.server.cluster.KnownClusterFile;
-import io.massifdb.server.cluster.NodeAddresses;
-import io.massifdb.server.cluster.NodeStanding;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedDisk;
 import io.massifdb.testkit.SimulatedScheduler;

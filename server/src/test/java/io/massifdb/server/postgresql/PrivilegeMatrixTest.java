@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.parser.Statement;
-import io.massifdb.sqlfrontend.parser.TypeChange;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.TypeChange;
 import io.massifdb.testkit.ThrowawayPostgres;
 import java.io.IOException;
 import java.util.ArrayList;

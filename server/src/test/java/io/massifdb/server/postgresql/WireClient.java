@@ -2,7 +2,7 @@ package io.massifdb.server.postgresql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.SqlType;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

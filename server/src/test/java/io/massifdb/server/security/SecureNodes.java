@@ -2,21 +2,21 @@ package io.massifdb.server.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.cluster.membership.ClusterMessageCodec;
+import io.massifdb.cluster.membership.ClusterReply;
+import io.massifdb.cluster.membership.ClusterRequest;
+import io.massifdb.cluster.rpc.NettyTransport;
+import io.massifdb.cluster.rpc.TransportConfiguration;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.Certificates;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
-import io.massifdb.server.audit.AuditSettings;
-import io.massifdb.server.cluster.ClusterMessageCodec;
-import io.massifdb.server.cluster.ClusterReply;
-import io.massifdb.server.cluster.ClusterRequest;
 import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
-import io.massifdb.server.rpc.NettyTransport;
-import io.massifdb.server.rpc.TransportConfiguration;
 import io.massifdb.server.seam.SystemClock;
+import io.massifdb.sqlengine.audit.AuditSettings;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.cluster.membership.ClusterReply;
+import io.massifdb.cluster.membership.ClusterRequest;
+import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Transport.Channel;
-import io.massifdb.server.audit.AuditSettings;
-import io.massifdb.server.cluster.ClusterReply;
-import io.massifdb.server.cluster.ClusterRequest;
-import io.massifdb.server.rpc.HostAndPort;
+import io.massifdb.sqlengine.audit.AuditSettings;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;

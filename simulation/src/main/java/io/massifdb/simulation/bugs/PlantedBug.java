@@ -182,27 +182,28 @@ public enum PlantedBug {
 
   // ---- tables
   OLD_INDEX_ENTRIES_STAY(
-      "an update leaves the index entries of the old row", no("execution.RowWriter", "removeOld")),
+      "an update leaves the index entries of the old row",
+      no("execution.write.RowWriter", "removeOld")),
   UNIQUE_NOT_CHECKED(
       "an entry of a unique index is written without looking",
-      no("planner.layout.IndexLayout", "mayConflict")),
+      no("catalog.layout.IndexLayout", "mayConflict")),
   PLAN_OF_OLD_TABLE(
       "a plan is used although the tables that it reads have changed",
-      yes("sqlfrontend.catalog.CatalogDependencies", "holdIn")),
+      yes("catalog.dependency.CatalogDependencies", "holdIn")),
   CHANGE_DOES_NOT_WAIT(
       "a definition changes beneath the transactions that use it",
-      without("server.catalog.LeaseBook", "awaitIdle", "users", false)),
+      without("ddl.lease.LeaseBook", "awaitIdle", "users", false)),
   OLD_DEFINITION_USED(
       "a transaction begins to use a table that has changed since",
-      yes("server.catalog.LeaseBook", "isSame")),
+      yes("ddl.lease.LeaseBook", "isSame")),
 
   // ---- sessions
   FINISHED_PORTAL_RUN_AGAIN(
       "a statement that the server repeats is taken for finished",
-      no("server.session.Portal", "rewind")),
+      no("sqlengine.cursor.Portal", "rewind")),
   RETRY_AFTER_SEEN(
       "a transaction is run again although its client has seen something of it",
-      yes("server.session.SessionTransaction", "canRestart"));
+      yes("sqlengine.transaction.SessionTransaction", "canRestart"));
 
   /** What sees most bugs at the least price. */
   private static final List<WorkloadKind> USUAL =
@@ -296,7 +297,7 @@ public enum PlantedBug {
     String scenarios = "rangestore.replica.ProtocolScenariosTest#";
     String tenures = "rangestore.loop.TenureTest#";
     String loops = "rangestore.loop.RaftLoopTest#";
-    String schemaLeases = "server.catalog.LeaseBookTest#";
+    String schemaLeases = "ddl.lease.LeaseBookTest#";
     return switch (this) {
       case SCANNED_ROWS_NOT_GUARDED ->
           "txnlayer.IsolationScenariosTest#f31RowsThatAScanLockedBehindAProgramAreValidated";

@@ -10,6 +10,8 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.SE
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
+import io.massifdb.sqlfrontend.tree.AsOf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,12 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
-import io.massifdb.sqlfrontend.parser.Statement.Assignment;
-import io.massifdb.sqlfrontend.parser.Statement.OnConflict;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.Assignment;
+import io.massifdb.sqlfrontend.tree.Statement.OnConflict;
+import io.massifdb.sqlfrontend.tree.TreeCopy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

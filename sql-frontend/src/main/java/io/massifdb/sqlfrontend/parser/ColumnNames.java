@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.expression.UserType;
+import io.massifdb.expression.type.UserType;
+import io.massifdb.sqlfrontend.tree.TypeNameSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,9 +4,11 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.parser.Statement.Query;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.Query;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,15 +2,17 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
-import io.massifdb.expression.Quoting;
+import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.catalog.TableProperties;
-import io.massifdb.sqlfrontend.compatibility.Ignored;
-import io.massifdb.sqlfrontend.parser.Statement.IndexElement;
-import io.massifdb.sqlfrontend.parser.Statement.ObjectKind;
-import io.massifdb.sqlfrontend.parser.Statement.Query;
+import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.IndexElement;
+import io.massifdb.sqlfrontend.tree.Statement.ObjectKind;
+import io.massifdb.sqlfrontend.tree.Statement.Query;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

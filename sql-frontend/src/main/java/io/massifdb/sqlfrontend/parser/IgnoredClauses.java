@@ -4,10 +4,12 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.AL
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LPAREN;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ON;
 
-import io.massifdb.sqlfrontend.compatibility.Ignored;
-import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
-import io.massifdb.sqlfrontend.compatibility.IgnoredOptions;
+import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.expression.ignored.IgnoredNotice;
+import io.massifdb.expression.ignored.IgnoredOptions;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

@@ -7,9 +7,10 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ON
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.RPAREN;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.USING;
 
-import io.massifdb.sqlfrontend.compatibility.Ignored;
-import io.massifdb.sqlfrontend.compatibility.IgnoredOptions;
+import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

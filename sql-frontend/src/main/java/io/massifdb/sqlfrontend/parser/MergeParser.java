@@ -2,9 +2,10 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
-import io.massifdb.sqlfrontend.parser.Statement.MergeAction;
-import io.massifdb.sqlfrontend.parser.Statement.MergeClause;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.MergeAction;
+import io.massifdb.sqlfrontend.tree.Statement.MergeClause;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;

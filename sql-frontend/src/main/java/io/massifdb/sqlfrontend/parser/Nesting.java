@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.parser;
 
 import io.massifdb.expression.Limits;
+import io.massifdb.sqlfrontend.tree.TreeSize;
 import org.apache.calcite.sql.SqlNode;
 
 /// Keeps a statement within the limits of nesting and depth while it is parsed. Every later stage

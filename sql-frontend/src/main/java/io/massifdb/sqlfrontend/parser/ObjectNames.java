@@ -10,8 +10,10 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.RP
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.SCONST;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.TYPECAST;
 
-import io.massifdb.expression.Quoting;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.sqlfrontend.lexer.Lexer;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,6 +2,8 @@ package io.massifdb.sqlfrontend.parser;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.RowComparison;
+import io.massifdb.sqlfrontend.tree.TreeCopy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +17,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /// Predicates that are defined by simpler ones, as PostgreSQL does it: BETWEEN, comparison of rows,
 /// IN over rows.
-final class Predicates {
+public final class Predicates {
   private Predicates() {}
 
   private static boolean isComparison(String symbol) {
@@ -25,7 +27,7 @@ final class Predicates {
     };
   }
 
-  static SqlNode binary(String symbol, SqlNode left, SqlNode right, SqlParserPos pos) {
+  public static SqlNode binary(String symbol, SqlNode left, SqlNode right, SqlParserPos pos) {
     boolean ordered = isComparison(symbol) && !Set.of("=", "<>", "!=").contains(symbol);
     if (!ordered || left.getKind() != SqlKind.ROW || right.getKind() != SqlKind.ROW) {
       return binary(symbol, left, right, TreeCopy::of, pos);

@@ -1,14 +1,23 @@
 package io.massifdb.sqlfrontend.parser;
 
 import io.massifdb.expression.Limits;
-import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TypeKind;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.lexer.NumberLiterals;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammar;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.parser.generated.Token;
+import io.massifdb.sqlfrontend.tree.ChangeNode;
+import io.massifdb.sqlfrontend.tree.DistinctOn;
+import io.massifdb.sqlfrontend.tree.FrameEnd;
+import io.massifdb.sqlfrontend.tree.LockingClause;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.TypeNameSpec;
+import io.massifdb.sqlfrontend.tree.WithTies;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The generated grammar with the trees that its productions make, and the parts of PostgreSQL's
 /// syntax that are easier to read by hand. Confined to one thread and one statement.
-class QueryParser extends MassifGrammar {
+public class QueryParser extends MassifGrammar {
   final String sql;
   private final List<SqlToken> tokens;
   private final int to;
@@ -128,7 +137,7 @@ class QueryParser extends MassifGrammar {
   }
 
   /// Reads the word if it stands here.
-  boolean accept(String lowerCase) {
+  public boolean accept(String lowerCase) {
     if (word(1, lowerCase)) {
       next();
       return true;
@@ -137,7 +146,7 @@ class QueryParser extends MassifGrammar {
   }
 
   /// Reads the words if all of them stand here.
-  boolean accept(String first, String second) {
+  public boolean accept(String first, String second) {
     if (word(1, first) && word(2, second)) {
       next();
       next();
@@ -146,7 +155,7 @@ class QueryParser extends MassifGrammar {
     return false;
   }
 
-  boolean accept(int kind) {
+  public boolean accept(int kind) {
     if (at(kind)) {
       next();
       return true;
@@ -154,7 +163,7 @@ class QueryParser extends MassifGrammar {
     return false;
   }
 
-  void expect(String lowerCase) {
+  public void expect(String lowerCase) {
     if (!accept(lowerCase)) {
       throw syntaxError(peek(1));
     }

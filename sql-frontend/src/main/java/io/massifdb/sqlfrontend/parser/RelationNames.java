@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.expression.Quoting;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;

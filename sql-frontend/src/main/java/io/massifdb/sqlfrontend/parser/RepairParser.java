@@ -6,8 +6,10 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LP
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.RPAREN;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.TABLE;
 
-import io.massifdb.sqlfrontend.parser.Statement.Reindex.Scope;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.Reindex.Scope;
 
 /// CHECK TABLE and REINDEX.
 final class RepairParser {

@@ -1,8 +1,10 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.TreeCopy;
+import io.massifdb.sqlfrontend.tree.TypeNameSpec;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;

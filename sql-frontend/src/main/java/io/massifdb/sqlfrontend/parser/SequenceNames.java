@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.expression.Quoting;
+import io.massifdb.expression.text.Quoting;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

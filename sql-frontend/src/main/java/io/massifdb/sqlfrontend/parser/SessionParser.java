@@ -2,12 +2,14 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
-import io.massifdb.expression.EvaluationContext;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TextFormat;
-import io.massifdb.expression.TextParser;
-import io.massifdb.sqlfrontend.parser.Statement.TransactionModes;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.TransactionModes;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;

@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.sqlfrontend.tree.TreeCopy;
+import io.massifdb.sqlfrontend.tree.TreeSize;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import java.util.ArrayList;

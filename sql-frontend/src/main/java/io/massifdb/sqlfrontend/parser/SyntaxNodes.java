@@ -1,11 +1,12 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.expression.FunctionLibrary;
 import io.massifdb.expression.Limits;
-import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.TypeNameSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,16 +2,18 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
-import io.massifdb.sqlfrontend.catalog.ForeignKey;
-import io.massifdb.sqlfrontend.catalog.TableProperties;
-import io.massifdb.sqlfrontend.compatibility.Ignored;
-import io.massifdb.sqlfrontend.parser.Statement.ColumnDefinition;
-import io.massifdb.sqlfrontend.parser.Statement.Query;
-import io.massifdb.sqlfrontend.parser.Statement.TableConstraint;
-import io.massifdb.sqlfrontend.parser.Statement.TableLike;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.ColumnDefinition;
+import io.massifdb.sqlfrontend.tree.Statement.Query;
+import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
+import io.massifdb.sqlfrontend.tree.Statement.TableLike;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,7 +1,8 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.expression.Headroom;
+import io.massifdb.expression.memory.Headroom;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.Token;
 import io.massifdb.sqlfrontend.parser.generated.TokenManager;
 import java.util.List;

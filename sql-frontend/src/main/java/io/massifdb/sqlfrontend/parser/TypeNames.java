@@ -1,11 +1,12 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.expression.IntervalFields;
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TypeKind;
-import io.massifdb.sqlfrontend.catalog.SystemSchemas;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.IntervalFields;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
 import java.util.ArrayList;
 import java.util.List;

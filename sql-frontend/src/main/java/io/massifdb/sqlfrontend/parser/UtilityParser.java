@@ -2,9 +2,11 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
-import io.massifdb.sqlfrontend.compatibility.Ignored;
-import io.massifdb.sqlfrontend.parser.Statement.GrantedPrivilege;
+import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.GrantedPrivilege;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.expression.ArrayValue;
-import io.massifdb.expression.Quoting;
-import io.massifdb.expression.RecordValue;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.privilege.DefaultPrivileges;
+import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TypeKind;
-import io.massifdb.sqlfrontend.catalog.DefaultPrivileges;
-import io.massifdb.sqlfrontend.catalog.Privilege;
-import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.expression.value.RecordValue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Privileges in the text form of type aclitem, `grantee=letters/grantor`: a star behind a letter
 /// is the grant option, no grantee means everybody.
-final class AclItems {
+public final class AclItems {
   static final SqlType ITEM = SqlType.of(TypeKind.ACLITEM);
 
   /// The letters in the order in which they are printed, with the privileges that they mean.
@@ -52,7 +52,7 @@ final class AclItems {
   }
 
   /// `acldefault(kind, owner)`: what holds when nothing was granted.
-  static ArrayValue defaults(String kind, long owner, DatabaseView database) {
+  public static ArrayValue defaults(String kind, long owner, DatabaseView database) {
     String name = role(owner, database);
     List<String> items = new ArrayList<>();
     switch (kind) {
@@ -78,7 +78,7 @@ final class AclItems {
   /// was granted or taken beyond what is `usual`.
   ///
   /// @param kind as in [#defaults]
-  static @Nullable ArrayValue of(
+  public static @Nullable ArrayValue of(
       String kind,
       String owner,
       List<Privilege> held,
@@ -88,7 +88,7 @@ final class AclItems {
   }
 
   /// `attacl`: those on one column.
-  static @Nullable ArrayValue ofColumn(
+  public static @Nullable ArrayValue ofColumn(
       String owner, List<Privilege> held, int columnId, DatabaseView database) {
     return held.stream().noneMatch(it -> it.columnId() == columnId)
         ? null
@@ -96,7 +96,8 @@ final class AclItems {
   }
 
   /// `defaclacl`. Only what holds everywhere says what the owner has.
-  static ArrayValue ofDefaults(DefaultPrivileges defaults, String owner, DatabaseView database) {
+  public static ArrayValue ofDefaults(
+      DefaultPrivileges defaults, String owner, DatabaseView database) {
     String kind =
         defaults.schemaId() != 0
             ? "c"
@@ -157,7 +158,7 @@ final class AclItems {
   }
 
   /// `aclexplode(items)`: a row for each privilege.
-  static List<RecordValue> explode(ArrayValue items, DatabaseView database) {
+  public static List<RecordValue> explode(ArrayValue items, DatabaseView database) {
     List<SqlType> types = List.of(SqlType.OID, SqlType.OID, SqlType.TEXT, SqlType.BOOLEAN);
     List<RecordValue> rows = new ArrayList<>();
     for (Object item : items.values()) {

@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.sqlfrontend.catalog.CheckConstraint;
-import io.massifdb.sqlfrontend.catalog.ForeignKey;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import java.util.ArrayList;
 import java.util.List;
 
 /// One row of `pg_constraint`.
-sealed interface ConstraintView {
+public sealed interface ConstraintView {
   long oid();
 
   TableDescriptor table();

@@ -1,19 +1,19 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.expression.RowType;
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.catalog.CatalogNames;
-import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
-import io.massifdb.sqlfrontend.catalog.DatabaseDescriptor;
-import io.massifdb.sqlfrontend.catalog.IndexColumn;
-import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
-import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
-import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
-import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
-import io.massifdb.sqlfrontend.catalog.SystemSchemas;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
-import io.massifdb.sqlfrontend.catalog.TypeDescriptor;
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.system.RelationView.Attribute;
 import io.massifdb.sqlfrontend.system.RelationView.Kind;
 import java.util.ArrayList;
@@ -26,12 +26,12 @@ import java.util.Optional;
 /// The database of a [SystemContext] as PostgreSQL's catalog would describe it: schemas, relations
 /// and owners by oid, system tables among them. The relations are gathered when first asked for,
 /// and then kept; confined to one statement.
-final class DatabaseView {
-  static final long BOOTSTRAP_ROLE = 10;
+public final class DatabaseView {
+  public static final long BOOTSTRAP_ROLE = 10;
   static final String BOOTSTRAP_NAME = "postgres";
 
   /// A schema, from a descriptor or part of the program.
-  record SchemaView(long oid, String name, String owner) {}
+  public record SchemaView(long oid, String name, String owner) {}
 
   private static final List<SchemaView> SYSTEM_SCHEMAS =
       List.of(
@@ -49,31 +49,31 @@ final class DatabaseView {
   private final Map<Long, RelationView> byOid = new LinkedHashMap<>();
   private final Map<String, List<RelationView>> byName = new LinkedHashMap<>();
 
-  DatabaseView(SystemContext context) {
+  public DatabaseView(SystemContext context) {
     this.context = context;
   }
 
-  SystemContext context() {
+  public SystemContext context() {
     return context;
   }
 
-  CatalogSnapshot catalog() {
+  public CatalogSnapshot catalog() {
     return context.catalog();
   }
 
-  SystemState state() {
+  public SystemState state() {
     return context.state();
   }
 
-  String name() {
+  public String name() {
     return descriptor().map(DatabaseDescriptor::name).orElse("");
   }
 
-  Optional<DatabaseDescriptor> descriptor() {
+  public Optional<DatabaseDescriptor> descriptor() {
     return catalog().database(context.databaseId());
   }
 
-  List<SchemaView> schemas() {
+  public List<SchemaView> schemas() {
     List<SchemaView> schemas = new ArrayList<>(SYSTEM_SCHEMAS);
     for (SchemaDescriptor schema : catalog().schemas(context.databaseId())) {
       schemas.add(new SchemaView(schema.id(), schema.name(), schema.owner()));
@@ -81,11 +81,11 @@ final class DatabaseView {
     return schemas;
   }
 
-  Optional<SchemaView> schema(String name) {
+  public Optional<SchemaView> schema(String name) {
     return schemas().stream().filter(schema -> schema.name().equals(name)).findFirst();
   }
 
-  String schemaName(long oid) {
+  public String schemaName(long oid) {
     return schemas().stream()
         .filter(schema -> schema.oid() == oid)
         .map(SchemaView::name)
@@ -94,31 +94,31 @@ final class DatabaseView {
   }
 
   /// The oid of a role, the bootstrap one's where there is no role of this name.
-  long roleOid(String name) {
+  public long roleOid(String name) {
     return catalog().role(name).map(RoleDescriptor::id).orElse(BOOTSTRAP_ROLE);
   }
 
-  List<TableDescriptor> tables() {
+  public List<TableDescriptor> tables() {
     return catalog().tables(context.databaseId());
   }
 
-  List<SequenceDescriptor> sequences() {
+  public List<SequenceDescriptor> sequences() {
     return catalog().sequences(context.databaseId());
   }
 
   /// Whether the sequence belongs to an identity column, not to a serial one.
-  boolean isIdentity(SequenceDescriptor sequence) {
+  public boolean isIdentity(SequenceDescriptor sequence) {
     return table(sequence.ownerTableId())
         .flatMap(table -> table.findColumn(sequence.ownerColumnId()))
         .filter(column -> column.filling().isIdentity())
         .isPresent();
   }
 
-  List<TypeDescriptor> types() {
+  public List<TypeDescriptor> types() {
     return catalog().types(context.databaseId());
   }
 
-  static List<TableIndex> indexes(TableDescriptor table) {
+  public static List<TableIndex> indexes(TableDescriptor table) {
     List<TableIndex> indexes = new ArrayList<>();
     for (IndexDescriptor index : table.allIndexes()) {
       if (index.id() != table.primary().id() || !table.hasImplicitKey()) {
@@ -128,20 +128,20 @@ final class DatabaseView {
     return indexes;
   }
 
-  List<TableIndex> indexes() {
+  public List<TableIndex> indexes() {
     return tables().stream().flatMap(table -> indexes(table).stream()).toList();
   }
 
-  Optional<TableIndex> index(long oid) {
+  public Optional<TableIndex> index(long oid) {
     return indexes().stream().filter(index -> index.index().oid() == oid).findFirst();
   }
 
-  Optional<TableDescriptor> table(long oid) {
+  public Optional<TableDescriptor> table(long oid) {
     return catalog().table(oid).filter(table -> table.databaseId() == context.databaseId());
   }
 
   /// Everything that `pg_class` lists.
-  Collection<RelationView> relations() {
+  public Collection<RelationView> relations() {
     if (byOid.isEmpty()) {
       SYSTEM_RELATIONS.forEach(this::gather);
       for (TableDescriptor table : tables()) {
@@ -187,21 +187,21 @@ final class DatabaseView {
   }
 
   /// The tables and views, system ones included.
-  List<RelationView> tablesAndViews() {
+  public List<RelationView> tablesAndViews() {
     return relations().stream().filter(RelationView::hasColumnsOfItsOwn).toList();
   }
 
-  Optional<RelationView> relation(long oid) {
+  public Optional<RelationView> relation(long oid) {
     relations();
     return Optional.ofNullable(byOid.get(oid));
   }
 
-  Optional<RelationView> relation(String schema, String name) {
+  public Optional<RelationView> relation(String schema, String name) {
     return named(name).stream().filter(relation -> relation.schema().equals(schema)).findFirst();
   }
 
   /// The relation that this name means without a schema, by the search path.
-  Optional<RelationView> visible(String name) {
+  public Optional<RelationView> visible(String name) {
     for (String schema : searchPath()) {
       Optional<RelationView> found = relation(schema, name);
       if (found.isPresent()) {
@@ -212,7 +212,7 @@ final class DatabaseView {
   }
 
   /// The user's type that this name means without a schema.
-  Optional<TypeDescriptor> visibleType(String name) {
+  public Optional<TypeDescriptor> visibleType(String name) {
     return searchPath().stream()
         .flatMap(schema ->
             types().stream()
@@ -222,7 +222,7 @@ final class DatabaseView {
   }
 
   /// The search path with pg_catalog, which comes first unless the path names it.
-  List<String> searchPath() {
+  public List<String> searchPath() {
     return CatalogNames.withImplicit(context.searchPath());
   }
 

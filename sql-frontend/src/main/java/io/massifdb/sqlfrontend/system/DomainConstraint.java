@@ -1,13 +1,13 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.expression.DomainType;
-import io.massifdb.sqlfrontend.catalog.TypeDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.type.DomainType;
 import java.util.ArrayList;
 import java.util.List;
 
 /// A CHECK of a domain: a row of `pg_constraint` that belongs to no table.
-record DomainConstraint(long oid, TypeDescriptor type, DomainType.Check check) {
-  static List<DomainConstraint> of(DatabaseView database) {
+public record DomainConstraint(long oid, TypeDescriptor type, DomainType.Check check) {
+  public static List<DomainConstraint> of(DatabaseView database) {
     List<DomainConstraint> constraints = new ArrayList<>();
     for (TypeDescriptor type : database.types()) {
       DomainType domain = type.type().domain();

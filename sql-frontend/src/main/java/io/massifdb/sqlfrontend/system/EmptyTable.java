@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.sqlfrontend.compatibility.Ignored;
+import io.massifdb.expression.ignored.Ignored;
 import java.util.Set;
 
 /// A table about something that MassifDB does not have: triggers, policies, publications ...
@@ -24,7 +24,7 @@ final class EmptyTable extends ListedTable {
   }
 
   @Override
-  void fill(RowSet rows, DatabaseView database) {
+  public void fill(RowSet rows, DatabaseView database) {
     if (UNTRACKED.contains(name())) {
       database.state().report(Ignored.UNTRACKED_TABLE.of(name()));
     }

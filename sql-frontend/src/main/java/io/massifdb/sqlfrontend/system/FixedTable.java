@@ -1,17 +1,17 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.expression.EvaluationContext;
-import io.massifdb.expression.TextParser;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.TextParser;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A table whose rows are the same in every database of every cluster: a file of its name on the
 /// class path, in PostgreSQL's COPY text format.
-final class FixedTable extends ListedTable {
+public final class FixedTable extends ListedTable {
   private final List<List<@Nullable Object>> content = new ArrayList<>();
 
-  FixedTable(String name) {
+  public FixedTable(String name) {
     super(name);
     List<SystemColumn> columns = columns();
     for (String line : ResourceLines.of(name + ".txt")) {
@@ -28,12 +28,12 @@ final class FixedTable extends ListedTable {
   }
 
   @Override
-  void fill(RowSet rows, DatabaseView database) {
+  public void fill(RowSet rows, DatabaseView database) {
     rows.addAll(content);
   }
 
   /// The rows, for the other tables that need them.
-  List<List<@Nullable Object>> content() {
+  public List<List<@Nullable Object>> content() {
     return content;
   }
 }

@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.expression.Function;
-import io.massifdb.expression.FunctionLibrary;
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The function library with PostgreSQL's oids: those of `functions.txt` and `operators.txt` where
 /// PostgreSQL 15 has the same signature, others from 8000 on, which PostgreSQL leaves free.
-final class FunctionCatalog {
+public final class FunctionCatalog {
   private static final long FIRST_OWN_OID = 8000;
 
   /// A function. `function` is null for what only the catalog itself mentions, the input and output
   /// functions of types.
-  record Entry(
+  public record Entry(
       long oid,
       String name,
       List<Long> arguments,
@@ -30,7 +30,7 @@ final class FunctionCatalog {
       @Nullable Function function) {}
 
   /// An operator; the left type is 0 for a prefix operator.
-  record OperatorEntry(
+  public record OperatorEntry(
       long oid,
       String name,
       long left,
@@ -49,27 +49,27 @@ final class FunctionCatalog {
   private FunctionCatalog() {}
 
   /// Every function that `pg_proc` lists.
-  static List<Entry> functions() {
+  public static List<Entry> functions() {
     return List.copyOf(ENTRIES.values());
   }
 
-  static List<OperatorEntry> operators() {
+  public static List<OperatorEntry> operators() {
     return OPERATORS;
   }
 
-  static @Nullable Entry function(long oid) {
+  public static @Nullable Entry function(long oid) {
     Entry own = ENTRIES.get(oid);
     return own == null ? POSTGRES.get(oid) : own;
   }
 
-  static List<Entry> named(String name) {
+  public static List<Entry> named(String name) {
     return Stream.concat(ENTRIES.values().stream(), POSTGRES.values().stream())
         .filter(entry -> entry.name().equals(name))
         .toList();
   }
 
   /// Whether PostgreSQL or the library has more than one function of this name.
-  static boolean isOverloaded(String name) {
+  public static boolean isOverloaded(String name) {
     return named(name).stream().map(Entry::oid).distinct().count() > 1;
   }
 

@@ -1,19 +1,19 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.sqlfrontend.catalog.SystemSchemas;
+import io.massifdb.catalog.SystemSchemas;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A system table whose oid and columns stand in `columns.txt`; a subclass says what its rows are.
-abstract class ListedTable implements SystemTable {
+public abstract class ListedTable implements SystemTable {
   private final ColumnLists.Definition definition;
 
   /// A table of `pg_catalog`.
-  ListedTable(String name) {
+  public ListedTable(String name) {
     this(SystemSchemas.PG_CATALOG, name);
   }
 
-  ListedTable(String schema, String name) {
+  public ListedTable(String schema, String name) {
     this.definition = ColumnLists.of(schema, name);
   }
 
@@ -50,5 +50,5 @@ abstract class ListedTable implements SystemTable {
   }
 
   /// Adds the rows.
-  abstract void fill(RowSet rows, DatabaseView database);
+  public abstract void fill(RowSet rows, DatabaseView database);
 }

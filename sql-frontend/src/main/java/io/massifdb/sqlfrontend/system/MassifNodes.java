@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.sqlfrontend.catalog.SystemSchemas;
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.system.SystemState.NodeStatus;
 
 /// `massif_internal.massif_nodes`: the members of the cluster.
@@ -10,7 +10,7 @@ final class MassifNodes extends ListedTable {
   }
 
   @Override
-  void fill(RowSet rows, DatabaseView database) {
+  public void fill(RowSet rows, DatabaseView database) {
 
     for (NodeStatus node : database.state().nodes()) {
       rows.add()

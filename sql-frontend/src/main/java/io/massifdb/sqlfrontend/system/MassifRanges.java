@@ -1,12 +1,12 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.expression.ArrayValue;
-import io.massifdb.expression.KeyCodec;
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.catalog.Relation;
-import io.massifdb.sqlfrontend.catalog.Rights;
-import io.massifdb.sqlfrontend.catalog.SystemSchemas;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.sqlfrontend.system.SystemState.RangeStatus;
 import java.util.HexFormat;
 import java.util.TreeSet;
@@ -20,7 +20,7 @@ final class MassifRanges extends ListedTable {
   }
 
   @Override
-  void fill(RowSet rows, DatabaseView database) {
+  public void fill(RowSet rows, DatabaseView database) {
 
     Predicate<String> visible = visibleKeys(database.context().rights());
     for (RangeStatus range : database.state().ranges()) {

@@ -31,7 +31,7 @@ public sealed interface Progress {
     REINDEX,
     REINDEX_CONCURRENTLY;
 
-    String text() {
+    public String text() {
       return name().replace('_', ' ');
     }
   }
@@ -53,7 +53,7 @@ public sealed interface Progress {
       this.text = text;
     }
 
-    String text() {
+    public String text() {
       return text;
     }
   }

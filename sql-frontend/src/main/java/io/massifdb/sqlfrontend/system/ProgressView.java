@@ -1,19 +1,20 @@
 package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgStatActivity;
 
 /// A `pg_stat_progress_` view: one row for each session of the cluster that runs a statement of its
 /// kind. A role that may not see what a session does sees only its process id and database.
-abstract class ProgressView<P extends Progress> extends ListedTable {
+public abstract class ProgressView<P extends Progress> extends ListedTable {
   private final Class<P> kind;
 
-  ProgressView(String name, Class<P> kind) {
+  public ProgressView(String name, Class<P> kind) {
     super(name);
     this.kind = kind;
   }
 
   @Override
-  final void fill(RowSet rows, DatabaseView database) {
+  public final void fill(RowSet rows, DatabaseView database) {
     for (SessionActivity session : database.state().sessions()) {
       Progress progress = session.progress();
       if (progress == null || !kind.isInstance(progress)) {
@@ -27,5 +28,5 @@ abstract class ProgressView<P extends Progress> extends ListedTable {
   }
 
   /// Sets the view's own columns. Those that it leaves out are NULL.
-  abstract void fill(RowSet.Row row, P progress);
+  public abstract void fill(RowSet.Row row, P progress);
 }

@@ -1,10 +1,10 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
-import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
-import io.massifdb.sqlfrontend.catalog.Relation;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param descriptor null for a system table; the table of an index
 /// @param index what this is if it is an index, else null
-record RelationView(
+public record RelationView(
     long oid,
     long schemaId,
     String schema,
@@ -24,7 +24,7 @@ record RelationView(
     @Nullable IndexDescriptor index) {
 
   /// `pg_class.relkind`.
-  enum Kind {
+  public enum Kind {
     TABLE("r"),
     VIEW("v"),
     MATERIALIZED_VIEW("m"),
@@ -38,7 +38,7 @@ record RelationView(
       this.letter = letter;
     }
 
-    String letter() {
+    public String letter() {
       return letter;
     }
   }
@@ -46,7 +46,7 @@ record RelationView(
   /// One column of a relation.
   ///
   /// @param sequenceId the sequence that the column owns, 0 for none
-  record Attribute(
+  public record Attribute(
       int number,
       String name,
       SqlType type,
@@ -58,12 +58,12 @@ record RelationView(
       this(number, name, type, required, null, 0, ColumnDescriptor.Filling.DEFAULT);
     }
 
-    boolean isGenerated() {
+    public boolean isGenerated() {
       return filling == ColumnDescriptor.Filling.GENERATED;
     }
 
     /// `pg_attribute.attidentity`.
-    String identity() {
+    public String identity() {
       return switch (filling) {
         case DEFAULT, GENERATED -> "";
         case IDENTITY_ALWAYS -> "a";
@@ -72,12 +72,12 @@ record RelationView(
     }
   }
 
-  boolean isSystem() {
+  public boolean isSystem() {
     return descriptor == null;
   }
 
   /// The user's table or view behind this, null for everything else.
-  @Nullable TableDescriptor table() {
+  public @Nullable TableDescriptor table() {
     return index == null && descriptor instanceof TableDescriptor table ? table : null;
   }
 

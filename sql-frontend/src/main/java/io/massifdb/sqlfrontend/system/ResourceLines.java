@@ -7,11 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /// The text files that lie beside the classes of this package on the class path.
-final class ResourceLines {
+public final class ResourceLines {
   private ResourceLines() {}
 
   /// The lines of a file without the empty ones and those that start with `#`.
-  static List<String> of(String file) {
+  public static List<String> of(String file) {
     try (InputStream in = ResourceLines.class.getResourceAsStream(file)) {
       if (in == null) {
         throw new AssertionError("the class path has no " + file);

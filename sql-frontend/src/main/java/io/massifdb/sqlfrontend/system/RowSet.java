@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.expression.ArrayValue;
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.ArrayValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The rows of one system table under construction, written by the columns' names. A column that is
 /// not set is NULL, or, where NOT NULL, the zero of its type: 0, false, the empty text.
-final class RowSet {
+public final class RowSet {
   private final String table;
   private final Map<String, Integer> ordinals = new LinkedHashMap<>();
   private final @Nullable Object[] blank;
@@ -36,14 +36,14 @@ final class RowSet {
   }
 
   /// Starts a row. It is finished when the next one starts.
-  Row add() {
+  public Row add() {
     @Nullable Object[] values = blank.clone();
     rows.add(Arrays.asList(values));
     return new Row(values);
   }
 
   /// Adds complete rows.
-  void addAll(List<List<@Nullable Object>> complete) {
+  public void addAll(List<List<@Nullable Object>> complete) {
     rows.addAll(complete);
   }
 
@@ -52,14 +52,14 @@ final class RowSet {
   }
 
   /// The values of one row.
-  final class Row {
+  public final class Row {
     private final @Nullable Object[] values;
 
     private Row(@Nullable Object[] values) {
       this.values = values;
     }
 
-    Row set(String column, @Nullable Object value) {
+    public Row set(String column, @Nullable Object value) {
       Integer ordinal = ordinals.get(column);
       if (ordinal == null) {
         throw new AssertionError(table + " has no column " + column);

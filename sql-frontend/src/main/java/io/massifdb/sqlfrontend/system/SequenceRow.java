@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
-import io.massifdb.sqlfrontend.catalog.SequencePosition;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.SequencePosition;
+import io.massifdb.expression.type.SqlType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

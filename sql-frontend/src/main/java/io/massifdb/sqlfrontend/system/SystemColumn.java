@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.SqlType;
 
 /// A column of a system table.
 public record SystemColumn(String name, SqlType type, boolean nullable) {

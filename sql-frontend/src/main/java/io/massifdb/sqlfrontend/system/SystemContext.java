@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
-import io.massifdb.sqlfrontend.catalog.Rights;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.privilege.Rights;
 import java.util.List;
 
 /// For whom a system table gives its rows.

@@ -1,11 +1,11 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
-import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
-import io.massifdb.sqlfrontend.catalog.SequencePosition;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
-import io.massifdb.sqlfrontend.compatibility.IgnoredNotice;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.SequencePosition;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.ignored.IgnoredNotice;
+import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.sqlfrontend.catalog.SystemSchemas;
+import io.massifdb.catalog.SystemSchemas;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

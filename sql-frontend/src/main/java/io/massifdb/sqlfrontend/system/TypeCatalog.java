@@ -1,10 +1,10 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.expression.DomainType;
-import io.massifdb.expression.Quoting;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TypeKind;
-import io.massifdb.expression.UserType;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.type.UserType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// What `pg_type` and `pg_opclass` say of a type, for the tables that repeat it.
-final class TypeCatalog {
-  static final FixedTable TYPES = new FixedTable("pg_type");
+public final class TypeCatalog {
+  public static final FixedTable TYPES = new FixedTable("pg_type");
   static final FixedTable OPERATOR_CLASSES = new FixedTable("pg_opclass");
 
   private static final long TEXT = SqlType.TEXT.oid();
@@ -24,7 +24,7 @@ final class TypeCatalog {
   private static final Map<Long, Long> DEFAULT_CLASS = defaultClasses();
 
   /// The columns of a row of pg_type that other tables need.
-  record PgType(
+  public record PgType(
       long oid,
       String name,
       long length,
@@ -33,14 +33,14 @@ final class TypeCatalog {
       String storage,
       long collation,
       String category) {
-    boolean isArray() {
+    public boolean isArray() {
       return name.startsWith("_");
     }
   }
 
   private TypeCatalog() {}
 
-  static PgType of(SqlType type) {
+  public static PgType of(SqlType type) {
     UserType user = (type.user() != null || !type.isArray() ? type : type.elementType()).user();
     if (user != null) {
       return user(type, user);
@@ -77,23 +77,23 @@ final class TypeCatalog {
         base.category());
   }
 
-  static @Nullable PgType byOid(long oid) {
+  public static @Nullable PgType byOid(long oid) {
     return BY_OID.get(oid);
   }
 
-  static @Nullable PgType byName(String name) {
+  public static @Nullable PgType byName(String name) {
     return BY_OID.values().stream().filter(it -> it.name().equals(name)).findFirst().orElse(null);
   }
 
   /// The btree operator class that an index over this type uses.
-  static long operatorClass(SqlType type) {
+  public static long operatorClass(SqlType type) {
     long oid = type.kind() == TypeKind.VARCHAR ? TEXT : type.oid();
     boolean isEnum = type.kind() == TypeKind.ENUM;
     Long exact = DEFAULT_CLASS.get(type.isArray() ? ANYARRAY : isEnum ? ANYENUM : oid);
     return exact == null ? DEFAULT_CLASS.getOrDefault(TEXT, 0L) : exact;
   }
 
-  static int ordinal(FixedTable table, String column) {
+  public static int ordinal(FixedTable table, String column) {
     return IntStream.range(0, table.columns().size())
         .filter(i -> table.columns().get(i).name().equals(column))
         .findFirst()

@@ -1,9 +1,9 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
-import io.massifdb.sqlfrontend.catalog.Relation;
-import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.FunctionLibrary;
-import io.massifdb.expression.ResolvedFunction;
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,12 +1,12 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.parser.Statement;
+import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.validate.BoundStatement.RowExpressions;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.Casts;
-import io.massifdb.expression.CommonType;
-import io.massifdb.expression.Function;
-import io.massifdb.expression.FunctionLibrary;
-import io.massifdb.expression.ResolvedFunction;
-import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TypeKind;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.CommonType;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.parser.SharedOperands;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
-import io.massifdb.sqlfrontend.parser.TypeNameSpec;
+import io.massifdb.sqlfrontend.tree.TypeNameSpec;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;

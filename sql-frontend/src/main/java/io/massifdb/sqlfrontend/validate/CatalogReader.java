@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.sqlfrontend.catalog.CatalogNames;
-import io.massifdb.sqlfrontend.catalog.Relation;
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.descriptor.Relation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;

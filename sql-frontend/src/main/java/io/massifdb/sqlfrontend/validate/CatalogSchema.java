@@ -1,14 +1,14 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.catalog.CatalogNames;
-import io.massifdb.sqlfrontend.catalog.DatabaseDescriptor;
-import io.massifdb.sqlfrontend.catalog.Relation;
-import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
-import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
-import io.massifdb.sqlfrontend.catalog.SystemSchemas;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.system.SequenceRow;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.massifdb.sqlfrontend.validate;
 
 import com.google.common.collect.MapMaker;
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
-import io.massifdb.sqlfrontend.catalog.Relation;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.sqlfrontend.system.SystemColumn;
 import io.massifdb.sqlfrontend.system.SystemTable;
 import java.util.List;

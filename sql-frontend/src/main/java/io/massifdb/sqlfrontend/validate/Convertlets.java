@@ -1,9 +1,9 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.Function;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.parser.SharedOperands;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import io.massifdb.sqlfrontend.validate.CallTyping.Meaning;

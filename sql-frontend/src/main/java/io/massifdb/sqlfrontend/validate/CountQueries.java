@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.sqlfrontend.parser.WithTies;
+import io.massifdb.sqlfrontend.tree.WithTies;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;

@@ -1,9 +1,9 @@
 package io.massifdb.sqlfrontend.validate;
 
 import com.google.common.collect.ImmutableList;
-import io.massifdb.expression.SqlType;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.validate;
 
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
-import io.massifdb.sqlfrontend.parser.TreeCopy;
+import io.massifdb.sqlfrontend.tree.TreeCopy;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;

@@ -2,12 +2,12 @@ package io.massifdb.sqlfrontend.validate;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.expression.RowType;
-import io.massifdb.expression.RowType.Field;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TypeKind;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.RowType.Field;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.parser.ColumnNames;
 import java.util.ArrayList;
 import java.util.List;

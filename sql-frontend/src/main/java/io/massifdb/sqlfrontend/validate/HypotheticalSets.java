@@ -12,10 +12,10 @@ import static org.apache.calcite.sql.fun.SqlStdOperatorTable.ROW;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
-import io.massifdb.sqlfrontend.parser.TreeCopy;
-import io.massifdb.sqlfrontend.parser.TypeNameSpec;
+import io.massifdb.sqlfrontend.tree.TreeCopy;
+import io.massifdb.sqlfrontend.tree.TypeNameSpec;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;

@@ -1,13 +1,13 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
-import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
-import io.massifdb.sqlfrontend.parser.Statement;
-import io.massifdb.sqlfrontend.parser.Statement.OnConflict;
-import io.massifdb.sqlfrontend.parser.TreeCopy;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.OnConflict;
+import io.massifdb.sqlfrontend.tree.TreeCopy;
 import io.massifdb.sqlfrontend.validate.BoundStatement.ConflictClause;
 import io.massifdb.sqlfrontend.validate.BoundStatement.ConflictUpdate;
 import io.massifdb.sqlfrontend.validate.BoundStatement.RowExpressions;

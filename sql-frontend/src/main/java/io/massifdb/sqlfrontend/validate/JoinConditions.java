@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.sqlfrontend.parser.LockedName;
+import io.massifdb.sqlfrontend.tree.LockedName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.validate;
 
 import io.massifdb.expression.SqlException;
-import io.massifdb.sqlfrontend.parser.TreeCopy;
+import io.massifdb.sqlfrontend.tree.TreeCopy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
-import io.massifdb.sqlfrontend.parser.TypeNameSpec;
+import io.massifdb.sqlfrontend.tree.TypeNameSpec;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;

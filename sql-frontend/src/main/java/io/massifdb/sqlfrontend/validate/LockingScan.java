@@ -1,10 +1,10 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
-import io.massifdb.sqlfrontend.parser.LockedName;
-import io.massifdb.sqlfrontend.parser.RowLock;
+import io.massifdb.sqlfrontend.tree.LockedName;
+import io.massifdb.sqlfrontend.tree.RowLock;
 import java.util.List;
 import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.rel.RelNode;

@@ -1,13 +1,13 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
-import io.massifdb.sqlfrontend.parser.Statement;
-import io.massifdb.sqlfrontend.parser.Statement.MergeAction;
-import io.massifdb.sqlfrontend.parser.Statement.MergeClause;
-import io.massifdb.sqlfrontend.parser.TreeCopy;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.MergeAction;
+import io.massifdb.sqlfrontend.tree.Statement.MergeClause;
+import io.massifdb.sqlfrontend.tree.TreeCopy;
 import io.massifdb.sqlfrontend.validate.BoundStatement.Once;
 import io.massifdb.sqlfrontend.validate.BoundStatement.Outcome;
 import io.massifdb.sqlfrontend.validate.BoundStatement.Step;

@@ -2,7 +2,7 @@ package io.massifdb.sqlfrontend.validate;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.parser.TreeCopy;
+import io.massifdb.sqlfrontend.tree.TreeCopy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.Function;
-import io.massifdb.expression.FunctionLibrary;
-import io.massifdb.expression.TypeKind;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.sqlfrontend.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.SqlType;
 import java.util.function.Supplier;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;

@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

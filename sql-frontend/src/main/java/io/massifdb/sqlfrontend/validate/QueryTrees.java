@@ -1,18 +1,18 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.DomainType;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
-import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
-import io.massifdb.sqlfrontend.catalog.SequenceDescriptor;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
-import io.massifdb.sqlfrontend.parser.LockedName;
+import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
-import io.massifdb.sqlfrontend.parser.TypeNameSpec;
+import io.massifdb.sqlfrontend.tree.LockedName;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.TypeNameSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

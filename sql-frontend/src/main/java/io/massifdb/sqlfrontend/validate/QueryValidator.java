@@ -2,12 +2,12 @@ package io.massifdb.sqlfrontend.validate;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.expression.CommonType;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.CommonType;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import io.massifdb.sqlfrontend.parser.Chains;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

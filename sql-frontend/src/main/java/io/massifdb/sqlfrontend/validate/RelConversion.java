@@ -1,9 +1,9 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.catalog.Relation;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

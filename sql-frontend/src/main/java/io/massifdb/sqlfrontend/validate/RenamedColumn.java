@@ -1,9 +1,9 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.Quoting;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.SqlType;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

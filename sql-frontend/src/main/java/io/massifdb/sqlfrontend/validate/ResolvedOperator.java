@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.Function;
+import io.massifdb.expression.function.Function;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlKind;

@@ -1,12 +1,12 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.Casts;
-import io.massifdb.expression.FunctionLibrary;
-import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TypeKind;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.parser.ColumnNames;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import io.massifdb.sqlfrontend.validate.CallTyping.Meaning;

@@ -2,10 +2,10 @@ package io.massifdb.sqlfrontend.validate;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.expression.RowType;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TypeKind;
-import io.massifdb.expression.UserType;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.type.UserType;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;

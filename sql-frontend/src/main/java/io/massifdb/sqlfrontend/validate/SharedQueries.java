@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.Limits;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;

@@ -1,14 +1,14 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
-import io.massifdb.sqlfrontend.parser.DistinctOn;
-import io.massifdb.sqlfrontend.parser.LockedName;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.parser.Statement;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
+import io.massifdb.sqlfrontend.tree.DistinctOn;
+import io.massifdb.sqlfrontend.tree.LockedName;
+import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

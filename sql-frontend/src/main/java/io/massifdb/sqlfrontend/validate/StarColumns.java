@@ -2,7 +2,7 @@ package io.massifdb.sqlfrontend.validate;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.expression.Quoting;
+import io.massifdb.expression.text.Quoting;
 import io.massifdb.sqlfrontend.parser.ColumnNames;
 import java.util.LinkedHashSet;
 import java.util.List;

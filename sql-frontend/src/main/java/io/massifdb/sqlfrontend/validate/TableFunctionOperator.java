@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.FunctionLibrary;
-import io.massifdb.expression.TypeKind;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;

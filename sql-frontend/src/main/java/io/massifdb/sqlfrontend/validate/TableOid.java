@@ -3,7 +3,7 @@ package io.massifdb.sqlfrontend.validate;
 import com.google.common.collect.ImmutableList;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
 import java.math.BigDecimal;
 import java.util.ArrayList;

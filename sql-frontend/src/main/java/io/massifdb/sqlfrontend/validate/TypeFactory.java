@@ -1,10 +1,10 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.CommonType;
-import io.massifdb.expression.Headroom;
-import io.massifdb.expression.RowType;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TypeKind;
+import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.type.CommonType;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.parser.ColumnNames;
 import java.nio.charset.Charset;

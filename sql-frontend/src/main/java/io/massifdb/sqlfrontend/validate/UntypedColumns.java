@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.CommonType;
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.parser.TypeNameSpec;
+import io.massifdb.expression.type.CommonType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.TypeNameSpec;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.CommonType;
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.CommonType;
+import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.validate.SqlValidator;

@@ -2,8 +2,8 @@ package io.massifdb.sqlfrontend.validate;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.parser.TreeCopy;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.TreeCopy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.catalog.Relation;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.type.RelDataType;

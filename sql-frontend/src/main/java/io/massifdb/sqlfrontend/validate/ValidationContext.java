@@ -1,13 +1,13 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.catalog.CatalogNames;
-import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
-import io.massifdb.sqlfrontend.catalog.CatalogTypes;
-import io.massifdb.sqlfrontend.catalog.Relation;
-import io.massifdb.sqlfrontend.catalog.SystemSchemas;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.system.SystemTables;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,10 +1,10 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
-import io.massifdb.sqlfrontend.parser.Statement;
-import io.massifdb.sqlfrontend.parser.TreeCopy;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.TreeCopy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

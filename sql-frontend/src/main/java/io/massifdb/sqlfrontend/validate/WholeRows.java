@@ -1,11 +1,11 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.expression.RowType;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
-import io.massifdb.sqlfrontend.parser.TreeCopy;
+import io.massifdb.sqlfrontend.tree.TreeCopy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

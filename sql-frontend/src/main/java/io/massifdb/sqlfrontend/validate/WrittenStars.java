@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.validate;
 
-import io.massifdb.sqlfrontend.parser.DistinctOn;
+import io.massifdb.sqlfrontend.tree.DistinctOn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

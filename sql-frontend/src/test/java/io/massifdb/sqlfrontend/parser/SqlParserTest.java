@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.massifdb.expression.IntervalFields;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.SqlType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.IntervalFields;
+import io.massifdb.sqlfrontend.tree.LockedName;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.RowLock;
+import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.testkit.script.ScriptRunner;
 import java.nio.file.Path;
 import java.util.List;

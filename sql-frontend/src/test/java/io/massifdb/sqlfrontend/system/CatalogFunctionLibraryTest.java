@@ -3,11 +3,12 @@ package io.massifdb.sqlfrontend.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.massifdb.expression.EvaluationContext;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlType;
-import io.massifdb.expression.TypeKind;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.system.function.CatalogFunctionLibrary;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,9 +108,10 @@ class CatalogFunctionLibraryTest {
             return library;
           }
         };
-    Object oid = io.massifdb.expression.TextParser.parse("\"Odd Name\"", SqlType.REGCLASS, context);
+    Object oid =
+        io.massifdb.expression.text.TextParser.parse("\"Odd Name\"", SqlType.REGCLASS, context);
     assertThat(oid).isEqualTo(16474L);
-    assertThat(io.massifdb.expression.TextFormat.format(oid, SqlType.REGCLASS, context))
+    assertThat(io.massifdb.expression.text.TextFormat.format(oid, SqlType.REGCLASS, context))
         .isEqualTo("\"Odd Name\"");
   }
 }

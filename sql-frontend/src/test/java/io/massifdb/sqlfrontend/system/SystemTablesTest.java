@@ -2,9 +2,9 @@ package io.massifdb.sqlfrontend.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.expression.EvaluationContext;
-import io.massifdb.expression.TextFormat;
-import io.massifdb.expression.Vector;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.vector.Vector;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -129,7 +129,8 @@ class SystemTablesTest {
     SystemTable types = SystemTables.standard().findInPgCatalog("pg_type").orElseThrow();
     Set<Object> oids = new LinkedHashSet<>();
     types.rows(CONTEXT).forEach(row -> oids.add(String.valueOf(row.getFirst())));
-    for (io.massifdb.expression.TypeKind kind : io.massifdb.expression.TypeKind.values()) {
+    for (io.massifdb.expression.type.TypeKind kind :
+        io.massifdb.expression.type.TypeKind.values()) {
       if (kind.oid() != 0) {
         assertThat(oids).contains(Integer.toString(kind.oid()));
       }

@@ -1,16 +1,16 @@
 package io.massifdb.sqlfrontend.validate;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SchemaState;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.catalog.CatalogSnapshot;
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
-import io.massifdb.sqlfrontend.catalog.DatabaseDescriptor;
-import io.massifdb.sqlfrontend.catalog.IndexColumn;
-import io.massifdb.sqlfrontend.catalog.IndexDescriptor;
-import io.massifdb.sqlfrontend.catalog.RoleDescriptor;
-import io.massifdb.sqlfrontend.catalog.SchemaDescriptor;
-import io.massifdb.sqlfrontend.catalog.SchemaState;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.validate.BoundStatement.ConflictClause;
 import io.massifdb.sqlfrontend.validate.BoundStatement.RowExpressions;

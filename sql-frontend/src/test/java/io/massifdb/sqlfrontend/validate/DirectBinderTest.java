@@ -2,9 +2,9 @@ package io.massifdb.sqlfrontend.validate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.expression.SqlType;
-import io.massifdb.sqlfrontend.catalog.ColumnDescriptor;
-import io.massifdb.sqlfrontend.catalog.TableDescriptor;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.type.SqlType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

@@ -1,0 +1,76 @@
+package io.massifdb.catalog;
+
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.type.UserType;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Looks up the types that users defined.
+public final class CatalogTypes {
+  private CatalogTypes() {}
+
+  /// The type that a name of the parser's means; any other type is its own meaning. 42704 when
+  /// there is no such type.
+  public static SqlType resolve(
+      SqlType type, CatalogSnapshot catalog, long databaseId, List<String> searchPath) {
+    SqlType element = type.element();
+    if (element != null && element.kind() == TypeKind.NAMED) {
+      return arrayOf(resolve(element, catalog, databaseId, searchPath));
+    }
+    if (type.user() instanceof RowType row && !row.isNamed()) {
+      return SqlType.row(
+          RowType.of(
+              row.fields().stream()
+                  .map(field ->
+                      new RowType.Field(
+                          field.name(), resolve(field.type(), catalog, databaseId, searchPath)))
+                  .toList()));
+    }
+    if (!(type.user() instanceof UserType.Name name)) {
+      return type;
+    }
+    Optional<Relation> found = CatalogNames.relation(name.parts(), catalog, databaseId, searchPath);
+    if (found.isPresent() && found.get() instanceof TypeDescriptor descriptor) {
+      return descriptor.type();
+    }
+    if (found.isPresent() && found.get() instanceof TableDescriptor table) {
+      return SqlType.row(
+          RowType.of(
+              table.visibleColumns().stream()
+                  .map(column -> new RowType.Field(column.name(), column.type()))
+                  .toList()));
+    }
+    throw new SqlException(
+        SqlState.UNDEFINED_OBJECT, "type \"" + name.name() + "\" does not exist");
+  }
+
+  /// The type of this oid, of an array of it too; null when no user defined it.
+  public static @Nullable SqlType byOid(int oid, CatalogSnapshot catalog, long databaseId) {
+    for (TypeDescriptor type : catalog.types(databaseId)) {
+      if (type.id() == oid) {
+        return type.type();
+      }
+      if (type.arrayOid() == oid) {
+        return SqlType.declaredArray(type.type());
+      }
+    }
+    return null;
+  }
+
+  /// An array of arrays is one of more dimensions, whose elements are not those of the domain.
+  private static SqlType arrayOf(SqlType element) {
+    if (element.isArray()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "an array of domain " + element + " is not supported");
+    }
+    return SqlType.declaredArray(element);
+  }
+}

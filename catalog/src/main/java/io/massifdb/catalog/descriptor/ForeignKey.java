@@ -1,0 +1,119 @@
+package io.massifdb.catalog.descriptor;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+
+/// A FOREIGN KEY constraint.
+///
+/// @param oid its pg_constraint oid
+/// @param referencedColumnIds columns of a primary or unique key, in the order of `columnIds`
+/// @param matchFull MATCH FULL: either all columns are NULL or none is
+/// @param timing whether it can wait for COMMIT
+/// @param validated false for NOT VALID: rows that were there before may violate it
+/// @param setOnDelete the columns of ON DELETE SET NULL or SET DEFAULT; empty for all
+public record ForeignKey(
+    long oid,
+    String name,
+    List<Integer> columnIds,
+    long referencedTableId,
+    List<Integer> referencedColumnIds,
+    Action onDelete,
+    Action onUpdate,
+    boolean matchFull,
+    Timing timing,
+    boolean validated,
+    List<Integer> setOnDelete) {
+
+  public ForeignKey {
+    requireNonNull(name);
+    requireNonNull(onDelete);
+    requireNonNull(onUpdate);
+    requireNonNull(timing);
+    setOnDelete = List.copyOf(setOnDelete);
+    columnIds = List.copyOf(columnIds);
+    referencedColumnIds = List.copyOf(referencedColumnIds);
+  }
+
+  public ForeignKey withName(String newName) {
+    return new ForeignKey(
+        oid,
+        newName,
+        columnIds,
+        referencedTableId,
+        referencedColumnIds,
+        onDelete,
+        onUpdate,
+        matchFull,
+        timing,
+        validated,
+        setOnDelete);
+  }
+
+  public ForeignKey withTiming(Timing newTiming) {
+    return new ForeignKey(
+        oid,
+        name,
+        columnIds,
+        referencedTableId,
+        referencedColumnIds,
+        onDelete,
+        onUpdate,
+        matchFull,
+        newTiming,
+        validated,
+        setOnDelete);
+  }
+
+  public ForeignKey withValidated(boolean newValidated) {
+    return new ForeignKey(
+        oid,
+        name,
+        columnIds,
+        referencedTableId,
+        referencedColumnIds,
+        onDelete,
+        onUpdate,
+        matchFull,
+        timing,
+        newValidated,
+        setOnDelete);
+  }
+
+  /// With other ids for its own columns and for the referenced ones.
+  public ForeignKey withColumns(IntUnaryOperator own, IntUnaryOperator referenced) {
+    return new ForeignKey(
+        oid,
+        name,
+        columnIds.stream().map(own::applyAsInt).toList(),
+        referencedTableId,
+        referencedColumnIds.stream().map(referenced::applyAsInt).toList(),
+        onDelete,
+        onUpdate,
+        matchFull,
+        timing,
+        validated,
+        setOnDelete.stream().map(own::applyAsInt).toList());
+  }
+
+  /// What happens to the referencing row.
+  public enum Action {
+    NO_ACTION,
+    RESTRICT,
+    CASCADE,
+    SET_NULL,
+    SET_DEFAULT
+  }
+
+  /// When it is checked.
+  public enum Timing {
+    NOT_DEFERRABLE,
+    INITIALLY_IMMEDIATE,
+    INITIALLY_DEFERRED;
+
+    public boolean isDeferrable() {
+      return this != NOT_DEFERRABLE;
+    }
+  }
+}

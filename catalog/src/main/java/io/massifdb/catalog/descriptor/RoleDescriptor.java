@@ -1,0 +1,143 @@
+package io.massifdb.catalog.descriptor;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.privilege.Membership;
+import io.massifdb.catalog.privilege.Rights;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A role (user or group). Immutable.
+///
+/// @param scramVerifier the stored SCRAM-SHA-256 verifier in PostgreSQL's text form
+///   (`SCRAM-SHA-256$iterations:salt$StoredKey:ServerKey`) or an MD5 hash, null if no password was
+///   set
+/// @param connectionLimit -1 for none
+/// @param memberOf the roles whose rights this one has
+/// @param settings what its sessions begin with
+/// @param validUntil when its password expires, in microseconds since 1970; null if not set
+public record RoleDescriptor(
+    long id,
+    String name,
+    boolean login,
+    boolean superuser,
+    boolean createDatabase,
+    boolean createRole,
+    boolean inherit,
+    int connectionLimit,
+    @Nullable String scramVerifier,
+    List<Membership> memberOf,
+    long version,
+    List<DefaultSetting> settings,
+    @Nullable Long validUntil) {
+
+  /// The role that owns the schema `public` of each database. Whoever owns the database has its
+  /// rights there, see {@link Rights#owner}.
+  public static final String DATABASE_OWNER = "pg_database_owner";
+
+  /// The id of the superuser that a cluster starts with, as in PostgreSQL.
+  public static final long BOOTSTRAP_ID = 10;
+
+  private static final long DATABASE_OWNER_ID = 6171;
+
+  public RoleDescriptor {
+    requireNonNull(name);
+    memberOf = List.copyOf(memberOf);
+    settings = List.copyOf(settings);
+  }
+
+  /// The role that a new cluster starts with.
+  public static RoleDescriptor superuser(long id, String name) {
+    return new RoleDescriptor(
+        id, name, true, true, true, true, true, -1, null, List.of(), 1, List.of(), null);
+  }
+
+  /// A role that has what nobody asked for anything gets.
+  public static RoleDescriptor plain(long id, String name) {
+    return new RoleDescriptor(
+        id, name, false, false, false, false, true, -1, null, List.of(), 1, List.of(), null);
+  }
+
+  /// The role {@link #DATABASE_OWNER}, under PostgreSQL's number.
+  public static RoleDescriptor databaseOwner() {
+    return plain(DATABASE_OWNER_ID, DATABASE_OWNER);
+  }
+
+  /// Only this role is shown with REPLICATION and BYPASSRLS, which are not stored.
+  public boolean isBootstrap() {
+    return id == BOOTSTRAP_ID;
+  }
+
+  public RoleDescriptor withScramVerifier(@Nullable String verifier) {
+    return new RoleDescriptor(
+        id,
+        name,
+        login,
+        superuser,
+        createDatabase,
+        createRole,
+        inherit,
+        connectionLimit,
+        verifier,
+        memberOf,
+        version,
+        settings,
+        validUntil);
+  }
+
+  /// Whether the role was made a member of the other, which is not to say through a third.
+  public boolean isDirectMemberOf(long roleId) {
+    return memberOf.stream().anyMatch(membership -> membership.roleId() == roleId);
+  }
+
+  public RoleDescriptor withMemberOf(List<Membership> memberships) {
+    return new RoleDescriptor(
+        id,
+        name,
+        login,
+        superuser,
+        createDatabase,
+        createRole,
+        inherit,
+        connectionLimit,
+        scramVerifier,
+        memberships,
+        version + 1,
+        settings,
+        validUntil);
+  }
+
+  public RoleDescriptor withName(String newName) {
+    return new RoleDescriptor(
+        id,
+        newName,
+        login,
+        superuser,
+        createDatabase,
+        createRole,
+        inherit,
+        connectionLimit,
+        scramVerifier,
+        memberOf,
+        version + 1,
+        settings,
+        validUntil);
+  }
+
+  public RoleDescriptor withSettings(List<DefaultSetting> newSettings) {
+    return new RoleDescriptor(
+        id,
+        name,
+        login,
+        superuser,
+        createDatabase,
+        createRole,
+        inherit,
+        connectionLimit,
+        scramVerifier,
+        memberOf,
+        version + 1,
+        newSettings,
+        validUntil);
+  }
+}

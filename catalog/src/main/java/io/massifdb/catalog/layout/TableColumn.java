@@ -1,0 +1,10 @@
+package io.massifdb.catalog.layout;
+
+import io.massifdb.catalog.descriptor.SchemaState;
+import io.massifdb.expression.type.SqlType;
+
+/// A column as the executor sees it.
+///
+/// @param id identifier in the descriptor, never reused
+public record TableColumn(
+    int id, String name, SqlType type, boolean nullable, boolean hidden, SchemaState state) {}

@@ -1,0 +1,147 @@
+package io.massifdb.cluster.health;
+
+import io.massifdb.cluster.membership.NodeAddresses;
+import io.massifdb.cluster.membership.NodeStanding;
+import io.massifdb.kvapi.NodeDescriptor;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.admission.Load;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.rangestore.Store;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the node and its cluster once a second and logs trouble once per episode. {@link #trouble}
+ * only reads the last result, so it never waits. Thread-safe.
+ */
+public final class HealthMonitor implements AutoCloseable {
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration CALM = Duration.ofSeconds(10);
+  private static final Duration START_GRACE = Duration.ofMinutes(1);
+
+  /** One probe may fail because of an election or a pause of this process. */
+  private static final int FAILURES_MIN = 2;
+
+  private final Clock clock;
+  private final Store store;
+  private final SqlProbe probe;
+  private final NodeAddresses members;
+  private final Supplier<Map<NodeId, NodeStanding>> standings;
+  private final Supplier<Load> load;
+  private final Peers peers;
+  private final Replication replication;
+  private final Episode unavailable = new Episode("this node can serve SQL again", Duration.ZERO);
+  private final Episode overload = new Episode("this node is no longer overloaded", CALM);
+  private final AtomicInteger failures = new AtomicInteger();
+  private long refusals;
+  private volatile String lastFailure = "";
+  private volatile boolean ready;
+  private volatile boolean closed;
+
+  public HealthMonitor(
+      Clock clock,
+      Transport transport,
+      Store store,
+      SqlProbe probe,
+      NodeAddresses members,
+      Supplier<Map<NodeId, NodeStanding>> standings,
+      Supplier<Load> load,
+      int replicas) {
+    this.replication = new Replication(replicas);
+    this.clock = clock;
+    this.store = store;
+    this.probe = probe;
+    this.members = members;
+    this.standings = standings;
+    this.load = load;
+    this.peers = new Peers(transport);
+  }
+
+  /** The probe blocks while there is no quorum, so it has a thread of its own. */
+  public void start(Scheduler scheduler) {
+    long started = clock.monotonicNanos();
+    scheduler.spawn("health-probe", () -> repeat(() -> probe(started)));
+    scheduler.spawnLoop("health-watch", () -> repeat(this::watch));
+  }
+
+  /** The node has read the catalog: probes that failed while it started no longer count. */
+  public void markReady() {
+    failures.set(0);
+    ready = true;
+  }
+
+  /** Why the node cannot serve SQL; empty if it can. */
+  public Optional<String> trouble() {
+    return store.stall().map(cause -> "the node is stalled: " + cause).or(this::probeFailure);
+  }
+
+  private Optional<String> probeFailure() {
+    return failures.get() >= FAILURES_MIN ? Optional.of(lastFailure) : Optional.empty();
+  }
+
+  private void repeat(Runnable check) {
+    try {
+      for (clock.sleep(INTERVAL); !closed; clock.sleep(INTERVAL)) {
+        check.run();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void probe(long startedNanos) {
+    String failure = runProbe();
+    if (failure == null) {
+      failures.set(0);
+    } else {
+      lastFailure = failure;
+      failures.incrementAndGet();
+    }
+    long now = clock.monotonicNanos();
+    if (!closed && (ready || now - startedNanos > START_GRACE.toNanos())) {
+      unavailable.update(
+          probeFailure().map(it -> "this node cannot serve SQL: " + it).orElse(null), now);
+    }
+  }
+
+  private @Nullable String runProbe() {
+    try {
+      return probe.run();
+    } catch (RuntimeException e) {
+      return "the health probe failed: " + e;
+    }
+  }
+
+  private void watch() {
+    long now = clock.monotonicNanos();
+    List<NodeDescriptor> all = members.all();
+    Map<NodeId, NodeStanding> standing = standings.get();
+    long active =
+        all.stream()
+            .filter(
+                it -> standing.getOrDefault(it.id(), NodeStanding.ACTIVE) == NodeStanding.ACTIVE)
+            .count();
+    replication.check(store.descriptors(), peers.check(all, standing, now), active, now);
+    Load present = load.get();
+    boolean refuses = present.overloaded() || present.refusals() > refusals;
+    refusals = present.refusals();
+    overload.update(
+        refuses
+            ? "this node is overloaded and refuses long statements: %d run, %d wait"
+                .formatted(present.running(), present.waiting())
+            : null,
+        now);
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}

@@ -1,0 +1,85 @@
+package io.massifdb.cluster.health;
+
+import io.massifdb.cluster.membership.NodeStanding;
+import io.massifdb.kvapi.NodeDescriptor;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.Transport;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/** Pings the other members and logs who is lost and who is back. Confined to one thread. */
+final class Peers {
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+  private static final int MISSES_MAX = 3;
+
+  /** A peer that has never answered may still be starting. */
+  private static final int FIRST_MISSES_MAX = 60;
+
+  private static final class Peer {
+    final Episode episode;
+    CompletableFuture<byte[]> ping;
+    int missesLeft = FIRST_MISSES_MAX;
+    String cause = "";
+
+    Peer(NodeId id, CompletableFuture<byte[]> ping) {
+      this.episode = new Episode("peer " + id + " is back", Duration.ZERO);
+      this.ping = ping;
+    }
+  }
+
+  private final Transport transport;
+  private final Map<NodeId, Peer> peers = new TreeMap<>();
+
+  Peers(Transport transport) {
+    this.transport = transport;
+  }
+
+  /**
+   * Takes the answers to the last pings, sends the next ones and returns the nodes that are down.
+   */
+  SortedSet<NodeId> check(
+      List<NodeDescriptor> members, Map<NodeId, NodeStanding> standings, long now) {
+    SortedSet<NodeId> down = new TreeSet<>();
+    for (NodeDescriptor member : members) {
+      NodeId id = member.id();
+      NodeStanding standing = standings.get(id);
+      if (standing == NodeStanding.RETIRED) {
+        down.add(id);
+      } else if (!id.equals(transport.self())) {
+        Peer peer = peers.computeIfAbsent(id, _ -> new Peer(id, ping(id)));
+        collect(id, peer);
+        boolean lost = peer.missesLeft == 0;
+        if (lost) {
+          down.add(id);
+        }
+        if (standing != NodeStanding.DECOMMISSIONING) {
+          peer.episode.update(lost ? "lost peer " + id + ": " + peer.cause : null, now);
+        }
+      }
+    }
+    return down;
+  }
+
+  private void collect(NodeId id, Peer peer) {
+    if (!peer.ping.isDone()) {
+      return;
+    }
+    if (peer.ping.isCompletedExceptionally()) {
+      peer.missesLeft = Math.max(0, peer.missesLeft - 1);
+      peer.cause = String.valueOf(peer.ping.exceptionNow().getMessage());
+    } else {
+      peer.missesLeft = MISSES_MAX;
+    }
+    peer.ping = ping(id);
+  }
+
+  /** A network thread answers this channel, on a lane that carries no statements. */
+  private CompletableFuture<byte[]> ping(NodeId id) {
+    return transport.call(id, Transport.Channel.WALL_CLOCK, new byte[0], TIMEOUT);
+  }
+}

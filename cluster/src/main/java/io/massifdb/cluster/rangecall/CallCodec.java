@@ -1,0 +1,89 @@
+package io.massifdb.cluster.rangecall;
+
+import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.admission.Priority;
+import io.massifdb.kvapi.codec.BatchCodec;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages of channels KV and KV_CONTROL. Headers have a fixed size, so that a network thread
+ * can read them without decoding the batch.
+ *
+ * <pre>
+ * call     batch id (8), attempt (4), priority (8), batch
+ * answer   processor nanoseconds used (8), result
+ * control  batch id (8), attempt (4), cancel or poll (1)
+ * progress 1 if the batch has made progress since the last poll, else 0 (1)
+ * </pre>
+ */
+public final class CallCodec {
+  private static final int ID_BYTES = Long.BYTES + Integer.BYTES;
+  private static final int CALL_HEADER_BYTES = ID_BYTES + Long.BYTES;
+  private static final long NOT_ADMITTED = Long.MIN_VALUE;
+
+  private CallCodec() {}
+
+  static byte[] call(CallId id, @Nullable Priority priority, BatchRequest request) {
+    byte[] batch = BatchCodec.encode(request);
+    return withId(id, CALL_HEADER_BYTES + batch.length)
+        .putLong(priority == null ? NOT_ADMITTED : priority.encode())
+        .put(batch)
+        .array();
+  }
+
+  /** Of a call or a control message. */
+  static CallId id(byte[] message) {
+    ByteBuffer in = ByteBuffer.wrap(message);
+    return new CallId(in.getLong(), in.getInt());
+  }
+
+  /** Null when the sender runs no admitted work, such as a heartbeat. */
+  static @Nullable Priority priority(byte[] call) {
+    long encoded = ByteBuffer.wrap(call).getLong(ID_BYTES);
+    return encoded == NOT_ADMITTED ? null : Priority.decode(encoded);
+  }
+
+  public static BatchRequest batch(byte[] call) {
+    return BatchCodec.decodeRequest(Arrays.copyOfRange(call, CALL_HEADER_BYTES, call.length));
+  }
+
+  static byte[] answer(long usedNanos, BatchResult result) {
+    byte[] encoded = BatchCodec.encode(result);
+    return ByteBuffer.allocate(Long.BYTES + encoded.length).putLong(usedNanos).put(encoded).array();
+  }
+
+  static long usedNanos(byte[] answer) {
+    return ByteBuffer.wrap(answer).getLong();
+  }
+
+  static BatchResult result(byte[] answer) {
+    return BatchCodec.decodeResult(Arrays.copyOfRange(answer, Long.BYTES, answer.length));
+  }
+
+  static byte[] cancel(CallId id) {
+    return withId(id, ID_BYTES + 1).put((byte) 1).array();
+  }
+
+  static byte[] poll(CallId id) {
+    return withId(id, ID_BYTES + 1).array();
+  }
+
+  public static boolean isCancel(byte[] control) {
+    return control[ID_BYTES] != 0;
+  }
+
+  static byte[] progress(boolean made) {
+    return new byte[] {(byte) (made ? 1 : 0)};
+  }
+
+  static boolean madeProgress(byte[] progress) {
+    return progress[0] != 0;
+  }
+
+  private static ByteBuffer withId(CallId id, int bytes) {
+    return ByteBuffer.allocate(bytes).putLong(id.batch()).putInt(id.attempt());
+  }
+}

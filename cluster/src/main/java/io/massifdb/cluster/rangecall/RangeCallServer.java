@@ -1,0 +1,196 @@
+package io.massifdb.cluster.rangecall;
+
+import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.admission.Account;
+import io.massifdb.kvapi.admission.Admission;
+import io.massifdb.kvapi.admission.Priority;
+import io.massifdb.kvapi.admission.StopSignal;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.port.RangeService;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.seam.Transport;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the batches that other nodes send, at the priority of their statements. It stops a batch
+ * when the sender cancels it, retries it or stops polling. A retry starts only after the earlier
+ * try has ended. Thread-safe.
+ */
+public final class RangeCallServer {
+  private static final Logger LOG = LoggerFactory.getLogger(RangeCallServer.class);
+
+  /** A sender that has not polled for this long is taken for dead. */
+  private static final Duration ORPHAN_AFTER = TransportRangeClient.POLL_INTERVAL.multipliedBy(5);
+
+  /** A larger message waits for a slot before it is decoded. */
+  private static final int BULK_BYTES = 128 << 10;
+
+  private static final BatchResult CANCELLED = new BatchResult.Ambiguous("the call was cancelled");
+
+  private record BatchId(int sender, long batch) {}
+
+  private final RangeService ranges;
+  private final Admission admission;
+  private final Clock clock;
+  private final Scheduler scheduler;
+
+  /** The latest try of each batch. */
+  private final Map<BatchId, RunningCall> calls = new ConcurrentHashMap<>();
+
+  private final AtomicBoolean sweeping = new AtomicBoolean();
+
+  public RangeCallServer(
+      RangeService ranges, Admission admission, Clock clock, Scheduler scheduler) {
+    this.ranges = new AdmittedRanges(ranges);
+    this.admission = admission;
+    this.clock = clock;
+    this.scheduler = scheduler;
+  }
+
+  public void register(Transport transport) {
+    transport.register(Transport.Channel.KV, this::receive);
+    transport.register(Transport.Channel.KV_CONTROL, this::control);
+  }
+
+  private void receive(NodeId from, byte[] payload, Transport.Reply reply) {
+    CallId id = CallCodec.id(payload);
+    BatchId batch = new BatchId(from.value(), id.batch());
+    Priority priority = CallCodec.priority(payload);
+    Account account = new Account(priority == null ? Priority.FRESH : priority);
+    RunningCall call = new RunningCall(id.attempt(), account, clock.monotonicNanos());
+    RunningCall earlier = calls.putIfAbsent(batch, call);
+    while (earlier != null && earlier.attempt < call.attempt) {
+      if (calls.replace(batch, earlier, call)) {
+        break;
+      }
+      earlier = calls.putIfAbsent(batch, call);
+    }
+    if (earlier != null && earlier.attempt >= call.attempt) {
+      reply.error("a later try of the batch is running");
+      return;
+    }
+    RunningCall replaced = earlier;
+    scheduler.spawn("batch", () -> serve(batch, call, replaced, payload, reply));
+    scheduleSweep();
+  }
+
+  private void serve(
+      BatchId batch,
+      RunningCall call,
+      @Nullable RunningCall earlier,
+      byte[] payload,
+      Transport.Reply reply) {
+    try {
+      if (earlier != null) {
+        earlier.cancel();
+        var _ = earlier.ended.join();
+      }
+      reply.ok(fitting(answer(call, payload), payload));
+    } catch (RuntimeException e) {
+      if (!call.isCancelled()) {
+        LOG.warn("batch from {} failed", new NodeId(batch.sender()), e);
+      }
+      reply.error(String.valueOf(e.getMessage()));
+    } finally {
+      calls.remove(batch, call);
+      call.ended.complete(true);
+    }
+  }
+
+  /** Only a read can be refused afterwards; the answers to writes are bounded before they apply. */
+  private static byte[] fitting(byte[] answer, byte[] payload) {
+    if (answer.length <= Transport.PAYLOAD_BYTES_MAX) {
+      return answer;
+    }
+    BatchRequest batch = CallCodec.batch(payload);
+    return batch.isReadOnly()
+        ? CallCodec.answer(
+            CallCodec.usedNanos(answer), TransportRangeClient.tooLarge(batch, answer))
+        : answer;
+  }
+
+  private byte[] answer(RunningCall call, byte[] payload) {
+    if (CallCodec.priority(payload) == null) {
+      return CallCodec.answer(0, execute(call, payload));
+    }
+    long usedBefore = call.account.usedNanos();
+    try (Work work = admission.begin(call.account, StopSignal.NEVER)) {
+      call.work = work;
+      if (payload.length >= BULK_BYTES) {
+        Work.takeSlot();
+      }
+      BatchResult result = execute(call, payload);
+      return CallCodec.answer(call.account.usedNanos() - usedBefore, result);
+    }
+  }
+
+  /** A cancelled call is ambiguous to a sender that still listens, so that it tries again. */
+  private BatchResult execute(RunningCall call, byte[] payload) {
+    BatchRequest batch = CallCodec.batch(payload);
+    if (!changesRange(batch)) {
+      call.allowInterrupt();
+    }
+    if (call.isCancelled()) {
+      return CANCELLED;
+    }
+    BatchResult result = ranges.execute(batch);
+    return call.isCancelled() ? CANCELLED : result;
+  }
+
+  /** These have several steps and limit their own time; stopping half way helps nobody. */
+  private static boolean changesRange(BatchRequest batch) {
+    for (Request request : batch.requests()) {
+      if (request instanceof Request.Split
+          || request instanceof Request.Merge
+          || request instanceof Request.TransferLease
+          || (request instanceof Request.Upkeep
+              && !(request instanceof Request.Upkeep.MeasureSpan))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void control(NodeId from, byte[] payload, Transport.Reply reply) {
+    CallId id = CallCodec.id(payload);
+    RunningCall call = calls.get(new BatchId(from.value(), id.batch()));
+    boolean progress = false;
+    if (call != null && call.attempt == id.attempt()) {
+      if (CallCodec.isCancel(payload)) {
+        call.cancel();
+      } else {
+        progress = call.poll(clock.monotonicNanos());
+      }
+    }
+    reply.ok(CallCodec.progress(progress));
+  }
+
+  private void scheduleSweep() {
+    if (!sweeping.get() && sweeping.compareAndSet(false, true)) {
+      var _ = clock.schedule(TransportRangeClient.POLL_INTERVAL, this::sweep);
+    }
+  }
+
+  private void sweep() {
+    sweeping.set(false);
+    long now = clock.monotonicNanos();
+    for (RunningCall call : calls.values()) {
+      if (!call.isCancelled() && now - call.heardNanos() > ORPHAN_AFTER.toNanos()) {
+        call.cancel();
+      }
+    }
+    if (!calls.isEmpty()) {
+      scheduleSweep();
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package io.massifdb.cluster.rangecall;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.port.RangeClient;
+import io.massifdb.kvapi.port.RangeService;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.kvapi.seam.TransportException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends batches to other nodes over the transport, and to this node by a plain call. While an
+ * answer is outstanding it polls the other node, and waits beyond the timeout for as long as the
+ * batch makes progress. When it gives up, it cancels the batch. Thread-safe.
+ */
+public final class TransportRangeClient implements RangeClient {
+  static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /** How long a report of progress counts: one lost poll does not fail the batch. */
+  private static final Duration PROGRESS_VALID = Duration.ofSeconds(3);
+
+  /** This class ends a call itself; the transport's timeout is only a backstop. */
+  private static final Duration CALL_TIMEOUT = Duration.ofDays(1);
+
+  private final Transport transport;
+  private final RangeService local;
+  private final Clock clock;
+  private final AtomicLong batchIds;
+
+  public TransportRangeClient(
+      Transport transport, RangeService local, Clock clock, RandomSource random) {
+    this.transport = transport;
+    this.local = new AdmittedRanges(local);
+    this.clock = clock;
+    // Batches of this node's previous process may still be running elsewhere.
+    this.batchIds = new AtomicLong(random.nextLong());
+  }
+
+  @Override
+  public BatchResult send(NodeId node, BatchRequest request, Duration timeout) {
+    return tries().send(node, request, timeout);
+  }
+
+  @Override
+  public Tries tries() {
+    return new Calls();
+  }
+
+  private final class Calls implements Tries {
+    private final Set<NodeId> silent = new TreeSet<>();
+    private @Nullable CallId last;
+
+    @Override
+    public BatchResult send(NodeId node, BatchRequest request, Duration timeout) {
+      if (node.equals(transport.self())) {
+        return local.execute(request);
+      }
+      CallId id =
+          last == null
+              ? new CallId(batchIds.incrementAndGet(), 0)
+              : new CallId(last.batch(), last.attempt() + 1);
+      last = id;
+      byte[] call = CallCodec.call(id, Work.priority(), request);
+      if (call.length > Transport.PAYLOAD_BYTES_MAX) {
+        return tooLarge(request, call);
+      }
+      CompletableFuture<byte[]> answer = transport.call(node, Channel.KV, call, CALL_TIMEOUT);
+      try {
+        if (!awaitWhileProgressing(node, id, answer, timeout)) {
+          silent.add(node);
+          return giveUp(node, id, answer, "no answer from " + node);
+        }
+      } catch (InterruptedException e) {
+        BatchResult result = giveUp(node, id, answer, "interrupted while waiting for " + node);
+        Thread.currentThread().interrupt();
+        return result;
+      }
+      if (answer.isCompletedExceptionally()) {
+        silent.add(node);
+        return lost(answer.exceptionNow());
+      }
+      silent.remove(node);
+      Work.chargeRemote(CallCodec.usedNanos(answer.resultNow()));
+      return CallCodec.result(answer.resultNow());
+    }
+
+    @Override
+    public List<NodeId> silentNodes() {
+      return List.copyOf(silent);
+    }
+  }
+
+  private boolean awaitWhileProgressing(
+      NodeId node, CallId id, CompletableFuture<byte[]> answer, Duration timeout)
+      throws InterruptedException {
+    AtomicLong giveUpNanos = new AtomicLong(clock.monotonicNanos() + timeout.toNanos());
+    long leftNanos = timeout.toNanos();
+    while (!clock.await(answer, Duration.ofNanos(Math.min(leftNanos, POLL_INTERVAL.toNanos())))) {
+      leftNanos = giveUpNanos.get() - clock.monotonicNanos();
+      if (leftNanos <= 0) {
+        return false;
+      }
+      var _ =
+          transport
+              .call(node, Channel.KV_CONTROL, CallCodec.poll(id), PROGRESS_VALID)
+              .thenAccept(progress -> {
+                if (CallCodec.madeProgress(progress)) {
+                  long until = clock.monotonicNanos() + PROGRESS_VALID.toNanos();
+                  giveUpNanos.accumulateAndGet(until, Math::max);
+                }
+              });
+    }
+    return true;
+  }
+
+  private BatchResult giveUp(NodeId node, CallId id, CompletableFuture<byte[]> answer, String why) {
+    answer.cancel(false);
+    transport.send(node, Channel.KV_CONTROL, CallCodec.cancel(id));
+    return new BatchResult.Ambiguous(why);
+  }
+
+  /** Refuses all requests of a batch because its call or its answer exceeds a message. */
+  static BatchResult tooLarge(BatchRequest batch, byte[] message) {
+    Answer refused = new Answer.Refused(Answer.Reason.TOO_LARGE, Transport.tooLarge(message));
+    return new BatchResult.Answers(Collections.nCopies(batch.requests().size(), refused));
+  }
+
+  private static BatchResult lost(Throwable failure) {
+    String message = String.valueOf(failure.getMessage());
+    return failure instanceof TransportException known && !known.sent()
+        ? new BatchResult.Unavailable(message)
+        : new BatchResult.Ambiguous(message);
+  }
+}

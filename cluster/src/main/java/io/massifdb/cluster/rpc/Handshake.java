@@ -1,0 +1,90 @@
+package io.massifdb.cluster.rpc;
+
+import io.massifdb.cluster.version.VersionRange;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What this node says when it connects, and whom it accepts. The accepting side answers a greeting
+ * as if it were call {@link #GREETING_ID}: with an empty reply, or with the reason of its refusal.
+ * Thread-safe.
+ */
+final class Handshake {
+  static final long GREETING_ID = 0;
+
+  private static final Logger LOG = LoggerFactory.getLogger(Handshake.class);
+  private static final int WARNINGS_REMEMBERED = 256;
+
+  private record Member(String clusterId, int node) {}
+
+  private final VersionRange spoken;
+  private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+  private volatile Member self = new Member("", 0);
+  private volatile IntSupplier active;
+
+  Handshake(VersionRange spoken) {
+    this.spoken = spoken;
+    this.active = spoken::oldest;
+  }
+
+  void becomeMember(String clusterId, int node) {
+    self = new Member(clusterId, node);
+  }
+
+  void followActiveVersion(IntSupplier version) {
+    active = version;
+  }
+
+  int node() {
+    return self.node();
+  }
+
+  Frame.Greeting greeting() {
+    Member member = self;
+    return new Frame.Greeting(member.clusterId(), member.node(), spoken, active.getAsInt());
+  }
+
+  /** Why the caller is refused, in words that are clear in the logs of both; null to accept it. */
+  @Nullable String refusal(Frame.Greeting caller) {
+    Frame.Greeting own = greeting();
+    // Nodes without a cluster may talk to anybody: that is how they find one.
+    if (!own.clusterId().isEmpty()
+        && !caller.clusterId().isEmpty()
+        && !own.clusterId().equals(caller.clusterId())) {
+      return "the two nodes belong to different clusters, %s and %s"
+          .formatted(caller.clusterId(), own.clusterId());
+    }
+    String callerName = caller.node() == 0 ? "the caller" : "node " + caller.node();
+    String ownName = own.node() == 0 ? "the called node" : "node " + own.node();
+    if (!caller.versions().overlaps(spoken)) {
+      return "%s speaks format version %s and %s speaks %s: upgrade the older one"
+          .formatted(callerName, caller.versions(), ownName, spoken);
+    }
+    if (caller.versions().newest() < own.activeVersion()) {
+      return tooOld(callerName, caller.versions(), own.activeVersion());
+    }
+    if (spoken.newest() < caller.activeVersion()) {
+      return tooOld(ownName, spoken, caller.activeVersion());
+    }
+    return null;
+  }
+
+  private static String tooOld(String name, VersionRange versions, int activeVersion) {
+    return "%s speaks format version %s, and the cluster's active version is %d: upgrade it"
+        .formatted(name, versions, activeVersion);
+  }
+
+  /** A refused node tries again and again; the log says it once. */
+  void warnOnce(String message) {
+    if (warnings.size() >= WARNINGS_REMEMBERED) {
+      warnings.clear();
+    }
+    if (warnings.add(message)) {
+      LOG.warn("{}", message);
+    }
+  }
+}

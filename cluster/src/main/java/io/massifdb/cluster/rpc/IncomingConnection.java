@@ -1,0 +1,184 @@
+package io.massifdb.cluster.rpc;
+
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.kvapi.seam.Transport.Handler;
+import io.massifdb.kvapi.seam.Transport.Reply;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.ssl.SslHandler;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A connection that a peer opened: greeting first, then calls and sends. Confined to its event
+ * loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Netty reports in exceptionCaught and in closing
+final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
+  private static final Logger LOG = LoggerFactory.getLogger(IncomingConnection.class);
+  private static final int GREETING_BYTES_MAX = 1024;
+
+  /** Time for a refused caller to read the reason; it also paces its attempts. */
+  private static final long REFUSED_LINGER_MILLIS = 1000;
+
+  private final NettyTransport transport;
+  private final SocketOutput output;
+  private @Nullable Caller peer;
+  private @Nullable String refusal;
+  private boolean reading;
+
+  private record Caller(NodeId node, CallerPolicy.Granted access) {}
+
+  IncomingConnection(NettyTransport transport, SocketOutput output) {
+    this.transport = transport;
+    this.output = output;
+  }
+
+  @Override
+  protected void channelRead0(ChannelHandlerContext context, ByteBuf body) {
+    reading = true;
+    if (refusal != null) {
+      // A caller of version 1 shows the errors of its calls, but not that of its greeting.
+      if (FrameCodec.decode(body) instanceof Frame.Call call) {
+        new ConnectionReply(context.channel().eventLoop(), call.id()).error(refusal);
+      }
+      return;
+    }
+    Caller from = peer;
+    if (from == null) {
+      greet(context, body);
+      return;
+    }
+    switch (FrameCodec.decode(body)) {
+      case Frame.Call call ->
+          dispatch(from, call, new ConnectionReply(context.channel().eventLoop(), call.id()));
+      case Frame.Send(var channel, var payload) -> {
+        Handler handler = transport.handler(channel);
+        if (handler != null) {
+          from.access().dispatch(channel, handler, from.node(), payload, NoReply.INSTANCE);
+        }
+      }
+      case Frame.Greeting _, Frame.Reply _, Frame.Failure _ -> context.close();
+    }
+  }
+
+  private void greet(ChannelHandlerContext context, ByteBuf body) {
+    if (body.readableBytes() > GREETING_BYTES_MAX
+        || !(FrameCodec.decode(body) instanceof Frame.Greeting greeting)) {
+      LOG.warn("turned away {}: no greeting of this cluster", context.channel().remoteAddress());
+      context.close();
+      return;
+    }
+    Reply reply = new ConnectionReply(context.channel().eventLoop(), Handshake.GREETING_ID);
+    InetSocketAddress address = (InetSocketAddress) context.channel().remoteAddress();
+    switch (transport.configuration().callers().decide(certificates(context), address)) {
+      case CallerPolicy.Refused(String reason) -> refuse(context, reply, reason);
+      case CallerPolicy.Granted access -> {
+        String reason = transport.handshake().refusal(greeting);
+        if (reason == null) {
+          peer = new Caller(new NodeId(greeting.node()), access);
+          PendingSockets.loggedIn(context.channel());
+          reply.ok(new byte[0]);
+        } else {
+          refuse(context, reply, reason);
+        }
+      }
+    }
+  }
+
+  private static List<X509Certificate> certificates(ChannelHandlerContext context) {
+    SslHandler tls = context.pipeline().get(SslHandler.class);
+    try {
+      return tls == null
+          ? List.of()
+          : Stream.of(tls.engine().getSession().getPeerCertificates())
+              .map(X509Certificate.class::cast)
+              .toList();
+    } catch (SSLPeerUnverifiedException _) {
+      return List.of();
+    }
+  }
+
+  private void refuse(ChannelHandlerContext context, Reply reply, String reason) {
+    refusal = reason;
+    reply.error(reason);
+    String host = ((InetSocketAddress) context.channel().remoteAddress()).getHostString();
+    transport.handshake().warnOnce("refused a connection from " + host + ": " + reason);
+    context
+        .executor()
+        .schedule(() -> context.close(), REFUSED_LINGER_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void dispatch(Caller from, Frame.Call call, Reply reply) {
+    Handler handler = transport.handler(call.channel());
+    if (handler == null) {
+      reply.error("the node is starting and does not serve " + call.channel() + " yet");
+    } else {
+      from.access().dispatch(call.channel(), handler, from.node(), call.payload(), reply);
+    }
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext context) {
+    reading = false;
+    output.flush();
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    LOG.debug("connection from {} ends", context.channel().remoteAddress(), cause);
+    context.close();
+  }
+
+  /** Answers from any thread. Those given while requests are read leave together. */
+  private final class ConnectionReply implements Reply {
+    private final EventLoop loop;
+    private final long id;
+
+    ConnectionReply(EventLoop loop, long id) {
+      this.loop = loop;
+      this.id = id;
+    }
+
+    @Override
+    public void ok(byte[] payload) {
+      write(
+          payload.length > Transport.PAYLOAD_BYTES_MAX
+              ? new Frame.Failure(id, Transport.tooLarge(payload))
+              : new Frame.Reply(id, payload));
+    }
+
+    @Override
+    public void error(String message) {
+      write(new Frame.Failure(id, message));
+    }
+
+    private void write(Frame frame) {
+      output.add(FrameCodec.encode(frame));
+      if (!loop.inEventLoop() || !reading) {
+        output.flush();
+      }
+    }
+  }
+
+  /** Of a send. */
+  private enum NoReply implements Reply {
+    INSTANCE;
+
+    @Override
+    public void ok(byte[] payload) {}
+
+    @Override
+    public void error(String message) {}
+  }
+}

@@ -1,0 +1,217 @@
+package io.massifdb.cluster.rpc;
+
+import io.massifdb.cluster.version.VersionRange;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.kvapi.seam.TransportException;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The production twin of {@link Transport}: one outgoing TCP connection per peer and lane, opened
+ * on demand and again after a failure; calls and sends travel on it as frames of {@link
+ * FrameCodec}, answers come back on the same connection. Incoming connections are greeted first; a
+ * peer of another cluster or of unfit format versions is refused ({@link Handshake}).
+ *
+ * <p>Thread-safe. Handlers run on Netty's event loops and must not block.
+ */
+@SuppressWarnings(
+    "FutureReturnValueIgnored") // Netty's futures end in listeners or in channel closing
+public final class NettyTransport implements Transport {
+  private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(10);
+
+  private final TransportConfiguration configuration;
+  private final Clock clock;
+  private final AddressBook addresses;
+  private final EventLoopGroup group;
+  private final Map<Lane, EventLoop> loops = new EnumMap<>(Lane.class);
+  private final Map<Channel, Handler> handlers = new EnumMap<>(Channel.class);
+  private final Map<String, Peer> peers = new ConcurrentHashMap<>();
+
+  /** Connections of others; what comes after they were closed is closed at once. */
+  private final ChannelGroup incoming = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+
+  private final io.netty.channel.@Nullable Channel listener;
+  private final Handshake handshake = new Handshake(VersionRange.THIS_BUILD);
+  private final SelfCalls selfCalls = new SelfCalls();
+  private volatile boolean closed;
+
+  /**
+   * Binds the listening socket; traffic is handled once {@link #register} was called for the
+   * channels.
+   */
+  public NettyTransport(TransportConfiguration configuration, Clock clock, AddressBook addresses) {
+    this.configuration = configuration;
+    this.clock = clock;
+    this.addresses = addresses;
+    this.group = NetworkThreads.start("rpc");
+    for (Lane lane : Lane.values()) {
+      // What goes to several peers at once wakes one thread: a turn of Raft does that all the time.
+      loops.put(lane, group.next());
+    }
+    this.listener = configuration.listen().isEmpty() ? null : bind();
+  }
+
+  private io.netty.channel.Channel bind() {
+    ServerBootstrap bootstrap =
+        new ServerBootstrap()
+            .group(group)
+            .channel(NioServerSocketChannel.class)
+            .option(ChannelOption.SO_REUSEADDR, true)
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.SO_KEEPALIVE, true)
+            .handler(new PendingSockets(FileLimit.OF_PROCESS.pendingRpc(), GREETING_TIMEOUT))
+            .childHandler(
+                new ChannelInitializer<SocketChannel>() {
+                  @Override
+                  protected void initChannel(SocketChannel channel) {
+                    FramePipeline.install(channel, configuration.serverTls(), null);
+                    incoming.add(channel);
+                    SocketOutput output =
+                        new SocketOutput(channel, configuration.serverTls() != null);
+                    channel.pipeline().addLast(new IncomingConnection(NettyTransport.this, output));
+                  }
+                });
+    try {
+      return bootstrap.bind(HostAndPort.parse(configuration.listen()).resolve()).sync().channel();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while binding " + configuration.listen(), e);
+    } catch (RuntimeException e) {
+      group.shutdownGracefully();
+      throw e;
+    }
+  }
+
+  /** The port that is listened on. */
+  public int port() {
+    if (listener == null) {
+      throw new IllegalStateException("does not listen");
+    }
+    return ((InetSocketAddress) listener.localAddress()).getPort();
+  }
+
+  /**
+   * From now on this node is a member; connections made before are greeted anew when they reopen.
+   */
+  public void becomeMember(String clusterId, NodeId node) {
+    handshake.becomeMember(clusterId, node.value());
+    peers.values().forEach(Peer::reconnect);
+  }
+
+  /** Nodes that do not speak this version are refused when they connect. */
+  public void followActiveVersion(IntSupplier version) {
+    handshake.followActiveVersion(version);
+  }
+
+  @Override
+  public NodeId self() {
+    return new NodeId(handshake.node());
+  }
+
+  @Override
+  public void register(Channel channel, Handler handler) {
+    // Registration ends before traffic starts; replacing the map's entry later is not supported.
+    if (handlers.put(channel, handler) != null) {
+      throw new IllegalStateException("channel " + channel + " has a handler already");
+    }
+  }
+
+  @Override
+  public CompletableFuture<byte[]> call(
+      NodeId to, Channel channel, byte[] payload, Duration timeout) {
+    if (isSelfWithoutListener(to)) {
+      return selfCalls.call(loop(channel.lane()), to, handler(channel), payload, timeout);
+    }
+    return addresses
+        .rpcAddress(to)
+        .map(address -> call(address, channel, payload, timeout))
+        .orElseGet(() -> failed("address of " + to + " is unknown"));
+  }
+
+  /** Calls a node whose number is not known yet. */
+  public CompletableFuture<byte[]> call(
+      String address, Channel channel, byte[] payload, Duration timeout) {
+    return closed
+        ? failed("transport is closed")
+        : peer(address, channel.lane()).call(channel, payload, timeout);
+  }
+
+  private static CompletableFuture<byte[]> failed(String message) {
+    return CompletableFuture.failedFuture(new TransportException(message, false));
+  }
+
+  @Override
+  public void send(NodeId to, Channel channel, byte[] payload) {
+    if (isSelfWithoutListener(to)) {
+      selfCalls.send(loop(channel.lane()), to, handler(channel), payload);
+    } else if (!closed) {
+      addresses
+          .rpcAddress(to)
+          .ifPresent(address -> peer(address, channel.lane()).send(channel, payload));
+    }
+  }
+
+  private boolean isSelfWithoutListener(NodeId node) {
+    return listener == null && node.value() != 0 && node.value() == handshake.node();
+  }
+
+  private Peer peer(String address, Lane lane) {
+    return peers.computeIfAbsent(address + "/" + lane, _ -> new Peer(this, address, loop(lane)));
+  }
+
+  private EventLoop loop(Lane lane) {
+    return Objects.requireNonNull(loops.get(lane));
+  }
+
+  @Nullable Handler handler(Channel channel) {
+    return handlers.get(channel);
+  }
+
+  Handshake handshake() {
+    return handshake;
+  }
+
+  TransportConfiguration configuration() {
+    return configuration;
+  }
+
+  Clock clock() {
+    return clock;
+  }
+
+  EventLoopGroup group() {
+    return group;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    if (listener != null) {
+      listener.close().awaitUninterruptibly();
+    }
+    peers.values().forEach(Peer::close);
+    selfCalls.close();
+    // An event loop that stops between two looks at its state leaves its sockets open for ever.
+    incoming.close();
+    group.shutdownGracefully(0, 500, java.util.concurrent.TimeUnit.MILLISECONDS);
+  }
+}

@@ -1,0 +1,306 @@
+package io.massifdb.cluster.rpc;
+
+import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.kvapi.seam.TransportException;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outgoing connection to one peer and lane. While it is open, callers write into its {@link
+ * SocketOutput} themselves. Opening, closing and what is said meanwhile are confined to one event
+ * loop. The public methods may be called from any thread.
+ *
+ * <p>States: idle -> connecting -> open -> idle. While connecting, frames wait in a bounded queue.
+ * After a failed attempt nothing is tried for {@code RETRY}: calls fail at once and sends are
+ * dropped, so that a dead peer costs its callers nothing.
+ */
+@SuppressWarnings(
+    "FutureReturnValueIgnored") // Netty's futures end in listeners or in channel closing
+final class Peer {
+  private static final Duration RETRY = Duration.ofMillis(100);
+  private static final Duration SWEEP = Duration.ofMillis(50);
+  private static final int WAITING_FRAMES_MAX = 4096;
+  private static final int SEND_BUFFER_BYTES_MAX = 32 << 20;
+  private static final int UNANSWERED_GREETINGS_BEFORE_WARNING = 3;
+
+  private final NettyTransport transport;
+  private final String address;
+  private final EventLoop loop;
+  private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
+  private final AtomicLong lastId = new AtomicLong();
+  private final AtomicBoolean sweeping = new AtomicBoolean();
+
+  /** Frames on their way over the loop; until they have passed, later ones take the same way. */
+  private final AtomicInteger onDetour = new AtomicInteger();
+
+  private final Queue<Frame> waiting = new ArrayDeque<>();
+  private volatile @Nullable Connection connection;
+  private boolean connecting;
+  private boolean closed;
+  private long retryAtNanos;
+
+  /** Connections in a row on which the greeting got no answer. */
+  private int unansweredGreetings;
+
+  private record Connection(io.netty.channel.Channel channel, SocketOutput output) {
+    void write(Frame frame) {
+      output.write(FrameCodec.encode(frame));
+    }
+  }
+
+  private record Pending(CompletableFuture<byte[]> answer, long deadlineNanos) {}
+
+  Peer(NettyTransport transport, String address, EventLoop loop) {
+    this.transport = transport;
+    this.address = address;
+    this.loop = loop;
+    this.retryAtNanos = transport.clock().monotonicNanos();
+  }
+
+  CompletableFuture<byte[]> call(Channel channel, byte[] payload, Duration timeout) {
+    // The peer would close the connection, and so fail all other calls on it.
+    if (payload.length > Transport.PAYLOAD_BYTES_MAX) {
+      return CompletableFuture.failedFuture(
+          new TransportException(Transport.tooLarge(payload), false));
+    }
+    CompletableFuture<byte[]> answer = new CompletableFuture<>();
+    long deadline = transport.clock().monotonicNanos() + timeout.toNanos();
+    long id = lastId.incrementAndGet();
+    Frame.Call frame = new Frame.Call(id, channel, payload);
+    Connection open = direct();
+    if (open == null) {
+      detour(() -> startCall(frame, new Pending(answer, deadline)));
+      return answer;
+    }
+    pending.put(id, new Pending(answer, deadline));
+    open.write(frame);
+    if (!open.equals(connection)) {
+      // Those that were pending when it was lost have been told, perhaps before this one was there.
+      fail(id, "connection to " + address + " was lost", true);
+    }
+    scheduleSweep();
+    return answer;
+  }
+
+  void send(Channel channel, byte[] payload) {
+    if (payload.length > Transport.PAYLOAD_BYTES_MAX) {
+      transport.handshake().warnOnce("dropped on " + channel + ": " + Transport.tooLarge(payload));
+      return;
+    }
+    Frame frame = new Frame.Send(channel, payload);
+    Connection open = direct();
+    if (open == null) {
+      detour(() -> transmit(frame));
+    } else if (open.channel.isWritable()) {
+      open.write(frame);
+    }
+  }
+
+  private @Nullable Connection direct() {
+    Connection open = connection;
+    return onDetour.get() == 0 ? open : null;
+  }
+
+  private void detour(Runnable step) {
+    onDetour.incrementAndGet();
+    loop.execute(() -> {
+      try {
+        step.run();
+      } finally {
+        onDetour.decrementAndGet();
+      }
+    });
+  }
+
+  void reconnect() {
+    loop.execute(this::closeConnection);
+  }
+
+  void close() {
+    loop.execute(() -> {
+      closed = true;
+      closeConnection();
+      failAll("transport is closed", true);
+    });
+  }
+
+  private void closeConnection() {
+    Connection open = connection;
+    if (open != null) {
+      open.channel.close();
+    }
+  }
+
+  private void startCall(Frame.Call frame, Pending call) {
+    pending.put(frame.id(), call);
+    if (!transmit(frame)) {
+      fail(frame.id(), address + " cannot be reached", false);
+    }
+    scheduleSweep();
+  }
+
+  /** False when the frame was dropped: nothing of it was sent. */
+  private boolean transmit(Frame frame) {
+    Connection open = connection;
+    if (open != null) {
+      open.write(frame);
+      return true;
+    }
+    if (closed || (!connecting && transport.clock().monotonicNanos() < retryAtNanos)) {
+      return false;
+    }
+    if (waiting.size() >= WAITING_FRAMES_MAX) {
+      return false;
+    }
+    waiting.add(frame);
+    connect();
+    return true;
+  }
+
+  private void connect() {
+    if (connecting) {
+      return;
+    }
+    connecting = true;
+    HostAndPort target = HostAndPort.parse(address);
+    TransportConfiguration configuration = transport.configuration();
+    new Bootstrap()
+        .group(loop)
+        .channel(NioSocketChannel.class)
+        .option(ChannelOption.TCP_NODELAY, true)
+        .option(ChannelOption.SO_KEEPALIVE, true)
+        .option(
+            ChannelOption.WRITE_BUFFER_WATER_MARK,
+            new WriteBufferWaterMark(SEND_BUFFER_BYTES_MAX / 2, SEND_BUFFER_BYTES_MAX))
+        .option(
+            ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) configuration.connectTimeout().toMillis())
+        .handler(
+            new ChannelInitializer<SocketChannel>() {
+              @Override
+              protected void initChannel(SocketChannel channel) {
+                FramePipeline.install(channel, configuration.clientTls(), target);
+                channel.pipeline().addLast(new Answers());
+              }
+            })
+        .connect(target.resolve())
+        .addListener((ChannelFuture done) -> connected(done));
+  }
+
+  private void connected(ChannelFuture done) {
+    connecting = false;
+    if (!done.isSuccess() || closed) {
+      retryAtNanos = transport.clock().monotonicNanos() + RETRY.toNanos();
+      waiting.clear();
+      failAll(address + " cannot be reached", false);
+      return;
+    }
+    boolean encrypted = transport.configuration().clientTls() != null;
+    var opened = new Connection(done.channel(), new SocketOutput(done.channel(), encrypted));
+    unansweredGreetings++;
+    opened.write(transport.handshake().greeting());
+    for (Frame frame = waiting.poll(); frame != null; frame = waiting.poll()) {
+      opened.write(frame);
+    }
+    connection = opened;
+  }
+
+  private void disconnected() {
+    connection = null;
+    retryAtNanos = transport.clock().monotonicNanos() + RETRY.toNanos();
+    String message = "connection to " + address + " was lost";
+    if (unansweredGreetings > 0) {
+      message +=
+          " before the greeting was answered: give --certs on both sides or on neither. Or the"
+              + " node runs format version 1, which this build does not speak";
+    }
+    if (unansweredGreetings == UNANSWERED_GREETINGS_BEFORE_WARNING) {
+      transport.handshake().warnOnce(message);
+    }
+    failAll(message, true);
+  }
+
+  private void failAll(String message, boolean sent) {
+    pending.keySet().forEach(id -> fail(id, message, sent));
+  }
+
+  private void fail(long id, String message, boolean sent) {
+    Pending call = pending.remove(id);
+    if (call != null) {
+      call.answer.completeExceptionally(new TransportException(message, sent));
+    }
+  }
+
+  private void scheduleSweep() {
+    if (!sweeping.get() && sweeping.compareAndSet(false, true)) {
+      loop.schedule(this::sweep, SWEEP.toMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** Ends the calls whose time is over, and forgets those that the caller has cancelled. */
+  private void sweep() {
+    sweeping.set(false);
+    long now = transport.clock().monotonicNanos();
+    pending.forEach((id, call) -> {
+      if (call.deadlineNanos - now <= 0 || call.answer.isCancelled()) {
+        fail(id, "no answer from " + address + " in time", true);
+      }
+    });
+    if (!pending.isEmpty()) {
+      scheduleSweep();
+    }
+  }
+
+  /** What comes back on the connection. */
+  private final class Answers extends SimpleChannelInboundHandler<ByteBuf> {
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, ByteBuf body) {
+      unansweredGreetings = 0;
+      switch (FrameCodec.decode(body)) {
+        case Frame.Failure(long id, String error) when id == Handshake.GREETING_ID -> {
+          String message = address + " refuses the connection: " + error;
+          transport.handshake().warnOnce(message);
+          failAll(message, true);
+        }
+        case Frame.Reply(long id, byte[] payload) -> {
+          Pending call = pending.remove(id);
+          if (call != null) {
+            call.answer.complete(payload);
+          }
+        }
+        case Frame.Failure(long id, String error) -> fail(id, error, true);
+        case Frame.Greeting _, Frame.Call _, Frame.Send _ -> context.close();
+      }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+      disconnected();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      context.close();
+    }
+  }
+}

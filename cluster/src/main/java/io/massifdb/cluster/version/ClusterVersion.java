@@ -1,0 +1,172 @@
+package io.massifdb.cluster.version;
+
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The cluster's active format version: the newest that nodes may use with each other. It is stored
+ * in the system range and never falls. Each node publishes the versions that it speaks, and any
+ * node raises the active version once all members speak a newer one.
+ *
+ * <p>A node may learn of a raise some seconds late. So it must understand every version that it
+ * speaks at any time, and ask {@link #isActive} only before it sends or proposes something new.
+ * Thread-safe.
+ */
+public final class ClusterVersion {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterVersion.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+  private static final Duration RETRY = Duration.ofSeconds(1);
+
+  /** Who has a say in the active version. Both methods may block. */
+  public interface Members {
+    /** All nodes that ever got a number, running or not. */
+    List<NodeId> all();
+
+    /** Whether the node is retired, or decommissioned and without replicas. */
+    boolean hasLeft(NodeId node);
+  }
+
+  private final NodeId self;
+  private final VersionRange spoken;
+  private final MetaEntries entries;
+  private final Members members;
+  private final Consumer<String> unfit;
+  private volatile int active;
+  private volatile Map<NodeId, VersionRange> published;
+  private volatile boolean closed;
+
+  /**
+   * @param unfit is told why, should this node turn out not to speak the active version
+   */
+  public ClusterVersion(
+      NodeId self,
+      VersionRange spoken,
+      MetaEntries entries,
+      Members members,
+      Consumer<String> unfit) {
+    this.self = self;
+    this.spoken = spoken;
+    this.entries = entries;
+    this.members = members;
+    this.unfit = unfit;
+    this.active = spoken.oldest();
+    this.published = Map.of(self, spoken);
+  }
+
+  /** The gate of a feature that came with this version; one volatile read. */
+  public boolean isActive(int version) {
+    return active >= version;
+  }
+
+  /** As read last, and at least the oldest version that this node speaks. */
+  public int active() {
+    return active;
+  }
+
+  /** What each node speaks, as read last. Nodes of version 1 publish nothing. */
+  public Map<NodeId, VersionRange> published() {
+    return published;
+  }
+
+  public void start(Scheduler scheduler, Clock clock) {
+    scheduler.spawn("cluster-version", () -> keepUpToDate(clock));
+  }
+
+  public void close() {
+    closed = true;
+  }
+
+  private void keepUpToDate(Clock clock) {
+    while (!closed) {
+      boolean complete = false;
+      try {
+        complete = refresh();
+      } catch (RuntimeException e) {
+        LOG.debug("the active version was not read", e);
+      }
+      try {
+        clock.sleep(complete ? INTERVAL : RETRY);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        return;
+      }
+    }
+  }
+
+  /** Publishes, reads and raises. Returns false while the first raise waits for members. */
+  boolean refresh() {
+    Map<NodeId, VersionRange> ranges = readPublished();
+    if (!spoken.equals(ranges.put(self, spoken))) {
+      entries.put(
+          Keys.append(Keys.NODE_VERSIONS, encode(self.value())),
+          ByteBuffer.allocate(8).putInt(spoken.oldest()).putInt(spoken.newest()).array());
+    }
+    published = Map.copyOf(ranges);
+    byte[] stored = entries.get(Keys.ACTIVE_VERSION);
+    int version = stored == null ? 1 : ByteBuffer.wrap(stored).getInt();
+    if (version < spoken.newest()) {
+      int common = newestInCommon(ranges);
+      if (common > version) {
+        if (!entries.compareAndSet(Keys.ACTIVE_VERSION, stored, encode(common))) {
+          return false;
+        }
+        LOG.info("the active format version of the cluster is {}", common);
+        version = common;
+      } else if (stored == null) {
+        return false;
+      }
+    }
+    if (spoken.contains(version)) {
+      active = version;
+    } else {
+      closed = true;
+      unfit.accept(
+          "the active format version of the cluster is %d, and this node speaks %s"
+              .formatted(version, spoken));
+    }
+    return true;
+  }
+
+  private int newestInCommon(Map<NodeId, VersionRange> ranges) {
+    int common = spoken.newest();
+    for (NodeId member : members.all()) {
+      int newest = ranges.getOrDefault(member, VersionRange.FIRST_RELEASE).newest();
+      if (newest < common && !members.hasLeft(member)) {
+        common = newest;
+      }
+    }
+    return common;
+  }
+
+  private Map<NodeId, VersionRange> readPublished() {
+    Map<NodeId, VersionRange> ranges = new TreeMap<>();
+    for (KeyValue pair : entries.scan(Keys.NODE_VERSIONS)) {
+      byte[] value = pair.value();
+      if (value != null) {
+        Key key = pair.key();
+        ByteBuffer range = ByteBuffer.wrap(value);
+        ranges.put(
+            new NodeId(ByteBuffer.wrap(key.bytes()).getInt(Keys.NODE_VERSIONS.length())),
+            new VersionRange(range.getInt(), range.getInt()));
+      }
+    }
+    return ranges;
+  }
+
+  private static byte[] encode(int number) {
+    return ByteBuffer.allocate(4).putInt(number).array();
+  }
+}

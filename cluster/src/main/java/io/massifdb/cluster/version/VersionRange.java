@@ -1,0 +1,29 @@
+package io.massifdb.cluster.version;
+
+/** The format versions that a build speaks with other nodes; both ends are included. */
+public record VersionRange(int oldest, int newest) {
+  /** What this build speaks. It writes its data directory in the newest of them. */
+  public static final VersionRange THIS_BUILD = new VersionRange(2, 2);
+
+  /** What a build speaks that tells no versions. */
+  public static final VersionRange FIRST_RELEASE = new VersionRange(1, 1);
+
+  public VersionRange {
+    if (oldest < 1 || newest < oldest) {
+      throw new IllegalArgumentException("no range of versions: " + oldest + " to " + newest);
+    }
+  }
+
+  public boolean contains(int version) {
+    return oldest <= version && version <= newest;
+  }
+
+  public boolean overlaps(VersionRange other) {
+    return oldest <= other.newest && other.oldest <= newest;
+  }
+
+  @Override
+  public String toString() {
+    return oldest == newest ? Integer.toString(oldest) : oldest + "-" + newest;
+  }
+}

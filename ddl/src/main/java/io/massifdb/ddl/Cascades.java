@@ -1,0 +1,90 @@
+package io.massifdb.ddl;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.text.Quoting;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a CASCADE took along, for the client to read: everything that is gone but for what was asked
+ * for and what belonged to it.
+ */
+public final class Cascades {
+  private final SchemaContext context;
+  private final List<String> gone = new ArrayList<>();
+
+  private Cascades(SchemaContext context) {
+    this.context = context;
+  }
+
+  /**
+   * @param asked ids of the relations that the statement names
+   * @param context before the change
+   */
+  public static SchemaChange told(SchemaChange change, Set<Long> asked, SchemaContext context) {
+    Cascades cascades = new Cascades(context);
+    context.catalog().relations().stream()
+        .filter(relation ->
+            relation.databaseId() == context.databaseId() && !asked.contains(relation.id()))
+        .sorted(Comparator.comparingLong(Relation::id))
+        .forEach(relation -> cascades.compare(relation, change.catalog()));
+    List<String> gone = cascades.gone;
+    return switch (gone.size()) {
+      case 0 -> change;
+      case 1 ->
+          change.with(new SchemaChange.Notice("00000", "drop cascades to " + gone.getFirst()));
+      default ->
+          change.with(
+              new SchemaChange.Notice(
+                  "00000",
+                  "drop cascades to " + gone.size() + " other objects",
+                  "drop cascades to " + String.join("\ndrop cascades to ", gone)));
+    };
+  }
+
+  private void compare(Relation before, CatalogSnapshot after) {
+    Relation left = after.relation(before.id()).orElse(null);
+    boolean owned = before instanceof SequenceDescriptor sequence && sequence.ownerTableId() != 0;
+    if (left == null && !owned) {
+      gone.add(before.kindName() + " " + name(before));
+    } else if (before instanceof TableDescriptor table && left instanceof TableDescriptor rest) {
+      compare(table, rest);
+    }
+  }
+
+  private void compare(TableDescriptor before, TableDescriptor after) {
+    if (before.version() == after.version()) {
+      return;
+    }
+    String of = " of table " + name(before);
+    for (ColumnDescriptor column : before.visibleColumns()) {
+      ColumnDescriptor left = after.findColumn(column.id()).orElse(null);
+      if (left == null || left.hidden()) {
+        gone.add("column " + column.name() + of);
+      } else if (column.defaultSql() != null && left.defaultSql() == null) {
+        gone.add("default value for column " + column.name() + of);
+      }
+    }
+    for (ForeignKey key : before.foreignKeys()) {
+      if (after.foreignKeys().stream().noneMatch(left -> left.name().equals(key.name()))) {
+        gone.add("constraint " + key.name() + " on table " + name(before));
+      }
+    }
+  }
+
+  /** With its schema where the search path does not lead to it. */
+  private String name(Relation relation) {
+    String schema =
+        context.catalog().schema(relation.schemaId()).map(SchemaDescriptor::name).orElse("");
+    String name = Quoting.identifier(relation.name());
+    return context.searchPath().contains(schema) ? name : Quoting.identifier(schema) + "." + name;
+  }
+}

@@ -1,0 +1,408 @@
+package io.massifdb.ddl;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.parser.RelationNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who defines, where names without schema go, and where ids come from.
+ *
+ * @param searchPath existing schemas of the path, without pg_catalog
+ */
+public record SchemaContext(
+    CatalogSnapshot catalog,
+    long databaseId,
+    String user,
+    List<String> searchPath,
+    LongSupplier newId,
+    ValueReader values,
+    Supplier<String> temporaryName,
+    boolean temporary,
+    boolean trusted) {
+  /** Computes an expression without columns. */
+  public interface ValueReader {
+    /** Its value as text of the type; null for NULL. */
+    @Nullable String text(String sql, SqlType type);
+
+    /** The type of an expression over a row of the table, as the transaction sees it now. */
+    SqlType type(String sql, TableDescriptor table);
+
+    /** A condition over a value of the type, which it calls VALUE; the value is column 0. */
+    Expression condition(String sql, SqlType type);
+
+    /** A query with the columns in place of `*`. */
+    String withoutStars(String query);
+
+    /**
+     * A query that reads the table, after a column was renamed; null when it cannot follow.
+     *
+     * @param table under the old name
+     * @param after the catalog with the new one
+     */
+    @Nullable String renamed(
+        String query, TableDescriptor table, int columnId, CatalogSnapshot after);
+  }
+
+  public SchemaContext with(CatalogSnapshot changed) {
+    return new SchemaContext(
+        changed, databaseId, user, searchPath, newId, values, temporaryName, temporary, trusted);
+  }
+
+  /** For CREATE TEMPORARY: the session's own schema, which is made here if need be, comes first. */
+  public SchemaContext forTemporary() {
+    return forTemporary(temporaryName.get());
+  }
+
+  /** What the user may do. */
+  public Rights rights() {
+    return Rights.of(catalog, user, trusted);
+  }
+
+  public DatabaseDescriptor database() {
+    return catalog
+        .database(databaseId)
+        .orElseThrow(() -> new AssertionError("the database of the session is gone"));
+  }
+
+  /** CREATE on the database, say, for CREATE SCHEMA. */
+  public void requireOnDatabase(String privilege) {
+    if (!rights().may(privilege, database())) {
+      throw Rights.denied("database", database().name());
+    }
+  }
+
+  /** The right to make something in a schema; that of temporary tables is the session's own. */
+  private SchemaDescriptor creatable(SchemaDescriptor schema) {
+    if (isForeignTemporary(schema)) {
+      requireUsable(schema);
+      throw new SqlException(
+          SqlState.INVALID_TABLE_DEFINITION,
+          "cannot create relations in temporary schemas of other sessions");
+    }
+    if (!CatalogNames.isTemporary(schema.name()) && !rights().may("create", schema)) {
+      throw Rights.denied("schema", schema.name());
+    }
+    return schema;
+  }
+
+  public void requireOwner(String kind, String name, String owner) {
+    if (!rights().owns(owner)) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE, "must be owner of " + kind + " " + name);
+    }
+  }
+
+  /** Whom a statement may make an owner: oneself, or a role that one is a member of. */
+  public void requireMember(String role) {
+    if (!role.equals(user()) && !rights().isMember(role(role))) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE, "must be member of role \"" + role + "\"");
+    }
+  }
+
+  public void requireOwner(Relation relation) {
+    requireNotForeignTemporary(relation);
+    requireOwner(relation.kindName(), relation.name(), relation.owner());
+  }
+
+  public void requireOwner(SchemaDescriptor schema) {
+    // As in PostgreSQL, only superusers may alter or drop a temporary schema.
+    if (CatalogNames.isTemporary(schema.name()) && !rights().isUnrestricted()) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE, "must be owner of schema " + schema.name());
+    }
+    requireOwner("schema", schema.name(), rights().owner(schema));
+  }
+
+  private void requireNotForeignTemporary(Relation relation) {
+    SchemaDescriptor schema = catalog.schema(relation.schemaId()).orElse(null);
+    if (schema != null && isForeignTemporary(schema)) {
+      requireUsable(schema);
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "cannot access temporary tables of other sessions");
+    }
+  }
+
+  public void requirePrivilege(String privilege, TableDescriptor table) {
+    requireNotForeignTemporary(table);
+    if (!rights().may(privilege, table)) {
+      throw Rights.denied(table.kindName(), table.name());
+    }
+  }
+
+  /** A table, view or sequence that must exist. */
+  public Relation existing(SqlIdentifier name) {
+    return findRelation(name).orElseThrow(() -> undefinedTable(name));
+  }
+
+  public RoleDescriptor role(String name) {
+    return catalog
+        .role(name)
+        .orElseThrow(() ->
+            new SqlException(SqlState.UNDEFINED_OBJECT, "role \"" + name + "\" does not exist"));
+  }
+
+  private SchemaContext forTemporary(String schemaName) {
+    requireOnDatabase("temporary");
+    CatalogSnapshot with = catalog;
+    if (catalog.schema(databaseId, schemaName).isEmpty()) {
+      with = catalog.with(new SchemaDescriptor(newId.getAsLong(), databaseId, schemaName, user, 1));
+    }
+    List<String> path = new ArrayList<>(searchPath);
+    path.remove(schemaName);
+    path.addFirst(schemaName);
+    return new SchemaContext(
+        with, databaseId, user, path, newId, values, temporaryName, true, trusted);
+  }
+
+  public static String last(SqlIdentifier name) {
+    return name.names.getLast();
+  }
+
+  /** 1-based position of a name in its statement, 0 if unknown. */
+  static int position(SqlIdentifier name) {
+    return name.getParserPosition().getColumnNum() > 0 && name.getParserPosition().getLineNum() == 1
+        ? name.getParserPosition().getColumnNum()
+        : 0;
+  }
+
+  /** The schema in which an object of this name is created. */
+  public SchemaDescriptor targetSchema(SqlIdentifier name) {
+    List<String> parts = CatalogNames.withoutDatabase(name.names, catalog, databaseId);
+    if (parts.size() == 1) {
+      if (searchPath.isEmpty()) {
+        throw new SqlException(
+            SqlState.INVALID_SCHEMA_NAME, "no schema has been selected to create in");
+      }
+      return creatable(
+          schema(
+              searchPath.stream()
+                  .filter(it -> temporary || !CatalogNames.isTemporary(it))
+                  .findFirst()
+                  .orElseThrow(() ->
+                      new SqlException(
+                          SqlState.INVALID_SCHEMA_NAME,
+                          "no schema has been selected to create in"))));
+    }
+    String schemaName = parts.getFirst();
+    if (CatalogNames.meansTemporary(schemaName)) {
+      return forTemporary().targetSchema(name.getComponent(name.names.size() - 1));
+    }
+    if (temporary && !CatalogNames.isTemporary(schemaName)) {
+      throw new SqlException(
+          SqlState.INVALID_TABLE_DEFINITION,
+          "cannot create temporary relation in non-temporary schema");
+    }
+    return creatable(schema(schemaName));
+  }
+
+  public SchemaDescriptor schemaNamed(String schemaName) {
+    SchemaDescriptor schema = schema(schemaName);
+    requireUsable(schema);
+    return schema;
+  }
+
+  /** The schema to which SET SCHEMA moves the relation. */
+  public SchemaDescriptor destination(Relation relation, String schemaName) {
+    if (CatalogNames.isTemporary(schemaName) && !(relation instanceof TypeDescriptor)) {
+      var _ = creatable(schema(schemaName));
+    }
+    if (CatalogNames.meansTemporary(schemaName)
+        || CatalogNames.isTemporary(schemaNamed(schemaName).name())
+        || CatalogNames.isTemporary(catalog.schema(relation.schemaId()).orElseThrow().name())) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "cannot move objects into or out of temporary schemas");
+    }
+    return schema(schemaName);
+  }
+
+  private boolean isForeignTemporary(SchemaDescriptor schema) {
+    return CatalogNames.isForeignTemporary(schema.name(), searchPath);
+  }
+
+  /** Keeps roles out of other sessions' temporary schemas; a superuser may have to clean one up. */
+  public void requireUsable(SchemaDescriptor schema) {
+    if (isForeignTemporary(schema) && !rights().isUnrestricted()) {
+      throw Rights.denied("schema", schema.name());
+    }
+  }
+
+  /** A role that must exist; CURRENT_USER and its kin mean the user. */
+  public String roleName(SqlIdentifier role) {
+    String name = last(role);
+    boolean self =
+        name.equalsIgnoreCase("current_user")
+            || name.equalsIgnoreCase("session_user")
+            || name.equalsIgnoreCase("current_role");
+    if (self) {
+      return user;
+    }
+    if (catalog.role(name).isEmpty()) {
+      throw new SqlException(SqlState.UNDEFINED_OBJECT, "role \"" + name + "\" does not exist");
+    }
+    return name;
+  }
+
+  private SchemaDescriptor schema(String schemaName) {
+    if (SystemSchemas.isSystem(schemaName)) {
+      throw Rights.denied("schema", schemaName);
+    }
+    return catalog
+        .schema(databaseId, schemaName)
+        .orElseThrow(() ->
+            new SqlException(
+                SqlState.INVALID_SCHEMA_NAME, "schema \"" + schemaName + "\" does not exist"));
+  }
+
+  /** A table, view or sequence. */
+  public Optional<Relation> findRelation(SqlIdentifier name) {
+    return find(name).filter(found -> !(found instanceof TypeDescriptor));
+  }
+
+  public Optional<TypeDescriptor> findType(SqlIdentifier name) {
+    return find(name)
+        .flatMap(
+            found -> found instanceof TypeDescriptor type ? Optional.of(type) : Optional.empty());
+  }
+
+  private Optional<Relation> find(SqlIdentifier name) {
+    List<String> parts = CatalogNames.withoutDatabase(name.names, catalog, databaseId);
+    if (parts.size() > 1) {
+      catalog
+          .schema(databaseId, CatalogNames.schema(parts.getFirst(), searchPath))
+          .ifPresent(this::requireUsage);
+    }
+    return CatalogNames.relation(parts, catalog, databaseId, searchPath);
+  }
+
+  /** The text of a view's query: it means the same whatever comes later. */
+  public String settled(String query) {
+    return values.withoutStars(withSchemas(query));
+  }
+
+  /** It means the same relations under every search path. */
+  private String withSchemas(String query) {
+    return RelationNames.replace(
+        query,
+        parts ->
+            parts.size() > 1
+                ? parts
+                : CatalogNames.relation(parts, catalog, databaseId, searchPath)
+                    .flatMap(relation -> catalog.schema(relation.schemaId()))
+                    .map(schema -> List.of(schema.name(), parts.getFirst()))
+                    .orElse(parts));
+  }
+
+  private void requireUsage(SchemaDescriptor schema) {
+    requireUsable(schema);
+    if (!rights().mayUse(schema)) {
+      throw Rights.denied("schema", schema.name());
+    }
+  }
+
+  /** The type that a name of the parser's means. */
+  public SqlType resolve(SqlType type) {
+    return CatalogTypes.resolve(type, catalog, databaseId, searchPath);
+  }
+
+  /** A table (not a view) that must exist. */
+  public TableDescriptor table(SqlIdentifier name) {
+    Relation relation = findRelation(name).orElseThrow(() -> undefinedTable(name));
+    if (relation instanceof TableDescriptor table && !table.isView()) {
+      return table;
+    }
+    throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + last(name) + "\" is not a table");
+  }
+
+  /** The table that REFERENCES names. */
+  public TableDescriptor referencedTable(SqlIdentifier name) {
+    Relation relation = findRelation(name).orElseThrow(() -> undefinedTable(name));
+    if (relation instanceof TableDescriptor table && table.kind() == TableDescriptor.Kind.TABLE) {
+      return table;
+    }
+    throw new SqlException(
+        SqlState.WRONG_OBJECT_TYPE, "referenced relation \"" + last(name) + "\" is not a table");
+  }
+
+  public static SqlException undefinedTable(SqlIdentifier name) {
+    return new SqlException(
+        SqlState.UNDEFINED_TABLE,
+        "relation \"" + String.join(".", name.names) + "\" does not exist");
+  }
+
+  /** The table and index of this index name. */
+  public Optional<FoundIndex> findIndex(SqlIdentifier name) {
+    List<String> schemas =
+        name.names.size() == 1 ? searchPath : List.of(name.names.get(name.names.size() - 2));
+    for (String schemaName : schemas) {
+      Optional<SchemaDescriptor> schema = catalog.schema(databaseId, schemaName);
+      if (schema.isPresent()) {
+        requireUsage(schema.get());
+        Optional<TableDescriptor> table = catalog.tableOfIndex(schema.get().id(), last(name));
+        if (table.isPresent()) {
+          return Optional.of(
+              new FoundIndex(table.get(), table.get().index(last(name)).orElseThrow()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** An index with its table. */
+  public record FoundIndex(TableDescriptor table, IndexDescriptor index) {}
+
+  /** Tables, views, sequences and indexes share one name space in a schema. */
+  public boolean isTaken(long schemaId, String name) {
+    return catalog.relations().stream()
+            .anyMatch(it -> it.schemaId() == schemaId && it.name().equals(name))
+        || catalog.tableOfIndex(schemaId, name).isPresent();
+  }
+
+  public void requireFree(long schemaId, String name) {
+    for (Relation relation : catalog.relations()) {
+      boolean same = relation.schemaId() == schemaId && relation.name().equals(name);
+      if (same && relation instanceof TypeDescriptor) {
+        throw new SqlException(
+            SqlState.DUPLICATE_OBJECT,
+            "type \"" + name + "\" already exists",
+            null,
+            "A relation has an associated type of the same name, so you must use a name that"
+                + " doesn't conflict with any existing type.");
+      }
+    }
+    if (isTaken(schemaId, name)) {
+      throw new SqlException(SqlState.DUPLICATE_TABLE, "relation \"" + name + "\" already exists");
+    }
+  }
+
+  /** {@code base}, or with the first number that makes it free, cut to 63 bytes. */
+  public String freeName(long schemaId, String base, List<String> alsoTaken) {
+    for (int i = 0; ; i++) {
+      String name = i == 0 ? base : base + i;
+      if (!isTaken(schemaId, name) && !alsoTaken.contains(name)) {
+        return name;
+      }
+    }
+  }
+}

@@ -1,0 +1,203 @@
+package io.massifdb.ddl.grant;
+
+import static io.massifdb.ddl.SchemaContext.last;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.DefaultPrivileges;
+import io.massifdb.catalog.privilege.DefaultPrivileges.Kind;
+import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.SchemaContext;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/**
+ * ALTER DEFAULT PRIVILEGES, and what it means for new objects. Those on types and functions are
+ * kept and shown; everybody may use them all the same, as with GRANT.
+ */
+public final class DefaultGrants {
+  private DefaultGrants() {}
+
+  public static SchemaChange alter(Statement.GrantByDefault statement, SchemaContext context) {
+    Kind kind = Kind.valueOf(statement.grant().objectKind().toUpperCase(Locale.ROOT));
+    if (kind == Kind.SCHEMA && !statement.schemas().isEmpty()) {
+      throw new SqlException(
+          SqlState.INVALID_GRANT_OPERATION,
+          "cannot use IN SCHEMA clause when using GRANT/REVOKE ON SCHEMAS");
+    }
+    if (statement.grant().privileges().stream().anyMatch(it -> !it.columns().isEmpty())) {
+      throw new SqlException(
+          SqlState.INVALID_GRANT_OPERATION, "default privileges cannot be set for columns");
+    }
+    List<String> owners = new ArrayList<>();
+    for (SqlIdentifier role : statement.roles()) {
+      owners.add(context.roleName(role));
+    }
+    if (owners.isEmpty()) {
+      owners.add(context.role(context.user()).name());
+    }
+    owners.forEach(context::requireMember);
+    DatabaseDescriptor database = context.database();
+    List<DefaultPrivileges> all = database.defaultPrivileges();
+    for (String owner : owners) {
+      if (statement.schemas().isEmpty()) {
+        all = changed(all, owner, 0, kind, statement.grant(), context);
+      }
+      for (SqlIdentifier schema : statement.schemas()) {
+        long id = context.schemaNamed(last(schema)).id();
+        all = changed(all, owner, id, kind, statement.grant(), context);
+      }
+    }
+    CatalogSnapshot changed = context.catalog().with(database.withDefaultPrivileges(all));
+    // Users cannot create functions, so default privileges on functions never apply.
+    return kind == Kind.TYPE && statement.grant().revoke()
+        ? UnenforcedGrants.warning("types", context.with(changed))
+        : SchemaChange.of(changed);
+  }
+
+  private static List<DefaultPrivileges> changed(
+      List<DefaultPrivileges> all,
+      String owner,
+      long schemaId,
+      Kind kind,
+      Statement.Grant grant,
+      SchemaContext context) {
+    long roleId = context.role(owner).id();
+    List<DefaultPrivileges> result = new ArrayList<>(all);
+    DefaultPrivileges before =
+        all.stream()
+            .filter(it -> it.roleId() == roleId && it.schemaId() == schemaId && it.kind() == kind)
+            .findFirst()
+            .orElseGet(() ->
+                new DefaultPrivileges(
+                    context.newId().getAsLong(),
+                    roleId,
+                    schemaId,
+                    kind,
+                    DefaultPrivileges.initial(kind, schemaId)));
+    result.remove(before);
+    List<Privilege> privileges =
+        new ArrayList<>(Grants.changed(grant, kind.names(), owner, before.privileges(), context));
+    privileges.sort(Comparator.comparingLong(Privilege::roleId));
+    DefaultPrivileges after = before.withPrivileges(privileges);
+    if (!after.isInitial()) {
+      result.add(after);
+    }
+    return result;
+  }
+
+  /** The catalog after a definition, with what its new objects are granted from the start. */
+  public static CatalogSnapshot applied(
+      CatalogSnapshot before, CatalogSnapshot after, long databaseId) {
+    DatabaseDescriptor database = after.database(databaseId).orElse(null);
+    if (database == null || database.defaultPrivileges().isEmpty()) {
+      return after;
+    }
+    CatalogSnapshot result = after;
+    for (Relation relation : after.relations()) {
+      if (relation.databaseId() != databaseId || before.relation(relation.id()).isPresent()) {
+        continue;
+      }
+      Optional<RoleDescriptor> owner = after.role(relation.owner());
+      if (owner.isPresent() && relation instanceof TableDescriptor table) {
+        List<Privilege> granted = granted(database, owner.get(), table.schemaId(), Kind.TABLE);
+        if (!granted.isEmpty()) {
+          result = result.with(table.withProperties(table.properties().withPrivileges(granted)));
+        }
+      }
+      if (owner.isPresent() && relation instanceof SequenceDescriptor sequence) {
+        result =
+            result.with(
+                sequence.withPrivileges(
+                    granted(database, owner.get(), sequence.schemaId(), Kind.SEQUENCE)));
+      }
+    }
+    return withSchemas(before, result, database);
+  }
+
+  private static CatalogSnapshot withSchemas(
+      CatalogSnapshot before, CatalogSnapshot after, DatabaseDescriptor database) {
+    CatalogSnapshot result = after;
+    for (SchemaDescriptor schema : after.schemas(database.id())) {
+      Optional<RoleDescriptor> owner = after.role(schema.owner());
+      boolean isNew =
+          before.schema(schema.id()).isEmpty() && !CatalogNames.isTemporary(schema.name());
+      if (isNew && owner.isPresent()) {
+        result = result.with(schema.withPrivileges(granted(database, owner.get(), 0, Kind.SCHEMA)));
+      }
+    }
+    return result;
+  }
+
+  /** What holds everywhere and what holds in the schema; the owner has everything anyway. */
+  private static List<Privilege> granted(
+      DatabaseDescriptor database, RoleDescriptor owner, long schemaId, Kind kind) {
+    List<Privilege> granted = List.of();
+    for (long place : schemaId == 0 ? new long[] {0} : new long[] {0, schemaId}) {
+      for (DefaultPrivileges defaults : database.defaultPrivileges()) {
+        boolean meant =
+            defaults.roleId() == owner.id()
+                && defaults.schemaId() == place
+                && defaults.kind() == kind;
+        for (Privilege privilege : meant ? defaults.privileges() : List.<Privilege>of()) {
+          if (privilege.roleId() != owner.id()) {
+            granted = Privilege.with(granted, privilege);
+          }
+        }
+      }
+    }
+    return granted;
+  }
+
+  /** Without what is about a schema that goes. */
+  public static CatalogSnapshot withoutSchema(CatalogSnapshot catalog, SchemaDescriptor schema) {
+    DatabaseDescriptor database = catalog.database(schema.databaseId()).orElse(null);
+    if (database == null
+        || database.defaultPrivileges().stream().noneMatch(it -> it.schemaId() == schema.id())) {
+      return catalog;
+    }
+    return catalog.with(
+        database.withDefaultPrivileges(
+            database.defaultPrivileges().stream()
+                .filter(it -> it.schemaId() != schema.id())
+                .toList()));
+  }
+
+  /** Without what the role grants on its objects, and what others grant to it. */
+  public static DatabaseDescriptor withoutRole(DatabaseDescriptor database, RoleDescriptor role) {
+    if (!mentions(database, role)) {
+      return database;
+    }
+    List<DefaultPrivileges> rest = new ArrayList<>();
+    for (DefaultPrivileges defaults : database.defaultPrivileges()) {
+      DefaultPrivileges left =
+          defaults.withPrivileges(
+              defaults.privileges().stream().filter(it -> it.roleId() != role.id()).toList());
+      if (defaults.roleId() != role.id() && !left.isInitial()) {
+        rest.add(left);
+      }
+    }
+    return database.withDefaultPrivileges(rest);
+  }
+
+  public static boolean mentions(DatabaseDescriptor database, RoleDescriptor role) {
+    return database.defaultPrivileges().stream()
+        .anyMatch(defaults ->
+            defaults.roleId() == role.id()
+                || defaults.privileges().stream().anyMatch(it -> it.roleId() == role.id()));
+  }
+}

@@ -1,0 +1,108 @@
+package io.massifdb.ddl.grant;
+
+import static io.massifdb.ddl.SchemaContext.last;
+
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.SchemaContext;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.system.BuiltInNames;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.Locale;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/**
+ * GRANT and REVOKE on objects that have no privileges here: functions, types, languages and
+ * tablespaces. Every role may use them. Revoking a built-in function from PUBLIC is refused,
+ * because the function would stay callable. The rest guards no data and gives a warning, so that
+ * dumps can be restored.
+ */
+final class UnenforcedGrants {
+  private UnenforcedGrants() {}
+
+  static SchemaChange apply(Statement.Grant statement, SqlIdentifier name, SchemaContext context) {
+    statement.grantees().stream().filter(it -> !isPublic(it)).forEach(context::roleName);
+    String kind = statement.objectKind();
+    return switch (kind) {
+      case "function" -> function(statement, name, context);
+      case "all functions", "all procedures", "all routines" -> {
+        requirePrivilege(statement, "execute", "function");
+        if (SystemSchemas.isSystem(last(name))) {
+          yield builtInFunctions(statement, context);
+        }
+        // No other schema holds functions, so there is nothing to change.
+        var _ = context.schemaNamed(last(name));
+        yield SchemaChange.of(context.catalog());
+      }
+      case "type", "domain" -> {
+        requirePrivilege(statement, "usage", kind);
+        if (context.findType(name).isEmpty()
+            && context.findRelation(name).isEmpty()
+            && !BuiltInNames.isType(last(name))) {
+          throw new SqlException(
+              SqlState.UNDEFINED_OBJECT,
+              "type \"" + String.join(".", name.names) + "\" does not exist");
+        }
+        yield warning("types", context);
+      }
+      case "language" -> {
+        requirePrivilege(statement, "usage", kind);
+        yield warning("languages", context);
+      }
+      case "tablespace" -> {
+        requirePrivilege(statement, "create", kind);
+        yield warning("tablespaces", context);
+      }
+      default ->
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED, "privileges on " + kind + " are not supported");
+    };
+  }
+
+  private static SchemaChange function(
+      Statement.Grant statement, SqlIdentifier name, SchemaContext context) {
+    requirePrivilege(statement, "execute", "function");
+    if (BuiltInNames.isFunction(last(name))) {
+      return builtInFunctions(statement, context);
+    }
+    return SchemaChange.nothing(
+        context.catalog(),
+        "01000",
+        "function " + String.join(".", name.names) + " does not exist, skipping");
+  }
+
+  private static SchemaChange builtInFunctions(Statement.Grant statement, SchemaContext context) {
+    if (statement.revoke()
+        && !statement.optionOnly()
+        && statement.grantees().stream().anyMatch(UnenforcedGrants::isPublic)) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "revoking EXECUTE on a built-in function is not supported",
+          "Every role may call every built-in function.",
+          null);
+    }
+    return warning("functions", context);
+  }
+
+  static SchemaChange warning(String objects, SchemaContext context) {
+    return SchemaChange.nothing(
+        context.catalog(),
+        "01000",
+        "privileges on " + objects + " have no effect: every role may use them");
+  }
+
+  private static boolean isPublic(SqlIdentifier grantee) {
+    return last(grantee).equals("public");
+  }
+
+  private static void requirePrivilege(Statement.Grant statement, String valid, String kind) {
+    for (Statement.GrantedPrivilege privilege : statement.privileges()) {
+      if (!privilege.name().equals("all") && !privilege.name().equals(valid)) {
+        throw new SqlException(
+            SqlState.INVALID_GRANT_OPERATION,
+            "invalid privilege type " + privilege.name().toUpperCase(Locale.ROOT) + " for " + kind);
+      }
+    }
+  }
+}

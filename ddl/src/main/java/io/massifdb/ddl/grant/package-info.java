@@ -1,0 +1,5 @@
+/** GRANT, REVOKE and default privileges. */
+@NullMarked
+package io.massifdb.ddl.grant;
+
+import org.jspecify.annotations.NullMarked;

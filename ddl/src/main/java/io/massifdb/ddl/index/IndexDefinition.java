@@ -1,0 +1,190 @@
+package io.massifdb.ddl.index;
+
+import static io.massifdb.ddl.SchemaContext.last;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.HashSharding;
+import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.SchemaState;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.table.ExpressionColumns;
+import io.massifdb.ddl.table.TableDefinition;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.Shards;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.IndexElement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/** CREATE INDEX: the new index starts as DELETE_ONLY and is filled by whoever runs the change. */
+public final class IndexDefinition {
+  private IndexDefinition() {}
+
+  public static SchemaChange create(Statement.CreateIndex statement, SchemaContext context) {
+    TableDescriptor table = context.table(statement.table());
+    context.requireOwner(table);
+    SchemaChange change = SchemaChange.of(context.catalog());
+    checkSupported(statement);
+    List<IndexColumn> keys = new ArrayList<>();
+    List<String> parts = new ArrayList<>();
+    parts.add(table.name());
+    if (isHash(statement)) {
+      ExpressionColumns.Added shard =
+          ExpressionColumns.add(table, shard(table, statement), context);
+      table = shard.table();
+      change = shard.fill(change);
+      keys.add(IndexColumn.ascending(shard.column().id()));
+    }
+    for (IndexElement element : statement.elements()) {
+      SqlIdentifier named = element.column();
+      ColumnDescriptor column;
+      if (named == null) {
+        ExpressionColumns.Added added =
+            ExpressionColumns.add(table, element.expression().sql(), context);
+        table = added.table();
+        column = added.column();
+        change = added.fill(change);
+      } else {
+        column = column(table, named);
+      }
+      TableDefinition.requireKeyType(column);
+      keys.add(new IndexColumn(column.id(), element.descending(), element.nullsFirst()));
+      parts.add(named == null ? nameOf(element.expression().sql()) : column.name());
+    }
+    statement.include().forEach(included -> parts.add(last(included)));
+    parts.add("idx");
+    SqlIdentifier given = statement.name();
+    String name =
+        given == null
+            ? context.freeName(table.schemaId(), String.join("_", parts), List.of())
+            : last(given);
+    if (given != null && context.isTaken(table.schemaId(), name)) {
+      if (statement.ifNotExists()) {
+        return SchemaChange.nothing(
+            context.catalog(),
+            SqlState.DUPLICATE_TABLE.code(),
+            "relation \"" + name + "\" already exists, skipping");
+      }
+      context.requireFree(table.schemaId(), name);
+    }
+    List<Integer> stored = new ArrayList<>();
+    for (SqlIdentifier included : statement.include()) {
+      stored.add(column(table, included).id());
+    }
+    int condition = 0;
+    Statement.Expression where = statement.where();
+    if (where != null) {
+      ExpressionColumns.Added added = ExpressionColumns.add(table, where.sql(), context);
+      if (added.column().type().kind() != TypeKind.BOOLEAN) {
+        throw new SqlException(
+            SqlState.DATATYPE_MISMATCH, "argument of WHERE must be type boolean");
+      }
+      table = added.table();
+      condition = added.column().id();
+      change = added.fill(change);
+    }
+    SchemaChange created =
+        add(
+            context,
+            table,
+            new IndexDescriptor(
+                table.nextIndexId(),
+                context.newId().getAsLong(),
+                name,
+                statement.unique(),
+                keys,
+                stored,
+                SchemaState.DELETE_ONLY,
+                false,
+                where == null ? null : where.sql(),
+                condition,
+                false,
+                statement.nullsNotDistinct()));
+    return change.then(created);
+  }
+
+  /** What PostgreSQL calls the part of an expression in an index's name. */
+  private static String nameOf(String expression) {
+    java.util.regex.Matcher call =
+        java.util.regex.Pattern.compile("([a-z_][a-z0-9_]*)\\(.*", java.util.regex.Pattern.DOTALL)
+            .matcher(expression);
+    return call.matches() ? call.group(1) : "expr";
+  }
+
+  public static SchemaChange add(
+      SchemaContext context, TableDescriptor table, IndexDescriptor index) {
+    TableDescriptor changed = table.withIndex(index).withVersion(table.version() + 1);
+    return SchemaChange.of(context.catalog().with(changed))
+        .with(new SchemaChange.NewIndex(table.id(), index.id()));
+  }
+
+  private static boolean isHash(Statement.CreateIndex statement) {
+    return statement.method().toLowerCase(Locale.ROOT).equals("hash");
+  }
+
+  /** The expression that tells the shard of a row's entry. */
+  private static String shard(TableDescriptor table, Statement.CreateIndex statement) {
+    List<String> keys = new ArrayList<>();
+    for (IndexElement element : statement.elements()) {
+      SqlIdentifier named = element.column();
+      if (named != null && !Shards.accepts(column(table, named).type())) {
+        throw new SqlException(
+            SqlState.UNDEFINED_OBJECT,
+            "data type "
+                + column(table, named).type().displayName()
+                + " has no default operator class for access method \"hash\"");
+      }
+      keys.add(
+          named == null ? "(" + element.expression().sql() + ")" : Quoting.identifier(last(named)));
+    }
+    return HashSharding.expression(shards(statement), keys);
+  }
+
+  private static int shards(Statement.CreateIndex statement) {
+    String count = statement.options().get("bucket_count");
+    if (count == null) {
+      return Shards.COUNT;
+    }
+    if (!count.matches("\\d{1,4}")
+        || Integer.parseInt(count) < 2
+        || Integer.parseInt(count) > 2048) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE, "bucket_count must be from 2 to 2048, not " + count);
+    }
+    return Integer.parseInt(count);
+  }
+
+  private static void checkSupported(Statement.CreateIndex statement) {
+    if (isHash(statement)) {
+      if (statement.unique()) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "access method \"hash\" does not support unique indexes");
+      }
+      return;
+    }
+    if (!statement.method().isEmpty()
+        && !statement.method().toLowerCase(Locale.ROOT).equals("btree")) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "access method \"" + statement.method() + "\" is not supported");
+    }
+  }
+
+  private static ColumnDescriptor column(TableDescriptor table, SqlIdentifier name) {
+    return table
+        .column(last(name))
+        .filter(column -> column.state().isPublic())
+        .orElseThrow(() ->
+            new SqlException(
+                SqlState.UNDEFINED_COLUMN, "column \"" + last(name) + "\" does not exist"));
+  }
+}

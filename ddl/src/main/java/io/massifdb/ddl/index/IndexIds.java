@@ -1,0 +1,74 @@
+package io.massifdb.ddl.index;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.SchemaChange;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Gives the indexes that a change adds to existing tables ids that are never given out again. A
+ * table's own counter would repeat an id after a rollback, and the entries that were ingested under
+ * it would show in the later index.
+ */
+public final class IndexIds {
+  private final LongSupplier newId;
+  private final List<SchemaChange.NewIndex> newIndexes;
+
+  private IndexIds(LongSupplier newId, List<SchemaChange.NewIndex> newIndexes) {
+    this.newId = newId;
+    this.newIndexes = new ArrayList<>(newIndexes);
+  }
+
+  public static SchemaChange madeUnique(
+      CatalogSnapshot before, SchemaChange change, LongSupplier newId) {
+    IndexIds ids = new IndexIds(newId, change.newIndexes());
+    CatalogSnapshot after = change.catalog();
+    for (Relation relation : change.catalog().relations()) {
+      TableDescriptor old = before.table(relation.id()).orElse(null);
+      if (relation instanceof TableDescriptor table
+          && old != null
+          && table.nextIndexId() > old.nextIndexId()) {
+        after =
+            after.with(
+                table
+                    .withPrimary(ids.renumbered(table.primary(), old, table))
+                    .withIndexes(
+                        table.indexes().stream()
+                            .map(index -> ids.renumbered(index, old, table))
+                            .toList()));
+      }
+    }
+    return new SchemaChange(
+        after,
+        ids.newIndexes,
+        change.newDefaults(),
+        change.checks(),
+        change.newValues(),
+        change.rewrites(),
+        change.restarts(),
+        change.notices());
+  }
+
+  private IndexDescriptor renumbered(
+      IndexDescriptor index, TableDescriptor old, TableDescriptor table) {
+    if (index.id() < old.nextIndexId()) {
+      return index;
+    }
+    // Another node, with a later block of ids, may have raised the table's counter.
+    long id = newId.getAsLong();
+    while (id < table.nextIndexId()) {
+      id = newId.getAsLong();
+    }
+    IndexDescriptor renumbered = index.withId(Math.toIntExact(id));
+    Collections.replaceAll(
+        newIndexes,
+        new SchemaChange.NewIndex(table.id(), index.id()),
+        new SchemaChange.NewIndex(table.id(), renumbered.id()));
+    return renumbered;
+  }
+}

@@ -1,0 +1,163 @@
+package io.massifdb.ddl.index;
+
+import static io.massifdb.ddl.SchemaContext.last;
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.SchemaContext;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/**
+ * REINDEX: gives each index a new id, under which the session builds it from the rows. The old
+ * entries are never read, and are collected like those of a dropped index.
+ */
+public final class Reindexing {
+  private final Statement.Reindex statement;
+  private final SchemaContext context;
+  private SchemaChange change;
+
+  private Reindexing(Statement.Reindex statement, SchemaContext context) {
+    this.statement = statement;
+    this.context = context;
+    this.change = SchemaChange.of(context.catalog());
+  }
+
+  public static SchemaChange reindex(Statement.Reindex statement, SchemaContext context) {
+    return new Reindexing(statement, context).compute();
+  }
+
+  private SchemaChange compute() {
+    switch (statement.scope()) {
+      case INDEX -> index(requireNonNull(statement.name()));
+      case TABLE -> table(requireNonNull(statement.name()));
+      case SCHEMA -> schema(last(requireNonNull(statement.name())));
+      case DATABASE -> {
+        requireOwnDatabase();
+        tables().stream().filter(table -> !isOthersTemporary(table)).forEach(this::rebuildAll);
+      }
+      case SYSTEM -> {
+        requireOwnDatabase();
+        noticeSystem();
+      }
+    }
+    if (statement.concurrently() && !change.newIndexes().isEmpty()) {
+      notice("REINDEX CONCURRENTLY blocks other users of the table, as REINDEX does");
+    }
+    return change;
+  }
+
+  private boolean isSystem(SqlIdentifier name) {
+    return SystemSchemas.isSystemName(name.names)
+        && context.findRelation(name).isEmpty()
+        && context.findIndex(name).isEmpty();
+  }
+
+  private void index(SqlIdentifier name) {
+    if (isSystem(name)) {
+      noticeSystem();
+      return;
+    }
+    if (context.findRelation(name).isPresent()) {
+      throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + last(name) + "\" is not an index");
+    }
+    SchemaContext.FoundIndex found =
+        context.findIndex(name).orElseThrow(() -> SchemaContext.undefinedTable(name));
+    IndexDescriptor index = found.index();
+    context.requireOwner("index", index.name(), found.table().owner());
+    if (index.id() == found.table().primary().id()) {
+      notice("index \"" + index.name() + "\" holds the rows of its table and needs no rebuild");
+    } else if (index.state().isPublic()) {
+      rebuild(found.table(), List.of(index));
+    } else {
+      throw new SqlException(
+          SqlState.OBJECT_IN_USE, "index \"" + index.name() + "\" is being built or dropped");
+    }
+  }
+
+  private void table(SqlIdentifier name) {
+    if (isSystem(name)) {
+      noticeSystem();
+      return;
+    }
+    TableDescriptor table = context.table(name);
+    context.requireOwner(table);
+    rebuildAll(table);
+  }
+
+  private void schema(String name) {
+    if (SystemSchemas.isSystem(name) || name.equals("pg_toast")) {
+      noticeSystem();
+      return;
+    }
+    SchemaDescriptor schema = context.schemaNamed(CatalogNames.schema(name, context.searchPath()));
+    context.requireOwner(schema);
+    tables().stream().filter(table -> table.schemaId() == schema.id()).forEach(this::rebuildAll);
+  }
+
+  private void requireOwnDatabase() {
+    DatabaseDescriptor database = context.database();
+    SqlIdentifier name = statement.name();
+    if (name != null && !last(name).equals(database.name())) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "can only reindex the currently open database");
+    }
+    context.requireOwner("database", database.name(), database.owner());
+  }
+
+  private List<TableDescriptor> tables() {
+    return context.catalog().tables(context.databaseId());
+  }
+
+  private boolean isOthersTemporary(TableDescriptor table) {
+    String schema = context.catalog().schema(table.schemaId()).orElseThrow().name();
+    return CatalogNames.isTemporary(schema) && !context.searchPath().contains(schema);
+  }
+
+  private void rebuildAll(TableDescriptor table) {
+    if (!table.publicIndexes().isEmpty()) {
+      rebuild(table, table.publicIndexes());
+    }
+  }
+
+  private void rebuild(TableDescriptor old, List<IndexDescriptor> indexes) {
+    TableDescriptor table = old.withVersion(old.version() + 1);
+    for (IndexDescriptor index : indexes) {
+      int id = table.nextIndexId();
+      table = table.withoutIndex(index.id()).withIndex(index.withId(id));
+      change =
+          change
+              .then(SchemaChange.of(change.catalog().with(table)))
+              .with(new SchemaChange.NewIndex(table.id(), id));
+      if (statement.verbose()) {
+        notice("rebuilding index \"" + index.name() + "\"");
+      }
+    }
+    // The rows store the values of index expressions and predicates: compute them again.
+    for (ColumnDescriptor column : table.publicColumns()) {
+      if (column.hidden()
+          && column.isGenerated()
+          && indexes.stream().anyMatch(index -> index.uses(column.id()))) {
+        change = change.with(new SchemaChange.NewDefault(table.id(), column.name(), ""));
+      }
+    }
+  }
+
+  private void noticeSystem() {
+    notice("system tables have no stored indexes to rebuild");
+  }
+
+  private void notice(String message) {
+    change = change.with(new SchemaChange.Notice("00000", message));
+  }
+}

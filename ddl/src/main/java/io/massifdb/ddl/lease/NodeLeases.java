@@ -1,0 +1,54 @@
+package io.massifdb.ddl.lease;
+
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Timestamp;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The entries of the system range that say which node may use the catalog until when. An entry
+ * names the oldest version that the node may use; it covers every later one.
+ */
+public final class NodeLeases {
+  private final MetaEntries entries;
+
+  /** One node's entry: 8 bytes version, 8 bytes end. */
+  public record Entry(long version, Timestamp expiry) {
+    byte[] encode() {
+      return ByteBuffer.allocate(16).putLong(version).putLong(expiry.value()).array();
+    }
+
+    static Entry decode(byte[] bytes) {
+      ByteBuffer buffer = ByteBuffer.wrap(bytes);
+      return new Entry(buffer.getLong(), new Timestamp(buffer.getLong()));
+    }
+
+    public boolean isAlive(Timestamp now) {
+      return now.isBefore(expiry);
+    }
+  }
+
+  public NodeLeases(MetaEntries entries) {
+    this.entries = entries;
+  }
+
+  public void write(NodeId node, Entry entry) {
+    entries.put(CatalogKeys.lease(node), entry.encode());
+  }
+
+  public Map<NodeId, Entry> all() {
+    Map<NodeId, Entry> all = new TreeMap<>();
+    for (KeyValue pair : entries.scan(CatalogKeys.LEASES)) {
+      byte[] value = pair.value();
+      if (value != null) {
+        byte[] key = pair.key().bytes();
+        all.put(new NodeId(ByteBuffer.wrap(key, key.length - 4, 4).getInt()), Entry.decode(value));
+      }
+    }
+    return all;
+  }
+}

@@ -1,0 +1,44 @@
+package io.massifdb.ddl.lease;
+
+import io.massifdb.kvapi.seam.Scheduler;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refreshes the node's lease once for all sessions that find it lapsed. The refresh has a thread of
+ * its own, so that a session can stop waiting when its statement is cancelled. Thread-safe.
+ */
+public final class SharedRefresh {
+  private final Scheduler scheduler;
+  private final Runnable refresh;
+  private final AtomicReference<@Nullable CompletableFuture<Void>> running =
+      new AtomicReference<>();
+
+  public SharedRefresh(Scheduler scheduler, Runnable refresh) {
+    this.scheduler = scheduler;
+    this.refresh = refresh;
+  }
+
+  /** The refresh that is running, or a new one. */
+  public CompletableFuture<Void> start() {
+    CompletableFuture<Void> mine = new CompletableFuture<>();
+    CompletableFuture<Void> other = running.compareAndExchange(null, mine);
+    if (other != null) {
+      return other;
+    }
+    scheduler.spawn("catalog-refresh", () -> run(mine));
+    return mine;
+  }
+
+  private void run(CompletableFuture<Void> outcome) {
+    try {
+      refresh.run();
+      running.set(null);
+      outcome.complete(null);
+    } catch (RuntimeException e) {
+      running.set(null);
+      outcome.completeExceptionally(e);
+    }
+  }
+}

@@ -1,0 +1,16 @@
+/**
+ * CREATE, ALTER and DROP, and the catalog's life in the cluster.
+ *
+ * <p>This package and those named after kinds of objects are pure. {@link SchemaStatements} takes a
+ * statement and a catalog snapshot, and returns a {@link SchemaChange}: the next snapshot, and what
+ * must follow in the data. The session writes that snapshot in its transaction and does the work.
+ *
+ * <p>{@code store} reads and writes descriptors, and publishes a new version to all nodes. {@code
+ * lease} tracks which transactions use which version, and fences tables whose rows change meaning.
+ * {@code job} holds what goes on after the statement, such as index builds and the removal of
+ * dropped data.
+ */
+@NullMarked
+package io.massifdb.ddl;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,59 @@
+package io.massifdb.ddl.role;
+
+import io.massifdb.catalog.descriptor.DatabaseLimits;
+import io.massifdb.ddl.SchemaContext;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.type.SqlType;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/** Reads the options of roles and databases that restrict logins. */
+public final class LoginOptions {
+  private LoginOptions() {}
+
+  /** The limits after the options of CREATE DATABASE or ALTER DATABASE. */
+  public static DatabaseLimits limits(Map<String, String> options, DatabaseLimits before) {
+    String allow = options.get("allow_connections");
+    String connections = options.get("connection");
+    return new DatabaseLimits(
+        allow == null ? before.allowConnections() : allowConnections(allow),
+        connections == null ? before.connections() : connectionLimit(connections));
+  }
+
+  private static boolean allowConnections(String text) {
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "true", "on", "1", "default" -> true;
+      case "false", "off", "0" -> false;
+      default ->
+          throw new SqlException(
+              SqlState.SYNTAX_ERROR, "allow_connections requires a Boolean value");
+    };
+  }
+
+  private static int connectionLimit(String text) {
+    try {
+      return text.equals("default") ? -1 : connectionLimit(Integer.parseInt(text));
+    } catch (NumberFormatException _) {
+      throw new SqlException(SqlState.SYNTAX_ERROR, "connection_limit requires an integer value");
+    }
+  }
+
+  static int connectionLimit(int limit) {
+    if (limit < -1) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE, "invalid connection limit: " + limit);
+    }
+    return limit;
+  }
+
+  /** Microseconds since 1970 of a timestamp, which is read in the session's time zone. */
+  static long validUntil(String text, SchemaContext context) {
+    String literal = "'" + text.replace("'", "''") + "'";
+    String withZone = Objects.requireNonNull(context.values().text(literal, SqlType.TIMESTAMPTZ));
+    return (Long) TextParser.parse(withZone, SqlType.TIMESTAMPTZ, EvaluationContext.NONE);
+  }
+}

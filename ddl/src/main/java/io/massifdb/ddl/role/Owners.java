@@ -1,0 +1,180 @@
+package io.massifdb.ddl.role;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.ddl.Dependencies;
+import io.massifdb.ddl.Drops;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.grant.DefaultGrants;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/** What a role owns and may: REASSIGN OWNED, DROP OWNED, and whether the role can go. */
+public final class Owners {
+  private Owners() {}
+
+  public static SchemaChange owned(Statement.Owned statement, SchemaContext context) {
+    CatalogSnapshot catalog = context.catalog();
+    for (SqlIdentifier name : statement.roles()) {
+      RoleDescriptor role = context.role(context.roleName(name));
+      SqlIdentifier newOwner = statement.newOwner();
+      catalog =
+          newOwner == null
+              ? withoutPrivileges(dropped(role, statement.cascade(), context.with(catalog)), role)
+              : reassigned(role.name(), context.roleName(newOwner), context.databaseId(), catalog);
+    }
+    return SchemaChange.of(catalog);
+  }
+
+  private static CatalogSnapshot dropped(
+      RoleDescriptor role, boolean cascade, SchemaContext context) {
+    CatalogSnapshot catalog = context.catalog();
+    for (Relation relation : context.catalog().relations()) {
+      boolean own =
+          relation.databaseId() == context.databaseId() && relation.owner().equals(role.name());
+      if (own && catalog.relation(relation.id()).isPresent()) {
+        catalog =
+            Dependencies.withoutRelation(
+                catalog.relation(relation.id()).orElseThrow(), cascade, context.with(catalog));
+      }
+    }
+    for (SchemaDescriptor schema : context.catalog().schemas(context.databaseId())) {
+      if (schema.owner().equals(role.name())) {
+        catalog = Drops.withoutSchema(schema, cascade, context.with(catalog));
+      }
+    }
+    return catalog;
+  }
+
+  /** With everything of an owner in one database under another. */
+  static CatalogSnapshot reassigned(
+      String oldOwner, String newOwner, long databaseId, CatalogSnapshot catalog) {
+    CatalogSnapshot result = catalog;
+    for (SchemaDescriptor schema : catalog.schemas(databaseId)) {
+      if (schema.owner().equals(oldOwner)) {
+        result = result.with(schema.withOwner(newOwner));
+      }
+    }
+    for (Relation relation : catalog.relations()) {
+      if (relation.databaseId() == databaseId && relation.owner().equals(oldOwner)) {
+        result = result.with(withOwner(relation, newOwner));
+      }
+    }
+    return result;
+  }
+
+  /** After a role was renamed. */
+  static CatalogSnapshot renamed(String oldName, String newName, CatalogSnapshot catalog) {
+    CatalogSnapshot result = catalog;
+    for (DatabaseDescriptor database : catalog.databases()) {
+      if (database.owner().equals(oldName)) {
+        result = result.with(database.withOwner(newName));
+      }
+      result = reassigned(oldName, newName, database.id(), result);
+    }
+    return result;
+  }
+
+  private static Relation withOwner(Relation relation, String owner) {
+    return switch (relation) {
+      case TableDescriptor table -> table.withOwner(owner).withVersion(table.version() + 1);
+      case SequenceDescriptor sequence -> sequence.withOwner(owner);
+      case TypeDescriptor type -> type.with(type.name(), type.schemaId(), type.type(), owner);
+    };
+  }
+
+  /** Nothing is granted to the role or by it any more, in any database. */
+  private static CatalogSnapshot withoutPrivileges(CatalogSnapshot catalog, RoleDescriptor role) {
+    CatalogSnapshot result = catalog;
+    for (DatabaseDescriptor database : catalog.databases()) {
+      DatabaseDescriptor rest = DefaultGrants.withoutRole(database, role);
+      if (mentions(rest.privileges(), role)) {
+        rest = rest.withPrivileges(without(rest.privileges(), role));
+      }
+      if (!rest.equals(database)) {
+        result = result.with(rest);
+      }
+    }
+    for (SchemaDescriptor schema : catalog.schemas()) {
+      if (mentions(schema.privileges(), role)) {
+        result = result.with(schema.withPrivileges(without(schema.privileges(), role)));
+      }
+    }
+    for (Relation relation : catalog.relations()) {
+      if (relation instanceof TableDescriptor table
+          && mentions(table.properties().privileges(), role)) {
+        List<Privilege> rest = without(table.properties().privileges(), role);
+        result =
+            result.with(
+                table
+                    .withProperties(table.properties().withPrivileges(rest))
+                    .withVersion(table.version() + 1));
+      }
+      if (relation instanceof SequenceDescriptor sequence
+          && mentions(sequence.privileges(), role)) {
+        result = result.with(sequence.withPrivileges(without(sequence.privileges(), role)));
+      }
+    }
+    return result;
+  }
+
+  private static boolean mentions(List<Privilege> privileges, RoleDescriptor role) {
+    return privileges.stream()
+        .anyMatch(it -> it.roleId() == role.id() || it.grantorId() == role.id());
+  }
+
+  private static List<Privilege> without(List<Privilege> privileges, RoleDescriptor role) {
+    return privileges.stream()
+        .filter(it -> it.roleId() != role.id() && it.grantorId() != role.id())
+        .toList();
+  }
+
+  /** An error when something belongs to the role, or something was granted to it. */
+  static void requireNothing(RoleDescriptor role, CatalogSnapshot catalog) {
+    String name = role.name();
+    boolean used =
+        catalog.databases().stream()
+                .anyMatch(it ->
+                    it.owner().equals(name)
+                        || mentions(it.privileges(), role)
+                        || DefaultGrants.mentions(it, role))
+            || catalog.schemas().stream()
+                // A temporary schema belongs to its session, whichever role made it.
+                .filter(it -> !CatalogNames.isTemporary(it.name()))
+                .anyMatch(it -> it.owner().equals(name) || mentions(it.privileges(), role))
+            || catalog.relations().stream()
+                .anyMatch(it -> it.owner().equals(name) || mentions(privileges(it), role));
+    if (used) {
+      throw new SqlException(
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+          "role \"" + name + "\" cannot be dropped because some objects depend on it");
+    }
+  }
+
+  private static List<Privilege> privileges(Relation relation) {
+    return switch (relation) {
+      case TableDescriptor table -> table.properties().privileges();
+      case SequenceDescriptor sequence -> sequence.privileges();
+      case TypeDescriptor _ -> List.of();
+    };
+  }
+
+  /** Whom ALTER ... OWNER TO may name: oneself, or a role that one is a member of. */
+  public static String newOwner(SqlIdentifier name, SchemaContext context) {
+    String owner = context.roleName(name);
+    context.requireMember(owner);
+    return owner;
+  }
+}

@@ -1,0 +1,290 @@
+package io.massifdb.ddl.sequence;
+
+import static io.massifdb.ddl.SchemaContext.last;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.table.TableAlterations;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.SequenceOptions;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/** CREATE and ALTER SEQUENCE, and the sequences of columns. */
+public final class Sequences {
+  private Sequences() {}
+
+  public static SchemaChange create(Statement.CreateSequence statement, SchemaContext given) {
+    SchemaContext context = statement.temporary() ? given.forTemporary() : given;
+    SchemaDescriptor schema = context.targetSchema(statement.name());
+    String name = last(statement.name());
+    if (statement.ifNotExists() && context.isTaken(schema.id(), name)) {
+      return SchemaChange.nothing(
+          context.catalog(),
+          SqlState.DUPLICATE_TABLE.code(),
+          "relation \"" + name + "\" already exists, skipping");
+    }
+    context.requireFree(schema.id(), name);
+    SequenceDescriptor sequence =
+        created(statement.options(), context.newId().getAsLong(), schema, name, context);
+    return stored(sequence, statement.options(), context);
+  }
+
+  private static SequenceDescriptor created(
+      SequenceOptions options,
+      long id,
+      SchemaDescriptor schema,
+      String name,
+      SchemaContext context) {
+    SequenceDescriptor sequence = define(options, null, id, schema, name, context);
+    SqlIdentifier owner = options.ownedBy();
+    return owner == null ? sequence : owned(sequence, owner, context);
+  }
+
+  /** The sequence of a serial or identity column. */
+  public static SequenceDescriptor ofColumn(
+      Statement.ColumnDefinition column,
+      SchemaDescriptor schema,
+      String name,
+      long tableId,
+      int columnId,
+      SchemaContext context) {
+    if (!column.type().kind().isInteger()) {
+      throw invalid("identity column type must be smallint, integer, or bigint");
+    }
+    SequenceOptions options = column.sequence();
+    SqlIdentifier given = options == null ? null : options.name();
+    if (given != null) {
+      context.requireFree(schema.id(), last(given));
+    }
+    return define(
+            options == null ? SequenceOptions.NONE : options,
+            column.type(),
+            context.newId().getAsLong(),
+            schema,
+            given == null ? name : last(given),
+            context)
+        .ownedBy(tableId, columnId);
+  }
+
+  public static String nextValue(SchemaDescriptor schema, SequenceDescriptor sequence) {
+    String name = Quoting.identifier(schema.name()) + "." + Quoting.identifier(sequence.name());
+    return "nextval('" + name.replace("'", "''") + "'::regclass)";
+  }
+
+  private static SequenceDescriptor define(
+      SequenceOptions options,
+      @Nullable SqlType columnType,
+      long id,
+      SchemaDescriptor schema,
+      String name,
+      SchemaContext context) {
+    SqlType type = options.type() == null ? columnType : options.type();
+    SequenceDescriptor start =
+        SequenceDescriptor.ascending(id, context.databaseId(), schema.id(), name, context.user());
+    return changed(start, options, type, true);
+  }
+
+  public static SchemaChange alter(Statement.AlterSequence statement, SchemaContext context) {
+    Relation found = context.findRelation(statement.name()).orElse(null);
+    if (found == null && statement.ifExists()) {
+      return SchemaChange.nothing(
+          context.catalog(),
+          "00000",
+          "relation \"" + last(statement.name()) + "\" does not exist, skipping");
+    }
+    if (found == null) {
+      throw SchemaContext.undefinedTable(statement.name());
+    }
+    if (!(found instanceof SequenceDescriptor sequence)) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE, "\"" + last(statement.name()) + "\" is not a sequence");
+    }
+    context.requireOwner(sequence);
+    return alter(sequence, statement.options(), context);
+  }
+
+  /** Options not given stay as they are. */
+  public static SchemaChange alter(
+      SequenceDescriptor sequence, SequenceOptions options, SchemaContext context) {
+    SqlType type = options.type();
+    if (type == null && (options.noMinimum() || options.noMaximum())) {
+      type = typeOfOwner(sequence, context);
+    }
+    SequenceDescriptor changed = changed(sequence, options, type, false);
+    SqlIdentifier owner = options.ownedBy();
+    if (owner != null) {
+      changed = owned(changed, owner, context);
+    }
+    return stored(changed, options, context);
+  }
+
+  private static SchemaChange stored(
+      SequenceDescriptor changed, SequenceOptions options, SchemaContext context) {
+    SchemaChange change = SchemaChange.of(context.catalog().with(changed));
+    if (!options.restart()) {
+      return change;
+    }
+    long value = or(options.restartWith(), changed.start());
+    if (value < changed.minimum() || value > changed.maximum()) {
+      throw invalid(
+          "RESTART value (%d) cannot be %s than %s (%d)"
+              .formatted(
+                  value,
+                  value < changed.minimum() ? "less" : "greater",
+                  value < changed.minimum() ? "MINVALUE" : "MAXVALUE",
+                  value < changed.minimum() ? changed.minimum() : changed.maximum()));
+    }
+    return change.with(new SchemaChange.Restart(changed, value));
+  }
+
+  /** A sequence does not store its type; that of a serial or identity column is the column's. */
+  private static @Nullable SqlType typeOfOwner(SequenceDescriptor sequence, SchemaContext context) {
+    return context
+        .catalog()
+        .table(sequence.ownerTableId())
+        .flatMap(table -> table.findColumn(sequence.ownerColumnId()))
+        .filter(
+            column -> column.ownedSequenceId() == sequence.id() && column.type().kind().isInteger())
+        .map(ColumnDescriptor::type)
+        .filter(type -> sequence.maximum() <= highest(type) && sequence.minimum() >= lowest(type))
+        .orElse(null);
+  }
+
+  private static SequenceDescriptor owned(
+      SequenceDescriptor sequence, SqlIdentifier owner, SchemaContext context) {
+    if (owner.isSimple()) {
+      if (!last(owner).equals("none")) {
+        throw new SqlException(
+            SqlState.SYNTAX_ERROR,
+            "invalid OWNED BY option",
+            null,
+            "Specify OWNED BY table.column or OWNED BY NONE.");
+      }
+      return sequence.ownedBy(0, 0);
+    }
+    int width = owner.names.size();
+    TableDescriptor table = context.table(owner.getComponent(0, width - 1));
+    // Otherwise any role could make itself look like the source of another role's column.
+    if (!context.rights().isUnrestricted() && !table.owner().equals(sequence.owner())) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "sequence must have same owner as table it is linked to");
+    }
+    return sequence.ownedBy(
+        table.id(), TableAlterations.column(table, owner.getComponent(width - 1)).id());
+  }
+
+  private static SequenceDescriptor changed(
+      SequenceDescriptor from, SequenceOptions options, @Nullable SqlType type, boolean fresh) {
+    long increment = or(options.increment(), from.increment());
+    if (increment == 0) {
+      throw invalid("INCREMENT must not be zero");
+    }
+    boolean ascending = increment > 0;
+
+    long lowest = ascending ? 1 : lowest(type);
+    long highest = ascending ? highest(type) : -1;
+    long minimum =
+        or(
+            options.minimum(),
+            fresh || options.noMinimum()
+                ? lowest
+                : type != null && isHighest(~from.minimum()) ? lowest(type) : from.minimum());
+    long maximum =
+        or(
+            options.maximum(),
+            fresh || options.noMaximum()
+                ? highest
+                : type != null && isHighest(from.maximum()) ? highest(type) : from.maximum());
+    if (minimum >= maximum) {
+      throw invalid("MINVALUE (%d) must be less than MAXVALUE (%d)".formatted(minimum, maximum));
+    }
+    if (maximum > highest(type) || minimum < lowest(type)) {
+      throw invalid("MAXVALUE (%d) is out of range for sequence data type".formatted(maximum));
+    }
+    long start = or(options.start(), fresh ? (ascending ? minimum : maximum) : from.start());
+    if (start < minimum) {
+      throw invalid("START value (%d) cannot be less than MINVALUE (%d)".formatted(start, minimum));
+    }
+    if (start > maximum) {
+      throw invalid(
+          "START value (%d) cannot be greater than MAXVALUE (%d)".formatted(start, maximum));
+    }
+    if (or(options.cache(), 1) < 1) {
+      throw invalid("CACHE (" + options.cache() + ") must be greater than zero");
+    }
+    Boolean cycle = options.cycle();
+    return new SequenceDescriptor(
+        from.id(),
+        from.databaseId(),
+        from.schemaId(),
+        from.name(),
+        start,
+        increment,
+        minimum,
+        maximum,
+        or(options.cache(), fresh ? 0 : from.cache()),
+        cycle == null ? !fresh && from.cycle() : cycle,
+        from.ownerTableId(),
+        from.ownerColumnId(),
+        fresh ? 1 : from.version() + 1,
+        from.owner(),
+        from.privileges());
+  }
+
+  /** Such a limit follows the type; one that was stated stays. */
+  private static boolean isHighest(long limit) {
+    return limit == Short.MAX_VALUE || limit == Integer.MAX_VALUE || limit == Long.MAX_VALUE;
+  }
+
+  private static long highest(@Nullable SqlType type) {
+    return switch (type == null ? TypeKind.INT8 : type.kind()) {
+      case INT2 -> Short.MAX_VALUE;
+      case INT4 -> Integer.MAX_VALUE;
+      case INT8 -> Long.MAX_VALUE;
+      default -> throw invalid("sequence type must be smallint, integer, or bigint");
+    };
+  }
+
+  private static long lowest(@Nullable SqlType type) {
+    return -highest(type) - 1;
+  }
+
+  private static long or(@Nullable Long given, long otherwise) {
+    return given == null ? otherwise : given;
+  }
+
+  private static SqlException invalid(String message) {
+    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
+  }
+
+  public static SequenceDescriptor renamed(SequenceDescriptor sequence, String name) {
+    return new SequenceDescriptor(
+        sequence.id(),
+        sequence.databaseId(),
+        sequence.schemaId(),
+        name,
+        sequence.start(),
+        sequence.increment(),
+        sequence.minimum(),
+        sequence.maximum(),
+        sequence.cache(),
+        sequence.cycle(),
+        sequence.ownerTableId(),
+        sequence.ownerColumnId(),
+        sequence.version() + 1,
+        sequence.owner(),
+        sequence.privileges());
+  }
+}

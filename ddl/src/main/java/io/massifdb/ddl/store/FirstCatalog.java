@@ -1,0 +1,66 @@
+package io.massifdb.ddl.store;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionCoordinator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a new cluster starts with: a role, the database {@code massif}, and the empty database
+ * {@code postgres}, to which many tools connect when they create or drop others.
+ */
+public final class FirstCatalog {
+  /** Below are the built-in objects, as in PostgreSQL. */
+  static final long FIRST_ID = 16384;
+
+  private static final String NAME = "massif";
+  private static final long DATABASE_ID = 5;
+  private static final long PUBLIC_SCHEMA_ID = 2200;
+  private static final String TOOLS_NAME = "postgres";
+  private static final long TOOLS_DATABASE_ID = 6;
+  private static final long TOOLS_SCHEMA_ID = 2201;
+
+  private FirstCatalog() {}
+
+  /** Writes it unless it is there: safe to repeat and to run on several nodes. */
+  public static void write(
+      CatalogStore store, TransactionCoordinator transactions, @Nullable String scramVerifier) {
+    Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, false);
+    try {
+      CatalogSnapshot before = store.read(transaction);
+      if (before.version() > 0) {
+        return;
+      }
+      CatalogSnapshot first =
+          CatalogSnapshot.of(
+              0,
+              List.of(
+                  new DatabaseDescriptor(DATABASE_ID, NAME, NAME, 1),
+                  new DatabaseDescriptor(TOOLS_DATABASE_ID, TOOLS_NAME, NAME, 1)),
+              List.of(
+                  publicSchema(PUBLIC_SCHEMA_ID, DATABASE_ID),
+                  publicSchema(TOOLS_SCHEMA_ID, TOOLS_DATABASE_ID)),
+              List.of(),
+              List.of(
+                  RoleDescriptor.superuser(RoleDescriptor.BOOTSTRAP_ID, NAME)
+                      .withScramVerifier(scramVerifier),
+                  RoleDescriptor.databaseOwner()));
+      store.write(transaction, before, first);
+      transaction.commit();
+    } finally {
+      transaction.rollback();
+    }
+    store.refresh();
+  }
+
+  private static SchemaDescriptor publicSchema(long id, long databaseId) {
+    return new SchemaDescriptor(
+        id, databaseId, "public", RoleDescriptor.DATABASE_OWNER, Privilege.OF_PUBLIC_SCHEMA, 1);
+  }
+}

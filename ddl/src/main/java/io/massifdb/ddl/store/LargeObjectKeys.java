@@ -1,0 +1,39 @@
+package io.massifdb.ddl.store;
+
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import java.util.List;
+
+/**
+ * Where large objects lie: as a table whose id is that of their database, which no table has. Index
+ * 1 has a {@code LargeObjectEntry} for each by its number, index 2 the pages by number and place.
+ */
+public final class LargeObjectKeys {
+  private static final int ENTRIES = 1;
+  private static final int PAGES = 2;
+  private static final KeyColumn NUMBER = new KeyColumn(SqlType.INT8, false, false);
+  private static final List<KeyColumn> COLUMNS = List.of(NUMBER, NUMBER);
+
+  private LargeObjectKeys() {}
+
+  public static Key entry(long databaseId, long oid) {
+    return new Key(KeyCodec.encode(databaseId, ENTRIES, COLUMNS, List.of(oid)));
+  }
+
+  public static KeySpan entries(long databaseId) {
+    return KeySpan.prefix(new Key(KeyCodec.indexPrefix(databaseId, ENTRIES)));
+  }
+
+  /** The number in a key of {@link #entry}. */
+  public static long oid(Key entry) {
+    Object oid = KeyCodec.decode(entry.bytes(), List.of(NUMBER))[0];
+    return oid instanceof Long number ? number : 0;
+  }
+
+  public static Key page(long databaseId, long oid, long page) {
+    return new Key(KeyCodec.encode(databaseId, PAGES, COLUMNS, List.of(oid, page)));
+  }
+}

@@ -1,0 +1,247 @@
+package io.massifdb.ddl.table;
+
+import static io.massifdb.ddl.table.TableAlterations.column;
+import static io.massifdb.ddl.table.TableAlterations.store;
+
+import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.SchemaState;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.Dependencies;
+import io.massifdb.ddl.Names;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.sequence.Sequences;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * ALTER COLUMN ... TYPE. Where the new type reads the old bytes (a longer varchar, varchar to text)
+ * only the descriptor changes. Else a new column takes the old one's name and place, its values are
+ * computed from the old one, and indexes over it are built anew.
+ */
+final class ColumnTypeChange {
+  private ColumnTypeChange() {}
+
+  static SchemaChange change(
+      TableDescriptor table, AlterAction.SetType set, SchemaContext context) {
+    ColumnDescriptor column = column(table, set.column());
+    if (column.isGenerated() && set.using() != null) {
+      throw new SqlException(
+          SqlState.INVALID_COLUMN_DEFINITION,
+          "cannot specify USING when altering type of generated column");
+    }
+    if (!Dependencies.viewsOverColumn(table, column.name(), context.catalog()).isEmpty()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "cannot alter type of a column used by a view or rule");
+    }
+    for (ColumnDescriptor other : table.columns()) {
+      if (!other.hidden() && ColumnChanges.reads(other, column)) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "cannot alter type of a column used by a generated column",
+            "Column \"%s\" is used by generated column \"%s\"."
+                .formatted(column.name(), other.name()),
+            null);
+      }
+    }
+    Statement.Expression using = set.using();
+    if (using == null && column.type().equals(set.type())) {
+      return SchemaChange.of(context.catalog());
+    }
+    if (using == null && readsSameBytes(column.type(), set.type())) {
+      return store(table.withColumn(column.id(), it -> it.withType(set.type())), context);
+    }
+    if (using == null && !Casts.isAssignable(column.type(), set.type())) {
+      throw new SqlException(
+          SqlState.DATATYPE_MISMATCH,
+          "column \"%s\" cannot be cast automatically to type %s"
+              .formatted(column.name(), set.type().sqlName()),
+          null,
+          "You might need to specify \"USING %s::%s\"."
+              .formatted(column.name(), set.type().sqlName()));
+    }
+    SchemaChange change =
+        withSequence(replaced(table, column, set, context), column, set.type(), context);
+    TableDescriptor changed = change.catalog().table(table.id()).orElseThrow();
+    return change.then(
+        SchemaChange.of(
+            ForeignKeyDefinition.following(
+                change.catalog(), changed, column.id(), column(changed, set.column()).id())));
+  }
+
+  private static boolean readsSameBytes(SqlType from, SqlType to) {
+    if (from.kind() == to.kind() && from.kind() == TypeKind.VARCHAR) {
+      return to.precision() < 0 || (from.precision() >= 0 && to.precision() >= from.precision());
+    }
+    return (from.kind() == TypeKind.VARCHAR && to.kind() == TypeKind.TEXT)
+        || (from.kind() == TypeKind.TEXT && to.kind() == TypeKind.VARCHAR && to.precision() < 0)
+        || (from.kind() == TypeKind.NUMERIC
+            && to.kind() == TypeKind.NUMERIC
+            && (to.precision() < 0
+                || (from.precision() >= 0
+                    && to.scale() == from.scale()
+                    && to.precision() >= from.precision())));
+  }
+
+  private static SchemaChange replaced(
+      TableDescriptor table,
+      ColumnDescriptor column,
+      AlterAction.SetType set,
+      SchemaContext context) {
+
+    boolean key = table.primary().columnIds().contains(column.id());
+    Statement.Expression using = set.using();
+    SchemaChange change =
+        key
+            ? KeyChange.type(table, column, set, context)
+            : succeeded(table, column, set.type(), context)
+                .with(
+                    new SchemaChange.NewValue(
+                        table.id(),
+                        table.nextColumnId(),
+                        column,
+                        using == null ? Names.quoted(column.name()) : using.sql()));
+    for (ColumnDescriptor other : table.columns()) {
+      if (ColumnChanges.reads(other, column)) {
+        change =
+            change.then(
+                recomputed(
+                    change.catalog().table(table.id()).orElseThrow(),
+                    other,
+                    key,
+                    context.with(change.catalog())));
+      }
+    }
+    return change;
+  }
+
+  /** One of the {@link ExpressionColumns} over the column: its type may change too. */
+  private static SchemaChange recomputed(
+      TableDescriptor table,
+      ColumnDescriptor expression,
+      boolean rowsAreRewritten,
+      SchemaContext context) {
+
+    SqlType type = context.values().type(Objects.requireNonNull(expression.defaultSql()), table);
+    return rowsAreRewritten
+        ? store(table.withColumn(expression.id(), it -> it.withType(type)), context)
+        : succeeded(table, expression, type, context)
+            .with(new SchemaChange.NewDefault(table.id(), expression.name(), ""));
+  }
+
+  /** A column with the next id takes name and place of the old one, in checks and indexes too. */
+  private static SchemaChange succeeded(
+      TableDescriptor table, ColumnDescriptor old, SqlType type, SchemaContext context) {
+    int newId = table.nextColumnId();
+    List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
+    int place = columns.indexOf(old);
+    columns.set(place, ColumnChanges.dropped(old));
+    columns.add(place, old.withId(newId).withType(type).withMissing(null));
+    List<IndexDescriptor> indexes = new ArrayList<>();
+    int nextIndexId = table.nextIndexId();
+    for (IndexDescriptor index : table.indexes()) {
+      indexes.add(index.uses(old.id()) ? moved(index, nextIndexId++, old.id(), newId) : index);
+    }
+    SchemaChange change =
+        store(
+            table
+                .withColumns(columns)
+                .withIndexes(indexes)
+                .withChecks(
+                    table.checks().stream().map(check -> moved(check, old.id(), newId)).toList()),
+            context);
+    for (int id = table.nextIndexId(); id < nextIndexId; id++) {
+      change = change.with(new SchemaChange.NewIndex(table.id(), id));
+    }
+    return change;
+  }
+
+  /** The sequence of an identity column has the type of the column. */
+  private static SchemaChange withSequence(
+      SchemaChange change, ColumnDescriptor column, SqlType type, SchemaContext context) {
+    if (!(change.catalog().relation(column.ownedSequenceId()).orElse(null)
+        instanceof SequenceDescriptor sequence)) {
+      return change;
+    }
+    TableDescriptor table = change.catalog().table(sequence.ownerTableId()).orElse(null);
+    SequenceDescriptor owned =
+        table == null
+                || sequence.ownerColumnId() != column.id()
+                || table.column(column.name()).orElse(column).id() == column.id()
+            ? sequence
+            : sequence.ownedBy(table.id(), table.column(column.name()).orElse(column).id());
+    return change.then(
+        column.filling().isIdentity()
+            ? Sequences.alter(
+                owned, Statement.SequenceOptions.ofType(type), context.with(change.catalog()))
+            : SchemaChange.of(change.catalog().with(owned)));
+  }
+
+  /** The constraints that are left at the end of the statement must hold of all new values. */
+  static SchemaChange withConstraints(SchemaChange whole) {
+    SchemaChange change = whole;
+    for (SchemaChange.NewValue value : whole.newValues()) {
+      change = withConstraints(change, value.tableId(), value.columnId());
+    }
+    for (SchemaChange.Rewrite rewrite : whole.rewrites()) {
+      for (int column : rewrite.values().keySet()) {
+        change = withConstraints(change, rewrite.old().id(), column);
+      }
+    }
+    return change;
+  }
+
+  private static SchemaChange withConstraints(SchemaChange replaced, long tableId, int columnId) {
+    TableDescriptor table = replaced.catalog().table(tableId).orElseThrow();
+    ColumnDescriptor column = table.column(columnId);
+    SchemaChange change =
+        column.nullable() ? replaced : replaced.with(ColumnChanges.notNullCheck(table, column));
+    for (CheckConstraint check : table.checks()) {
+      if (check.validated() && check.columnIds().contains(column.id())) {
+        change = change.with(ConstraintChanges.violations(table, check));
+      }
+    }
+    return change.then(ForeignKeyDefinition.checkedAnew(change.catalog(), table, columnId));
+  }
+
+  private static IndexDescriptor moved(IndexDescriptor index, int newId, int from, int to) {
+    return new IndexDescriptor(
+        newId,
+        index.oid(),
+        index.name(),
+        index.unique(),
+        index.columns().stream()
+            .map(key ->
+                key.columnId() == from
+                    ? new IndexColumn(to, key.descending(), key.nullsFirst())
+                    : key)
+            .toList(),
+        index.storedColumnIds().stream().map(id -> id == from ? to : id).toList(),
+        SchemaState.DELETE_ONLY,
+        index.constraint(),
+        index.predicateSql(),
+        index.conditionColumnId() == from ? to : index.conditionColumnId(),
+        index.primaryKey(),
+        index.nullsNotDistinct());
+  }
+
+  private static CheckConstraint moved(CheckConstraint check, int from, int to) {
+    return new CheckConstraint(
+        check.name(),
+        check.expressionSql(),
+        check.columnIds().stream().map(id -> id == from ? to : id).toList(),
+        check.validated());
+  }
+}

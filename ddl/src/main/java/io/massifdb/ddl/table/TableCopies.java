@@ -1,0 +1,226 @@
+package io.massifdb.ddl.table;
+
+import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.ColumnDescriptor.Filling;
+import io.massifdb.catalog.descriptor.HashSharding;
+import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.index.IndexDefinition;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.ColumnDefinition;
+import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
+import io.massifdb.sqlfrontend.tree.Statement.TableLike;
+import io.massifdb.sqlfrontend.tree.Statement.TableLike.Including;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The LIKE clauses of one CREATE TABLE: what they copy becomes columns and constraints as if they
+ * had been written out, so that names are chosen as always. Indexes that are no constraints, and
+ * comments, follow when the table is there.
+ */
+final class TableCopies {
+  private final Statement.CreateTable written;
+  private final SchemaContext context;
+  private final List<Copy> copies = new ArrayList<>();
+
+  private record Copy(TableDescriptor source, TableLike like) {
+    boolean has(Including part) {
+      return like.including().contains(part);
+    }
+  }
+
+  TableCopies(Statement.CreateTable written, SchemaContext context) {
+    this.written = written;
+    this.context = context;
+    for (TableLike like : written.likes()) {
+      TableDescriptor source = source(context.existing(like.source()), like);
+      context.requirePrivilege("select", source);
+      copies.add(new Copy(source, like));
+    }
+  }
+
+  private static TableDescriptor source(Relation found, TableLike like) {
+    if (found instanceof TableDescriptor table) {
+      return table;
+    }
+    throw new SqlException(
+        SqlState.WRONG_OBJECT_TYPE,
+        "relation \"" + SchemaContext.last(like.source()) + "\" is invalid in LIKE clause");
+  }
+
+  /** The statement without LIKE. */
+  Statement.CreateTable expanded() {
+    if (copies.isEmpty()) {
+      return written;
+    }
+    List<ColumnDefinition> columns = new ArrayList<>();
+    List<TableConstraint> constraints = new ArrayList<>(written.constraints());
+    int taken = 0;
+    for (Copy copy : copies) {
+      columns.addAll(written.columns().subList(taken, copy.like().position()));
+      taken = copy.like().position();
+      copy.source().visibleColumns().forEach(column -> columns.add(column(column, copy)));
+      addConstraints(copy, constraints);
+    }
+    columns.addAll(written.columns().subList(taken, written.columns().size()));
+    return new Statement.CreateTable(
+        written.name(),
+        written.ifNotExists(),
+        written.temporary(),
+        written.onCommit(),
+        columns,
+        constraints,
+        List.of(),
+        written.options());
+  }
+
+  private ColumnDefinition column(ColumnDescriptor column, Copy copy) {
+    boolean identity = column.filling().isIdentity();
+    boolean generated = column.filling() == Filling.GENERATED;
+    boolean filled = copy.has(identity ? Including.IDENTITY : Including.GENERATED);
+    boolean hasDefault = !identity && (generated ? filled : copy.has(Including.DEFAULTS));
+    String defaultSql = column.defaultSql();
+    return new ColumnDefinition(
+        name(column.name()),
+        column.type(),
+        identity && filled,
+        (identity || generated) && filled ? column.filling() : Filling.DEFAULT,
+        identity && filled ? options(column) : null,
+        column.nullable(),
+        hasDefault && defaultSql != null ? SqlParser.parseExpression(defaultSql) : null,
+        List.of());
+  }
+
+  private Statement.@Nullable SequenceOptions options(ColumnDescriptor column) {
+    Relation owned = context.catalog().relation(column.ownedSequenceId()).orElse(null);
+    return owned instanceof SequenceDescriptor sequence
+        ? new Statement.SequenceOptions(
+            column.type(),
+            sequence.start(),
+            sequence.increment(),
+            sequence.minimum(),
+            sequence.maximum(),
+            sequence.cache() == 0 ? null : sequence.cache(),
+            sequence.cycle(),
+            null,
+            false,
+            null,
+            false,
+            false,
+            null)
+        : null;
+  }
+
+  private static void addConstraints(Copy copy, List<TableConstraint> constraints) {
+    TableDescriptor source = copy.source();
+    if (copy.has(Including.CONSTRAINTS)) {
+      for (CheckConstraint check : source.checks()) {
+        constraints.add(
+            new TableConstraint.Check(
+                name(check.name()), SqlParser.parseExpression(check.expressionSql())));
+      }
+    }
+    if (!copy.has(Including.INDEXES)) {
+      return;
+    }
+    for (IndexDescriptor index : indexes(source)) {
+      if (index.constraint()) {
+        List<SqlIdentifier> keys = columnNames(source, index.columnIds());
+        List<SqlIdentifier> stored = columnNames(source, index.storedColumnIds());
+        constraints.add(
+            index.primaryKey() || index.id() == source.primary().id()
+                ? new TableConstraint.PrimaryKey(null, keys, List.of())
+                : new TableConstraint.Unique(null, keys, stored, index.nullsNotDistinct()));
+      }
+    }
+  }
+
+  /** The primary one included, if it was asked for. */
+  private static List<IndexDescriptor> indexes(TableDescriptor source) {
+    return source.hasImplicitKey()
+        ? source.publicIndexes()
+        : source.allIndexes().stream().filter(index -> index.state().isPublic()).toList();
+  }
+
+  /** What can only be said of a table that is there. */
+  SchemaChange finish(long tableId, SchemaChange created) {
+    SchemaChange change = created;
+    for (Copy copy : copies) {
+      if (copy.has(Including.INDEXES)) {
+        for (IndexDescriptor index : indexes(copy.source())) {
+          if (!index.constraint()) {
+            change =
+                change.then(
+                    IndexDefinition.create(
+                        index(copy.source(), index), context.with(change.catalog())));
+          }
+        }
+      }
+      if (copy.has(Including.COMMENTS)) {
+        change = change.then(comments(tableId, copy.source(), change));
+      }
+    }
+    return change;
+  }
+
+  private Statement.CreateIndex index(TableDescriptor source, IndexDescriptor index) {
+    List<Statement.IndexElement> elements = new ArrayList<>();
+    for (IndexColumn key : HashSharding.columns(source, index)) {
+      ColumnDescriptor column = source.column(key.columnId());
+      String expression = column.hidden() ? column.defaultSql() : Quoting.identifier(column.name());
+      elements.add(
+          new Statement.IndexElement(
+              column.hidden() ? null : name(column.name()),
+              SqlParser.parseExpression(String.valueOf(expression)),
+              key.descending(),
+              key.nullsFirst()));
+    }
+    String where = index.predicateSql();
+    return new Statement.CreateIndex(
+        null,
+        written.name(),
+        index.unique(),
+        false,
+        false,
+        HashSharding.isSharded(source, index) ? "hash" : "",
+        elements,
+        columnNames(source, index.storedColumnIds()),
+        index.nullsNotDistinct(),
+        HashSharding.options(source, index),
+        where == null ? null : SqlParser.parseExpression(where));
+  }
+
+  private static SchemaChange comments(long tableId, TableDescriptor source, SchemaChange change) {
+    TableDescriptor table = change.catalog().table(tableId).orElseThrow();
+    TableProperties properties = table.properties();
+    for (TableProperties.Comment comment : source.properties().comments()) {
+      if (comment.on().equals("column")) {
+        properties = properties.withComment("column", comment.name(), comment.text());
+      }
+    }
+    return SchemaChange.of(change.catalog().with(table.withProperties(properties)));
+  }
+
+  private static List<SqlIdentifier> columnNames(TableDescriptor table, List<Integer> ids) {
+    return ids.stream().map(id -> name(table.column(id).name())).toList();
+  }
+
+  private static SqlIdentifier name(String simple) {
+    return new SqlIdentifier(simple, SqlParserPos.ZERO);
+  }
+}

@@ -1,0 +1,92 @@
+package io.massifdb.ddl.type;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.SchemaContext;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.UserCasts;
+import io.massifdb.expression.type.UserCasts.UserCast;
+import io.massifdb.sqlfrontend.tree.TypeChange;
+import java.util.ArrayList;
+import java.util.List;
+
+/** CREATE CAST and DROP CAST of conversions between a type and a string. */
+final class CastDefinitions {
+  private CastDefinitions() {}
+
+  static SchemaChange create(TypeChange.CreateCast create, SchemaContext context) {
+    SqlType source = context.resolve(create.source());
+    SqlType target = context.resolve(create.target());
+    if (source.oid() == target.oid()) {
+      throw new SqlException(
+          SqlState.INVALID_OBJECT_DEFINITION, "source data type and target data type are the same");
+    }
+    UserCasts casts = context.database().casts();
+    if (Casts.listed(source, target) != null || casts.find(source, target) != null) {
+      throw new SqlException(SqlState.DUPLICATE_OBJECT, named(source, target) + " already exists");
+    }
+    if (!isString(source) && !isString(target)) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "CREATE CAST WITH INOUT is supported from and to string types only");
+    }
+    List<UserCast> all = new ArrayList<>(casts.casts());
+    all.add(
+        new UserCast(
+            TypeDefinitions.newOid(context), source.oid(), target.oid(), create.context()));
+    return with(all, context);
+  }
+
+  static SchemaChange drop(TypeChange.DropCast drop, SchemaContext context) {
+    SqlType source = context.resolve(drop.source());
+    SqlType target = context.resolve(drop.target());
+    UserCasts casts = context.database().casts();
+    UserCast found = casts.find(source, target);
+    if (found == null) {
+      String text = named(source, target) + " does not exist";
+      if (drop.ifExists()) {
+        return SchemaChange.nothing(context.catalog(), "00000", text + ", skipping");
+      }
+      throw new SqlException(SqlState.UNDEFINED_OBJECT, text);
+    }
+    return with(casts.casts().stream().filter(cast -> !cast.equals(found)).toList(), context);
+  }
+
+  /** The conversions from and to a type. */
+  static List<UserCast> of(TypeDescriptor type, CatalogSnapshot catalog) {
+    return catalog.database(type.databaseId()).map(DatabaseDescriptor::casts).stream()
+        .flatMap(casts -> casts.casts().stream())
+        .filter(cast -> cast.source() == type.id() || cast.target() == type.id())
+        .toList();
+  }
+
+  /** The catalog without the conversions from and to a type that goes. */
+  static CatalogSnapshot without(TypeDescriptor type, CatalogSnapshot catalog) {
+    List<UserCast> gone = of(type, catalog);
+    DatabaseDescriptor database = catalog.database(type.databaseId()).orElse(null);
+    if (gone.isEmpty() || database == null) {
+      return catalog;
+    }
+    List<UserCast> rest = new ArrayList<>(database.casts().casts());
+    rest.removeAll(gone);
+    return catalog.with(database.withCasts(new UserCasts(rest)));
+  }
+
+  private static SchemaChange with(List<UserCast> casts, SchemaContext context) {
+    return SchemaChange.of(
+        context.catalog().with(context.database().withCasts(new UserCasts(casts))));
+  }
+
+  private static boolean isString(SqlType type) {
+    return type.kind().category() == 'S';
+  }
+
+  private static String named(SqlType source, SqlType target) {
+    return "cast from type " + source.displayName() + " to type " + target.displayName();
+  }
+}

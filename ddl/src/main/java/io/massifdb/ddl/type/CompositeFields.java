@@ -1,0 +1,108 @@
+package io.massifdb.ddl.type;
+
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.SchemaContext;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.FieldChange;
+import io.massifdb.sqlfrontend.tree.TypeChange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * ALTER TYPE ... ATTRIBUTE. Stored rows know their fields by place, and read as NULL what they have
+ * not: a field can be added or renamed at any time, but go or change its type only while no column
+ * is of the type.
+ */
+final class CompositeFields {
+  private CompositeFields() {}
+
+  static SchemaChange alter(TypeChange.AlterFields alter, SchemaContext context) {
+    TypeDescriptor type = TypeDefinitions.type(alter.name(), false, context);
+    if (!(type.type().user() instanceof RowType row)) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE, "\"" + type.name() + "\" is not a composite type");
+    }
+    List<RowType.Field> fields = new ArrayList<>(row.fields());
+    for (FieldChange change : alter.changes()) {
+      apply(change, fields, type, context);
+      TypeTexts.requireNoField(type, change.field(), context);
+    }
+    RowType changed = new RowType(row.oid(), row.arrayOid(), row.name(), fields);
+    return TypeDefinitions.changed(type, SqlType.row(changed), context);
+  }
+
+  private static void apply(
+      FieldChange change, List<RowType.Field> fields, TypeDescriptor type, SchemaContext context) {
+    switch (change) {
+      case FieldChange.Add(String field, SqlType fieldType) ->
+          fields.add(
+              new RowType.Field(free(field, fields, type), member(fieldType, type, context)));
+      case FieldChange.Drop(String field, boolean ifExists) -> {
+        if (!ifExists || RowType.of(fields).indexOf(field) >= 0) {
+          fields.remove(place(field, fields, type));
+          requireUnused(type, context);
+        }
+      }
+      case FieldChange.SetType(String field, SqlType fieldType) -> {
+        fields.set(
+            place(field, fields, type), new RowType.Field(field, member(fieldType, type, context)));
+        requireUnused(type, context);
+      }
+      case FieldChange.Rename(String field, String newName) -> {
+        int place = place(field, fields, type);
+        fields.set(place, new RowType.Field(free(newName, fields, type), fields.get(place).type()));
+      }
+    }
+  }
+
+  private static int place(String field, List<RowType.Field> fields, TypeDescriptor type) {
+    int place = RowType.of(fields).indexOf(field);
+    if (place < 0) {
+      throw new SqlException(
+          SqlState.UNDEFINED_COLUMN,
+          "column \"%s\" of relation \"%s\" does not exist".formatted(field, type.name()));
+    }
+    return place;
+  }
+
+  private static String free(String field, List<RowType.Field> fields, TypeDescriptor type) {
+    if (RowType.of(fields).indexOf(field) >= 0) {
+      throw new SqlException(
+          SqlState.DUPLICATE_COLUMN,
+          "column \"%s\" of relation \"%s\" already exists".formatted(field, type.name()));
+    }
+    return field;
+  }
+
+  private static SqlType member(SqlType named, TypeDescriptor type, SchemaContext context) {
+    SqlType member = context.resolve(named);
+    if (TypeUses.uses(member, type.type())) {
+      throw new SqlException(
+          SqlState.INVALID_TABLE_DEFINITION,
+          "composite type " + type.name() + " cannot be made a member of itself");
+    }
+    return member;
+  }
+
+  /** The conditions of a domain know fields by place too. */
+  private static void requireUnused(TypeDescriptor type, SchemaContext context) {
+    for (TableDescriptor table : TypeUses.tables(type, context.catalog())) {
+      throw TypeUses.inUse(
+          type, table, Objects.requireNonNull(TypeUses.column(table, type.type())));
+    }
+    for (TypeDescriptor other : context.catalog().types(type.databaseId())) {
+      if (other.isDomain() && TypeUses.uses(other.type(), type.type())) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "cannot alter type \"%s\" because domain %s uses it"
+                .formatted(type.name(), other.name()));
+      }
+    }
+  }
+}

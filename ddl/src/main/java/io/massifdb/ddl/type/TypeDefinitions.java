@@ -1,0 +1,209 @@
+package io.massifdb.ddl.type;
+
+import static io.massifdb.ddl.SchemaContext.last;
+
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.ddl.MovedRelations;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.role.Owners;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.EnumType;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.TypeChange;
+import java.util.HashSet;
+import java.util.Set;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/** CREATE, ALTER and DROP of types; what is particular to domains is in {@link Domains}. */
+public final class TypeDefinitions {
+  private TypeDefinitions() {}
+
+  public static SchemaChange define(TypeChange change, SchemaContext context) {
+    return switch (change) {
+      case TypeChange.CreateEnum create -> createEnum(create, context);
+      case TypeChange.CreateComposite create -> createComposite(create, context);
+      case TypeChange.CreateDomain create -> Domains.create(create, context);
+      case TypeChange.AddLabel add -> addLabel(add, context);
+      case TypeChange.RenameLabel(var name, String label, String newLabel) ->
+          renameLabel(type(name, false, context), label, newLabel, context);
+      case TypeChange.Rename(var name, boolean domain, String newName) -> {
+        TypeDescriptor type = type(name, domain, context);
+        requireFree(type.schemaId(), newName, context);
+        yield store(type, newName, type.schemaId(), type.owner(), context);
+      }
+      case TypeChange.SetSchema(var name, boolean domain, var schema) -> {
+        TypeDescriptor type = type(name, domain, context);
+        long target = context.destination(type, last(schema)).id();
+        requireFree(target, type.name(), context);
+        yield store(type, type.name(), target, type.owner(), context);
+      }
+      case TypeChange.SetOwner(var name, boolean domain, var owner) -> {
+        TypeDescriptor type = type(name, domain, context);
+        yield store(type, type.name(), type.schemaId(), Owners.newOwner(owner, context), context);
+      }
+      case TypeChange.SetDomainDefault set -> Domains.setDefault(set, context);
+      case TypeChange.SetDomainNotNull set -> Domains.setNotNull(set, context);
+      case TypeChange.AddDomainCheck add -> Domains.addCheck(add, context);
+      case TypeChange.DropDomainCheck drop -> Domains.dropCheck(drop, context);
+      case TypeChange.RenameDomainCheck rename -> Domains.renameCheck(rename, context);
+      case TypeChange.ValidateDomainCheck validate -> Domains.validateCheck(validate, context);
+      case TypeChange.AlterFields alter -> CompositeFields.alter(alter, context);
+      case TypeChange.CreateCast create -> CastDefinitions.create(create, context);
+      case TypeChange.DropCast drop -> CastDefinitions.drop(drop, context);
+      case TypeChange.Drop drop -> TypeDrops.drop(drop, context);
+    };
+  }
+
+  private static SchemaChange createEnum(TypeChange.CreateEnum create, SchemaContext context) {
+    SchemaDescriptor schema = context.targetSchema(create.name());
+    String name = last(create.name());
+    requireFree(schema.id(), name, context);
+    EnumType labels =
+        EnumType.of(newOid(context), newOid(context), shown(schema, name), create.labels());
+    return added(schema, name, SqlType.enumeration(labels), context);
+  }
+
+  static SchemaChange added(
+      SchemaDescriptor schema, String name, SqlType type, SchemaContext context) {
+    return SchemaChange.of(
+        context
+            .catalog()
+            .with(
+                new TypeDescriptor(
+                    type.catalogOid(),
+                    context.databaseId(),
+                    schema.id(),
+                    name,
+                    type,
+                    1,
+                    context.user())));
+  }
+
+  private static SchemaChange createComposite(
+      TypeChange.CreateComposite create, SchemaContext context) {
+    SchemaDescriptor schema = context.targetSchema(create.name());
+    String name = last(create.name());
+    requireFree(schema.id(), name, context);
+    RowType fields =
+        java.util.Objects.requireNonNull(context.resolve(SqlType.row(create.fields())).row());
+    Set<String> seen = new HashSet<>();
+    for (RowType.Field field : fields.fields()) {
+      if (!seen.add(field.name())) {
+        throw new SqlException(
+            SqlState.DUPLICATE_COLUMN, "column \"" + field.name() + "\" specified more than once");
+      }
+    }
+    RowType row =
+        new RowType(newOid(context), newOid(context), shown(schema, name), fields.fields());
+    return added(schema, name, SqlType.row(row), context);
+  }
+
+  static int newOid(SchemaContext context) {
+    return Math.toIntExact(context.newId().getAsLong());
+  }
+
+  /** How the type is called where it must be found again: by its name alone in `public`. */
+  static String shown(SchemaDescriptor schema, String name) {
+    return schema.name().equals("public")
+        ? Quoting.identifier(name)
+        : Quoting.identifier(schema.name()) + "." + Quoting.identifier(name);
+  }
+
+  static void requireFree(long schemaId, String name, SchemaContext context) {
+    if (context.isTaken(schemaId, name)) {
+      throw new SqlException(SqlState.DUPLICATE_OBJECT, "type \"" + name + "\" already exists");
+    }
+  }
+
+  static TypeDescriptor type(SqlIdentifier name, boolean domain, SchemaContext context) {
+    TypeDescriptor type =
+        context
+            .findType(name)
+            .orElseThrow(() ->
+                new SqlException(
+                    SqlState.UNDEFINED_OBJECT,
+                    "type \"" + String.join(".", name.names) + "\" does not exist"));
+    context.requireOwner(type);
+    if (domain && !type.isDomain()) {
+      throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + type.name() + "\" is not a domain");
+    }
+    return type;
+  }
+
+  private static EnumType labels(TypeDescriptor type) {
+    EnumType labels = type.isDomain() ? null : type.type().labels();
+    if (labels == null) {
+      throw new SqlException(SqlState.WRONG_OBJECT_TYPE, type.name() + " is not an enum");
+    }
+    return labels;
+  }
+
+  private static SchemaChange addLabel(TypeChange.AddLabel add, SchemaContext context) {
+    TypeDescriptor type = type(add.name(), false, context);
+    EnumType labels = labels(type);
+    if (labels.find(add.label()) != null) {
+      String text = "enum label \"" + add.label() + "\" already exists";
+      if (add.ifNotExists()) {
+        return SchemaChange.nothing(context.catalog(), "42710", text + ", skipping");
+      }
+      throw new SqlException(SqlState.DUPLICATE_OBJECT, text);
+    }
+    int index = labels.labels().size();
+    String neighbour = add.neighbour();
+    if (neighbour != null) {
+      index = labels.labels().indexOf(existing(labels, neighbour)) + (add.before() ? 0 : 1);
+    }
+    return changed(type, SqlType.enumeration(labels.with(add.label(), index)), context);
+  }
+
+  private static EnumType.Label existing(EnumType labels, String name) {
+    EnumType.Label found = labels.find(name);
+    if (found == null) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE, "\"" + name + "\" is not an existing enum label");
+    }
+    return found;
+  }
+
+  private static SchemaChange renameLabel(
+      TypeDescriptor type, String label, String newLabel, SchemaContext context) {
+    EnumType labels = labels(type);
+    existing(labels, label);
+    if (labels.find(newLabel) != null) {
+      throw new SqlException(
+          SqlState.DUPLICATE_OBJECT, "enum label \"" + newLabel + "\" already exists");
+    }
+    TypeTexts.requireNoLabel(type, label, context);
+    return changed(type, SqlType.enumeration(labels.withRenamed(label, newLabel)), context);
+  }
+
+  private static SchemaChange store(
+      TypeDescriptor type, String name, long schemaId, String owner, SchemaContext context) {
+    String shown = shown(context.catalog().schema(schemaId).orElseThrow(), name);
+    DomainType domain = type.type().domain();
+    EnumType labels = type.type().labels();
+    RowType row = type.type().row();
+    SqlType renamed =
+        domain != null
+            ? SqlType.domain(Domains.named(domain, shown))
+            : row != null
+                ? SqlType.row(row.withName(shown))
+                : SqlType.enumeration(java.util.Objects.requireNonNull(labels).withName(shown));
+    SchemaContext stored =
+        context.with(context.catalog().with(type.with(name, schemaId, renamed, owner)));
+    return MovedRelations.followed(
+        SchemaChange.of(TypeUses.replaced(stored.catalog(), type.type(), renamed)), context);
+  }
+
+  /** The type, and every column of it. */
+  static SchemaChange changed(TypeDescriptor type, SqlType newType, SchemaContext context) {
+    return SchemaChange.of(
+        TypeUses.replaced(context.catalog().with(type.withType(newType)), type.type(), newType));
+  }
+}

@@ -1,0 +1,108 @@
+package io.massifdb.ddl.type;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Where a type is used: columns, arrays and domains hold its definition. */
+final class TypeUses {
+  private TypeUses() {}
+
+  /** With the new definition wherever the old one stood. */
+  static CatalogSnapshot replaced(CatalogSnapshot catalog, SqlType before, SqlType after) {
+    CatalogSnapshot result = catalog;
+    for (Relation relation : catalog.relations()) {
+      if (relation instanceof TableDescriptor table && uses(table, before)) {
+        List<ColumnDescriptor> columns =
+            table.columns().stream()
+                .map(column -> TypeTexts.retyped(column, replaced(column.type(), before, after)))
+                .toList();
+        result = result.with(table.withColumns(columns).withVersion(table.version() + 1));
+      }
+      if (relation instanceof TypeDescriptor type
+          && type.type().catalogOid() != before.catalogOid()
+          && uses(type.type(), before)) {
+        SqlType changed = replaced(type.type(), before, after);
+        result = replaced(result.with(type.withType(changed)), type.type(), changed);
+      }
+    }
+    return result;
+  }
+
+  private static SqlType replaced(SqlType type, SqlType before, SqlType after) {
+    if (type.catalogOid() == before.catalogOid()) {
+      return after;
+    }
+
+    DomainType domain = type.domain();
+    if (domain != null && uses(domain.base(), before)) {
+      return SqlType.domain(Domains.over(domain, replaced(domain.base(), before, after)));
+    }
+    RowType row = type.row();
+    if (row != null && domain == null && uses(type, before)) {
+      return SqlType.row(
+          new RowType(
+              row.oid(),
+              row.arrayOid(),
+              row.name(),
+              row.fields().stream()
+                  .map(field ->
+                      new RowType.Field(field.name(), replaced(field.type(), before, after)))
+                  .toList()));
+    }
+    return type.isArray() && uses(type, before)
+        ? SqlType.declaredArray(replaced(type.elementWithDomain(), before, after))
+        : type;
+  }
+
+  /** A dropped column stays in the descriptor, of its type, but is no use of it. */
+  static boolean uses(TableDescriptor table, SqlType type) {
+    return column(table, type) != null;
+  }
+
+  /** A column of the type, or of arrays of it; null when there is none. */
+  static @Nullable ColumnDescriptor column(TableDescriptor table, SqlType type) {
+    return table.columns().stream()
+        .filter(column -> !column.hidden() || column.isGenerated())
+        .filter(column -> uses(column.type(), type))
+        .findFirst()
+        .orElse(null);
+  }
+
+  static boolean uses(SqlType type, SqlType used) {
+
+    return type.catalogOid() == used.catalogOid()
+        || (type.domain() != null && uses(type.base(), used))
+        || (type.user() instanceof RowType row
+            && row.fields().stream().anyMatch(field -> uses(field.type(), used)))
+        || (type.isArray() && uses(type.elementWithDomain(), used));
+  }
+
+  /** Tables (and views) of one database that have a column of the type. */
+  static List<TableDescriptor> tables(TypeDescriptor type, CatalogSnapshot catalog) {
+    List<TableDescriptor> tables = new ArrayList<>();
+    for (TableDescriptor table : catalog.tables(type.databaseId())) {
+      if (uses(table, type.type())) {
+        tables.add(table);
+      }
+    }
+    return tables;
+  }
+
+  static SqlException inUse(TypeDescriptor type, TableDescriptor table, ColumnDescriptor column) {
+    return new SqlException(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        "cannot alter type \"%s\" because column \"%s.%s\" uses it"
+            .formatted(type.name(), table.name(), column.name()));
+  }
+}

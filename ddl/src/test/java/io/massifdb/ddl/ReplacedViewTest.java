@@ -1,0 +1,81 @@
+package io.massifdb.ddl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class ReplacedViewTest {
+  private static final CatalogSnapshot EMPTY =
+      CatalogSnapshot.empty()
+          .with(new DatabaseDescriptor(1, "test", "postgres", 1))
+          .with(new SchemaDescriptor(2, 1, "public", "postgres", 1));
+
+  @Test
+  void aViewThatStaysTheSameChangesNothing() {
+    CatalogSnapshot first = replaced(EMPTY, "SELECT 1 AS a");
+    assertThat(replaced(first, "SELECT 1 AS a")).isSameAs(first);
+    CatalogSnapshot second = replaced(first, "SELECT 2 AS a");
+    assertThat(second).isNotSameAs(first);
+    assertThat(second.table(1, "public", "v").orElseThrow().version())
+        .isEqualTo(first.table(1, "public", "v").orElseThrow().version() + 1);
+  }
+
+  private static CatalogSnapshot replaced(CatalogSnapshot catalog, String query) {
+    Statement parsed = SqlParser.parseOne("CREATE OR REPLACE VIEW v AS " + query).statement();
+    return SchemaStatements.createView(
+            (Statement.CreateView) parsed, List.of("a"), List.of(SqlType.INT4), context(catalog))
+        .catalog();
+  }
+
+  private static SchemaContext context(CatalogSnapshot catalog) {
+    return new SchemaContext(
+        catalog,
+        1,
+        "postgres",
+        List.of("public"),
+        () -> 100,
+        new NoValues(),
+        () -> "",
+        false,
+        true);
+  }
+
+  /** A view has no values to compute. */
+  private static final class NoValues implements SchemaContext.ValueReader {
+    @Override
+    public @Nullable String text(String sql, SqlType type) {
+      throw new AssertionError(sql);
+    }
+
+    @Override
+    public SqlType type(String sql, TableDescriptor table) {
+      throw new AssertionError(sql);
+    }
+
+    @Override
+    public Expression condition(String sql, SqlType type) {
+      throw new AssertionError(sql);
+    }
+
+    @Override
+    public String withoutStars(String query) {
+      return query;
+    }
+
+    @Override
+    public @Nullable String renamed(
+        String query, TableDescriptor table, int columnId, CatalogSnapshot after) {
+      throw new AssertionError(query);
+    }
+  }
+}

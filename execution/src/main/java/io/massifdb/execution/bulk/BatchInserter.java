@@ -1,0 +1,96 @@
+package io.massifdb.execution.bulk;
+
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.write.ChangedRows;
+import io.massifdb.execution.write.InsertOperator;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.PhysicalPlan;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Runs `INSERT INTO table (columns) VALUES ($1, $2 ...)` for whole batches of parameter values.
+public final class BatchInserter {
+  private final PhysicalPlan.Insert plan;
+  private final List<Expression> row;
+  private final Expressions values;
+
+  public BatchInserter(PhysicalPlan.Insert plan) {
+    this.plan = plan;
+    this.row = row(plan.input()).stream().map(BatchInserter::overColumns).toList();
+    this.values = new Expressions(row);
+  }
+
+  private static List<Expression> row(PhysicalPlan input) {
+    return switch (input) {
+      case PhysicalPlan.Values values when values.rows().size() == 1 -> values.rows().getFirst();
+      case PhysicalPlan.Compute(_, PhysicalPlan beneath, var filter, var projections)
+          when filter == null -> {
+        List<Expression> inner = row(beneath);
+        yield projections == null
+            ? inner
+            : projections.stream().map(it -> ExpressionTree.substitute(it, inner)).toList();
+      }
+      default -> throw new AssertionError("VALUES of one row is planned as " + input);
+    };
+  }
+
+  private static Expression overColumns(Expression value) {
+    return ExpressionTree.transform(
+        value,
+        part ->
+            part instanceof Expression.Parameter parameter
+                ? new Expression.Column(parameter.index(), parameter.type())
+                : part);
+  }
+
+  public PhysicalPlan.Insert plan() {
+    return plan;
+  }
+
+  /// Inserts one row for each row of the batch, whose columns are the parameters.
+  public void insert(Batch parameters, ExecutionContext context) {
+    Batch rows =
+        new Batch(
+            parameters.rowCount(),
+            values.evaluate(parameters, context.evaluation()),
+            parameters.selection(),
+            parameters.size());
+    try (Operator insert =
+        new InsertOperator(plan, new OneBatch(rows), null, new ChangedRows(context), context)) {
+      insert.open();
+      var _ = insert.next();
+    }
+  }
+
+  /// The row for which [#insert] has failed; null when the failure is not that of one row.
+  public RejectedRows.@Nullable Place rejected(
+      Batch parameters, SqlException failure, ExecutionContext context) {
+    return new RejectedRows(plan, row, context).find(parameters, failure);
+  }
+
+  private static final class OneBatch implements Operator {
+    private @Nullable Batch batch;
+
+    OneBatch(Batch batch) {
+      this.batch = batch;
+    }
+
+    @Override
+    public void open() {}
+
+    @Override
+    public @Nullable Batch next() {
+      Batch next = batch;
+      batch = null;
+      return next;
+    }
+
+    @Override
+    public void close() {}
+  }
+}

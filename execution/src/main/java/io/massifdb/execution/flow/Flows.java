@@ -1,0 +1,204 @@
+package io.massifdb.execution.flow;
+
+import io.massifdb.execution.memory.MemoryPool;
+import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.admission.Account;
+import io.massifdb.kvapi.admission.Admission;
+import io.massifdb.kvapi.admission.StopSignal;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.txnlayer.TransactionCoordinator;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/// The flows that run on this node, and the way to those of others (ADR 0038). Thread-safe.
+///
+/// ```
+/// gateway                               node of a range
+///   Open(fragment, spans, snapshot) ->    runs it, until the credit is used up
+///   Pull(0)                         ->
+///                                   <-    Frame(rows), and goes on
+///   Pull(1)                         ->
+///                                   <-    Frame(rows, last)
+///   Close                           ->
+/// ```
+///
+/// A flow only reads, at the snapshot of a transaction that its gateway keeps alive. It reads as a
+/// gateway would, so a range that splits or moves is followed from the key that was reached. It has
+/// one way to fail, whatever the cause: pulls get no frame. Then the gateway computes that part
+/// itself ([GatherOperator]), and meets the error if it is one of the query.
+public final class Flows implements AutoCloseable {
+  /// Either side shows so often that it is alive.
+  static final Duration BEAT = Duration.ofMillis(500);
+
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration ORPHAN_AFTER = Duration.ofSeconds(15);
+
+  /// A node that runs so many leaves further ones to their gateways.
+  private static final int RUNNING_MAX = 64;
+
+  private final Transport transport;
+  private final Clock clock;
+  private final Scheduler scheduler;
+  private final Admission admission;
+  private final TransactionCoordinator transactions;
+  private final MemoryPool memory;
+  private final SpillSpace spill;
+  private final Map<FlowRequest.Id, Flow> running = new ConcurrentHashMap<>();
+  private final AtomicLong numbers = new AtomicLong();
+
+  public Flows(
+      Transport transport,
+      Clock clock,
+      Scheduler scheduler,
+      Admission admission,
+      TransactionCoordinator transactions,
+      MemoryPool memory,
+      SpillSpace spill) {
+    this.transport = transport;
+    this.clock = clock;
+    this.scheduler = scheduler;
+    this.admission = admission;
+    this.transactions = transactions;
+    this.memory = memory;
+    this.spill = spill;
+  }
+
+  public NodeId self() {
+    return transport.self();
+  }
+
+  Clock clock() {
+    return clock;
+  }
+
+  FlowRequest.Id newId(TransactionId transaction) {
+    return new FlowRequest.Id(transaction, numbers.incrementAndGet());
+  }
+
+  /// For all requests but pulls; may be lost.
+  void tell(NodeId node, FlowRequest request) {
+    if (node.equals(self())) {
+      hear(node, request);
+    } else {
+      // A mere message would be dropped behind a large one.
+      var _ =
+          transport.call(node, Transport.Channel.FLOW, FlowCodec.encode(request), ANSWER_TIMEOUT);
+    }
+  }
+
+  CompletableFuture<FlowFrame> pull(NodeId node, FlowRequest.Id flow, int frame) {
+    return node.equals(self())
+        ? pullHere(flow, frame)
+        : transport
+            .call(
+                node,
+                Transport.Channel.FLOW,
+                FlowCodec.encode(new FlowRequest(flow, new FlowRequest.Pull(frame))),
+                ANSWER_TIMEOUT)
+            .thenApply(FlowCodec::decodeFrame);
+  }
+
+  /// Serves channel FLOW.
+  public Transport.Handler handler() {
+    return (from, payload, reply) -> {
+      FlowRequest request;
+      try {
+        request = FlowCodec.decodeRequest(payload);
+      } catch (IllegalArgumentException e) {
+        reply.error(String.valueOf(e.getMessage()));
+        return;
+      }
+      hear(from, request);
+      if (request.action() instanceof FlowRequest.Pull(int number)) {
+        var _ = pullHere(request.flow(), number).whenComplete((frame, _) -> answer(reply, frame));
+      } else {
+        reply.ok(new byte[0]);
+      }
+    };
+  }
+
+  private static void answer(Transport.Reply reply, @Nullable FlowFrame frame) {
+    if (frame == null) {
+      reply.error("the flow has failed");
+    } else {
+      reply.ok(FlowCodec.encode(frame));
+    }
+  }
+
+  private CompletableFuture<FlowFrame> pullHere(FlowRequest.Id id, int frame) {
+    Flow flow = running.get(id);
+    return flow == null
+        ? CompletableFuture.failedFuture(new CancellationException())
+        : flow.outbox.pull(frame);
+  }
+
+  private void hear(NodeId gateway, FlowRequest request) {
+    switch (request.action()) {
+      case FlowRequest.Open task -> open(gateway, request.flow(), task);
+      case FlowRequest.Close _ -> stop(request.flow());
+      case FlowRequest.Keep _, FlowRequest.Pull _ -> {
+        Flow flow = running.get(request.flow());
+        if (flow != null) {
+          flow.heardNanos = clock.monotonicNanos();
+        }
+      }
+    }
+  }
+
+  private void open(NodeId gateway, FlowRequest.Id id, FlowRequest.Open task) {
+    Flow flow =
+        new Flow(
+            task,
+            transactions.borrow(
+                new TransactionHeader(id.transaction(), null, gateway, task.snapshot())));
+    flow.heardNanos = clock.monotonicNanos();
+    if (running.size() < RUNNING_MAX && running.putIfAbsent(id, flow) == null) {
+      scheduler.spawn(
+          "flow",
+          () -> {
+            try (Work _ = admission.begin(new Account(task.priority()), StopSignal.NEVER)) {
+              flow.run(memory, spill, clock);
+            }
+          });
+      clock.schedule(BEAT, () -> beat(id));
+    }
+  }
+
+  private void beat(FlowRequest.Id id) {
+    Flow flow = running.get(id);
+    if (flow == null || clock.monotonicNanos() - flow.heardNanos > ORPHAN_AFTER.toNanos()) {
+      stop(id);
+    } else {
+      flow.outbox.flush();
+      clock.schedule(BEAT, () -> beat(id));
+    }
+  }
+
+  private void stop(FlowRequest.Id id) {
+    Flow flow = running.remove(id);
+    if (flow != null) {
+      flow.stop();
+    }
+  }
+
+  /// Flows of any gateway that are open on this node.
+  public int size() {
+    return running.size();
+  }
+
+  @Override
+  public void close() {
+    running.keySet().forEach(this::stop);
+  }
+}

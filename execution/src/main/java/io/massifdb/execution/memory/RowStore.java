@@ -1,0 +1,165 @@
+package io.massifdb.execution.memory;
+
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Rows kept in memory, in columns, within the query's budget.
+public final class RowStore implements AutoCloseable {
+  private final MemoryBudget memory;
+  private final List<SqlType> types;
+  private final Vector[] columns;
+  private int rows;
+  private long reservedBytes;
+
+  public RowStore(List<SqlType> types, MemoryBudget memory) {
+    this.memory = memory;
+    this.types = types;
+    this.columns = Batch.vectors(types, 16);
+  }
+
+  /// Everything that the operator delivers; opens and closes it.
+  public static RowStore drain(Operator input, List<SqlType> types, ExecutionContext context) {
+    RowStore store = new RowStore(types, context.memory());
+    try (input) {
+      input.open();
+      for (Batch batch = input.next(); batch != null; batch = input.next()) {
+        context.evaluation().checkCancelled();
+        store.append(batch);
+      }
+      return store;
+    } catch (RuntimeException | Error failure) {
+      store.close();
+      throw failure;
+    }
+  }
+
+  public void append(Batch batch) {
+    for (int c = 0; c < columns.length; c++) {
+      Vector from = batch.column(c);
+      Vector to = columns[c];
+      for (int i = 0; i < batch.size(); i++) {
+        to.appendFrom(from, batch.row(i));
+      }
+    }
+    rows += batch.size();
+    account();
+  }
+
+  /// Appends a row of vectors.
+  public void append(Vector[] source, int row) {
+    for (int c = 0; c < columns.length; c++) {
+      columns[c].appendFrom(source[c], row);
+    }
+    rows++;
+    if ((rows & 0xff) == 0) {
+      account();
+    }
+  }
+
+  public void appendDatums(@Nullable Object[] row) {
+    for (int c = 0; c < columns.length; c++) {
+      columns[c].append(row[c]);
+    }
+    rows++;
+    if ((rows & 0xff) == 0) {
+      account();
+    }
+  }
+
+  private void account() {
+    long held = 0;
+    for (Vector column : columns) {
+      held += column.memoryBytes();
+    }
+    if (held > reservedBytes) {
+      memory.reserve(held - reservedBytes);
+      reservedBytes = held;
+    }
+  }
+
+  public int size() {
+    return rows;
+  }
+
+  /// Memory reserved for the rows.
+  public long heldBytes() {
+    return reservedBytes;
+  }
+
+  public List<SqlType> types() {
+    return types;
+  }
+
+  public Vector[] columns() {
+    return columns;
+  }
+
+  /// All rows as one batch.
+  public Batch batch() {
+    return new Batch(rows, columns);
+  }
+
+  /// The row as datums.
+  @Nullable Object[] row(int index) {
+    @Nullable Object[] row = new @Nullable Object[columns.length];
+    for (int c = 0; c < row.length; c++) {
+      row[c] = columns[c].get(index);
+    }
+    return row;
+  }
+
+  /// Up to a batch of the rows that the order lists, from a place in it.
+  public Batch slice(int @Nullable [] order, int from, int end) {
+    int count = Math.min(Batch.CAPACITY, end - from);
+    Vector[] copies = Batch.vectors(types, count);
+    for (int c = 0; c < copies.length; c++) {
+      copies[c].resize(count);
+      for (int i = 0; i < count; i++) {
+        copies[c].copyFrom(columns[c], order == null ? from + i : order[from + i], i);
+      }
+    }
+    return new Batch(count, copies);
+  }
+
+  /// Gives up the rows before one; the others move to the front.
+  public void dropBefore(int row) {
+    if (row >= rows) {
+      clear();
+    } else if (row > 0) {
+      Vector[] kept = Batch.vectors(types, rows - row);
+      for (int c = 0; c < columns.length; c++) {
+        for (int i = row; i < rows; i++) {
+          kept[c].appendFrom(columns[c], i);
+        }
+      }
+      System.arraycopy(kept, 0, columns, 0, kept.length);
+      rows -= row;
+    }
+  }
+
+  void clear() {
+    for (Vector column : columns) {
+      column.clear();
+    }
+    rows = 0;
+  }
+
+  /// Gives the rows up, and their memory.
+  public void discard() {
+    close();
+    Vector[] empty = Batch.vectors(types, 16);
+    System.arraycopy(empty, 0, columns, 0, empty.length);
+    rows = 0;
+  }
+
+  @Override
+  public void close() {
+    memory.release(reservedBytes);
+    reservedBytes = 0;
+  }
+}

@@ -1,0 +1,5 @@
+/** The memory that queries may hold: a {@link MemoryBudget} each, from the node's pool. */
+@NullMarked
+package io.massifdb.execution.memory;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,81 @@
+package io.massifdb.execution.operator;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.eval.CompiledExpression;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.KeyFilter;
+import io.massifdb.planner.plan.PhysicalPlan.Compute;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Filter and projections.
+public final class ComputeOperator implements Operator {
+  private final Compute plan;
+  private final Operator input;
+  private final EvaluationContext context;
+  private final @Nullable CompiledExpression filter;
+  private final @Nullable Expressions projections;
+
+  public ComputeOperator(Compute plan, Operator input, EvaluationContext context) {
+    this.plan = plan;
+    this.input = input;
+    this.context = context;
+    this.filter = Expressions.compile(plan.filter());
+    this.projections = plan.projections() == null ? null : new Expressions(plan.projections());
+  }
+
+  @Override
+  public void restrict(int column, KeyFilter keys) {
+    List<Expression> shown = plan.projections();
+    if (shown == null) {
+      input.restrict(column, keys);
+    } else if (shown.get(column) instanceof Expression.Column source) {
+      input.restrict(source.index(), keys);
+    }
+  }
+
+  @Override
+  public void open() {
+    input.open();
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
+    for (Batch batch = input.next(wanted); batch != null; batch = input.next(wanted)) {
+      context.checkCancelled();
+      Batch passed = filtered(batch);
+      if (passed.size() > 0) {
+        return projected(passed);
+      }
+    }
+    return null;
+  }
+
+  private Batch filtered(Batch batch) {
+    if (filter == null) {
+      return batch;
+    }
+    int[] selection = new int[batch.size()];
+    int count = filter.filter(batch, selection, context);
+    return count == batch.size() ? batch : batch.select(selection, count);
+  }
+
+  private Batch projected(Batch batch) {
+    if (projections == null) {
+      return batch;
+    }
+    return new Batch(
+        batch.rowCount(), projections.evaluate(batch, context), batch.selection(), batch.size());
+  }
+
+  @Override
+  public void close() {
+    input.close();
+  }
+}

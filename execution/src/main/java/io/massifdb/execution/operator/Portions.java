@@ -1,0 +1,42 @@
+package io.massifdb.execution.operator;
+
+import io.massifdb.expression.vector.Batch;
+import org.jspecify.annotations.Nullable;
+
+/// Hands out no more rows of its input than are wanted, for those who lock each row that they get.
+public final class Portions implements Operator {
+  private final Operator input;
+  private @Nullable Batch rest;
+
+  public Portions(Operator input) {
+    this.input = input;
+  }
+
+  @Override
+  public void open() {
+    rest = null;
+    input.open();
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
+    Batch batch = rest == null ? input.next(wanted) : rest;
+    if (batch == null || batch.size() <= wanted) {
+      rest = null;
+      return batch;
+    }
+    rest = batch.part(wanted, batch.size());
+    return batch.part(0, wanted);
+  }
+
+  @Override
+  public void close() {
+    rest = null;
+    input.close();
+  }
+}

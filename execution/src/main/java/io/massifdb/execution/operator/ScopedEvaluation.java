@@ -1,0 +1,176 @@
+package io.massifdb.execution.operator;
+
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.system.AdvisoryLocks;
+import io.massifdb.expression.function.system.Backends;
+import io.massifdb.expression.function.system.CatalogFunctions;
+import io.massifdb.expression.function.system.LargeObjects;
+import io.massifdb.expression.function.system.Notifications;
+import io.massifdb.expression.function.system.SequenceAccess;
+import io.massifdb.expression.text.TextStyle;
+import io.massifdb.expression.zone.Zone;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The session's context, and the current rows of the correlated joins of this query.
+public final class ScopedEvaluation implements EvaluationContext {
+  private final EvaluationContext session;
+  private final Map<Integer, @Nullable Object[]> rows = new TreeMap<>();
+  private long lastRowNumber;
+
+  public ScopedEvaluation(EvaluationContext session) {
+    this.session = session;
+  }
+
+  public void setRow(int id, @Nullable Object[] row) {
+    rows.put(id, row);
+  }
+
+  @Override
+  public @Nullable Object correlation(int id, int index) {
+    @Nullable Object[] row = rows.get(id);
+    return row == null ? session.correlation(id, index) : row[index];
+  }
+
+  @Override
+  public @Nullable Object parameter(int index) {
+    return session.parameter(index);
+  }
+
+  @Override
+  public Zone timeZone() {
+    return session.timeZone();
+  }
+
+  @Override
+  public TextStyle textStyle() {
+    return session.textStyle();
+  }
+
+  @Override
+  public long transactionMicros() {
+    return session.transactionMicros();
+  }
+
+  @Override
+  public long statementMicros() {
+    return session.statementMicros();
+  }
+
+  @Override
+  public long clockMicros() {
+    return session.clockMicros();
+  }
+
+  @Override
+  public int backendPid() {
+    return session.backendPid();
+  }
+
+  @Override
+  public void sleep(double seconds) {
+    session.sleep(seconds);
+  }
+
+  @Override
+  public double random() {
+    return session.random();
+  }
+
+  @Override
+  public void setSeed(double seed) {
+    session.setSeed(seed);
+  }
+
+  @Override
+  public long randomLong() {
+    return session.randomLong();
+  }
+
+  @Override
+  public long rowNumber() {
+    return ++lastRowNumber;
+  }
+
+  @Override
+  public String currentUser() {
+    return session.currentUser();
+  }
+
+  @Override
+  public String sessionUser() {
+    return session.sessionUser();
+  }
+
+  @Override
+  public String currentDatabase() {
+    return session.currentDatabase();
+  }
+
+  @Override
+  public List<String> searchPath(boolean withImplicit) {
+    return session.searchPath(withImplicit);
+  }
+
+  @Override
+  public @Nullable String setting(String name) {
+    return session.setting(name);
+  }
+
+  @Override
+  public String transactionStatus(String token) {
+    return session.transactionStatus(token);
+  }
+
+  @Override
+  public String changeSetting(String name, @Nullable String value, boolean local) {
+    return session.changeSetting(name, value, local);
+  }
+
+  @Override
+  public SequenceAccess sequences() {
+    return session.sequences();
+  }
+
+  @Override
+  public Backends backends() {
+    return session.backends();
+  }
+
+  @Override
+  public AdvisoryLocks advisoryLocks() {
+    return session.advisoryLocks();
+  }
+
+  @Override
+  public LargeObjects largeObjects() {
+    return session.largeObjects();
+  }
+
+  @Override
+  public Notifications notifications() {
+    return session.notifications();
+  }
+
+  @Override
+  public CatalogFunctions catalog() {
+    return session.catalog();
+  }
+
+  @Override
+  public String version() {
+    return session.version();
+  }
+
+  @Override
+  public void checkCancelled() {
+    session.checkCancelled();
+  }
+
+  @Override
+  public long transactionId() {
+    return session.transactionId();
+  }
+}

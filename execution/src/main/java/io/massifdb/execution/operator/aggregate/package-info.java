@@ -1,0 +1,5 @@
+/** GROUP BY and DISTINCT. */
+@NullMarked
+package io.massifdb.execution.operator.aggregate;
+
+import org.jspecify.annotations.NullMarked;

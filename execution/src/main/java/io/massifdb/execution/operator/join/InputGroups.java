@@ -1,0 +1,57 @@
+package io.massifdb.execution.operator.join;
+
+import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Puts the batches of an input together to groups: a filter often leaves a few rows of each batch,
+/// and a request for a few rows costs nearly what one for hundreds does.
+final class InputGroups {
+  private final Operator input;
+  private final BatchBuilder builder;
+
+  /// What did not fit into the last group.
+  private @Nullable Batch pending;
+
+  InputGroups(Operator input, List<SqlType> types) {
+    this.input = input;
+    this.builder = new BatchBuilder(types);
+  }
+
+  void open() {
+    pending = null;
+    input.open();
+  }
+
+  /// At least so many rows, unless the input ends or a batch is full; null at the end.
+  ///
+  /// @param wanted as for [Operator#next(int)]
+  @Nullable Batch next(int rowsMin, int wanted) {
+    Batch first = pending == null ? input.next(wanted) : pending;
+    pending = null;
+    if (first == null || first.size() >= rowsMin) {
+      return first;
+    }
+    for (Batch batch = first; batch != null; batch = input.next(wanted)) {
+      if (builder.size() + batch.size() > Batch.CAPACITY) {
+        pending = batch;
+        break;
+      }
+      for (int i = 0; i < batch.size(); i++) {
+        builder.append(batch.columns(), batch.row(i));
+      }
+      if (builder.size() >= rowsMin) {
+        break;
+      }
+    }
+    return builder.take();
+  }
+
+  void close() {
+    pending = null;
+    input.close();
+  }
+}

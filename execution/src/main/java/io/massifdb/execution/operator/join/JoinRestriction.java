@@ -1,0 +1,51 @@
+package io.massifdb.execution.operator.join;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.vector.KeyFilter;
+import io.massifdb.planner.plan.JoinKind;
+import java.util.List;
+
+/// Hands on to the inputs of a join which of its output rows are of use ([Restrictable]).
+///
+/// @param leftWidth number of the left input's columns
+/// @param leftKeys over the left input
+/// @param rightKeys over the right input alone; where a row is joined, the i-th equals the i-th of
+///   the left ones
+record JoinRestriction(
+    JoinKind kind, int leftWidth, List<Expression> leftKeys, List<Expression> rightKeys) {
+
+  void restrict(int column, KeyFilter keys, Restrictable left, Restrictable right) {
+    boolean ofRight = kind.marksRight() || column >= leftWidth;
+    if (!mayLeaveOut(ofRight)) {
+      return;
+    }
+    int own = column >= leftWidth && !kind.marksRight() ? column - leftWidth : column;
+    (ofRight ? right : left).restrict(own, keys);
+    if (kind == JoinKind.INNER || kind == JoinKind.SEMI || kind == JoinKind.RIGHT_SEMI) {
+      restrictPartners(ofRight, own, keys, ofRight ? left : right);
+    }
+  }
+
+  /// Whether the join of fewer rows is the join without the output of those that are missing.
+  private boolean mayLeaveOut(boolean ofRight) {
+    return switch (kind) {
+      case INNER -> true;
+      case LEFT, SEMI, ANTI -> !ofRight;
+      case RIGHT, RIGHT_SEMI, RIGHT_ANTI -> ofRight;
+      case FULL -> false;
+    };
+  }
+
+  private void restrictPartners(boolean ofRight, int own, KeyFilter keys, Restrictable other) {
+    List<Expression> ownKeys = ofRight ? rightKeys : leftKeys;
+    List<Expression> otherKeys = ofRight ? leftKeys : rightKeys;
+    for (int i = 0; i < ownKeys.size(); i++) {
+      if (ownKeys.get(i) instanceof Column column
+          && column.index() == own
+          && otherKeys.get(i) instanceof Column partner) {
+        other.restrict(partner.index(), keys);
+      }
+    }
+  }
+}

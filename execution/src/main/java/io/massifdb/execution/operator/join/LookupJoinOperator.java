@@ -1,0 +1,236 @@
+package io.massifdb.execution.operator.join;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.memory.RowStore;
+import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.scan.ScanOperator;
+import io.massifdb.execution.operator.scan.ScanRestriction;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.program.ScanOutput;
+import io.massifdb.expression.program.ScanProgram;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.KeyFilter;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
+import io.massifdb.planner.plan.PhysicalPlan.LookupJoin;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Takes the input in groups of rows. The index entries for all keys of a group are read by one
+/// scan, filtered beside the data; group and entries are then joined by hash, so that every kind of
+/// join means what it means there.
+///
+/// Groups are small at first, for the sake of a LIMIT above, and grow as long as the entries of a
+/// group stay few. A group whose entries are more than an operator may hold is halved.
+public final class LookupJoinOperator implements Operator {
+  private static final int FIRST_ROWS = 32;
+
+  /// Entries that a group should find at most: they are held in memory.
+  private static final int ENTRIES_MAX = 16_384;
+
+  private final IndexLayout index;
+  private final PhysicalPlan.IndexScan entries;
+  private final Operator input;
+  private final InputGroups groups;
+  private final JoinRestriction restriction;
+  private final ScanRestriction tests;
+  private final Expressions keys;
+  private final boolean findsOne;
+  private final OneBatch group = new OneBatch();
+  private final HashJoinOperator join;
+  private final ExecutionContext context;
+  private byte[] program = new byte[0];
+  private List<SqlType> types = List.of();
+  private final Deque<Batch> halves = new ArrayDeque<>();
+  private int groupRows;
+  private boolean joining;
+
+  public LookupJoinOperator(LookupJoin plan, Operator input, ExecutionContext context) {
+    this.entries = plan.entries();
+    this.index = entries.index();
+    this.input = input;
+    this.groups = new InputGroups(input, plan.input().types());
+    this.tests = new ScanRestriction(entries, null);
+    this.keys = new Expressions(plan.keys());
+    this.findsOne = index.unique() && plan.keys().size() == index.keyColumns().size();
+    this.context = context;
+    HashJoin matching = matching(plan);
+    this.join = new HashJoinOperator(matching, group, group, context);
+    this.restriction =
+        new JoinRestriction(
+            plan.kind(), plan.input().columns().size(), matching.leftKeys(), matching.rightKeys());
+  }
+
+  /// The join of a group with its entries.
+  private static HashJoin matching(LookupJoin plan) {
+    List<Expression> found = new ArrayList<>();
+    for (int place : plan.places()) {
+      found.add(new Column(place, plan.entries().columns().get(place).type()));
+    }
+    return new HashJoin(
+        plan.columns(),
+        plan.input(),
+        plan.entries(),
+        plan.kind(),
+        plan.keys(),
+        found,
+        Collections.nCopies(found.size(), false),
+        plan.condition(),
+        false);
+  }
+
+  @Override
+  public void restrict(int column, KeyFilter keys) {
+    restriction.restrict(column, keys, input, tests);
+  }
+
+  @Override
+  public void open() {
+    ScanProgram bound = tests.take(ScanOperator.program(entries, context.evaluation()));
+    types = bound.outputTypes();
+    program = bound.encode();
+    groupRows = FIRST_ROWS;
+    halves.clear();
+    groups.open();
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
+    while (true) {
+      Batch joined = joining ? join.next() : null;
+      if (joined != null) {
+        return joined;
+      }
+      endGroup();
+      Batch rows =
+          halves.isEmpty()
+              ? groups.next(Math.min(groupRows, wanted), wanted)
+              : halves.removeFirst();
+      if (rows == null) {
+        return null;
+      }
+      context.evaluation().checkCancelled();
+      RowStore found = find(rows);
+      if (found == null) {
+        halves.addFirst(rows.part(rows.size() / 2, rows.size()));
+        halves.addFirst(rows.part(0, rows.size() / 2));
+        continue;
+      }
+      groupRows =
+          Math.clamp((long) ENTRIES_MAX * rows.size() / Math.max(1, found.size()), 1, growth());
+      group.batch = rows;
+      joining = true;
+      join.openWith(found);
+    }
+  }
+
+  private int growth() {
+    return Math.min(groupRows * 4, Batch.CAPACITY);
+  }
+
+  private void endGroup() {
+    if (joining) {
+      joining = false;
+      join.close();
+    }
+  }
+
+  /// Null when the rows have too many partners.
+  private @Nullable RowStore find(Batch rows) {
+    RowStore found = new RowStore(types, context.memory());
+    List<KeySpan> spans = spans(rows);
+    if (spans.isEmpty()) {
+      return found;
+    }
+    try (DataAccess.Chunks chunks =
+        context.data().scan(new KeySpans(spans), false, program, 0, entries.locking())) {
+      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+        context.evaluation().checkCancelled();
+        byte[] output = chunk.output();
+        if (output != null && chunk.rows() > 0) {
+          ScanOutput.batches(output, types).forEach(found::append);
+        }
+        if (rows.size() > 1 && found.heldBytes() > context.memory().operatorBytes()) {
+          found.close();
+          return null;
+        }
+      }
+      return found;
+    } catch (RuntimeException | Error failure) {
+      found.close();
+      throw failure;
+    }
+  }
+
+  /// Where the partners of the rows lie, in key order.
+  private List<KeySpan> spans(Batch rows) {
+    Vector[] values = keys.evaluate(rows, context.evaluation());
+    List<Key> wanted = new ArrayList<>(rows.size());
+    @Nullable Object[] parts = new @Nullable Object[values.length];
+    for (int i = 0; i < rows.size(); i++) {
+      boolean hasNull = false;
+      for (int k = 0; k < parts.length; k++) {
+        parts[k] = values[k].get(rows.row(i));
+        hasNull |= parts[k] == null;
+      }
+      if (!hasNull) { // which is equal to nothing
+        wanted.add(index.keyOf(Arrays.asList(parts)));
+      }
+    }
+    wanted.sort(null);
+    List<KeySpan> spans = new ArrayList<>(wanted.size());
+    Key last = null;
+    for (Key key : wanted) {
+      if (!key.equals(last)) {
+        spans.add(findsOne ? KeySpan.of(key) : KeySpan.prefix(key));
+      }
+      last = key;
+    }
+    return spans;
+  }
+
+  @Override
+  public void close() {
+    endGroup();
+    groups.close();
+  }
+
+  /// The group as the left input of its join.
+  private static final class OneBatch implements Operator {
+    private @Nullable Batch batch;
+
+    @Override
+    public void open() {}
+
+    @Override
+    public @Nullable Batch next() {
+      Batch given = batch;
+      batch = null;
+      return given;
+    }
+
+    @Override
+    public void close() {
+      batch = null;
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.massifdb.execution.operator.scan;
+
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.Portions;
+import io.massifdb.expression.eval.CompiledExpression;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.PhysicalPlan.KeyLookup;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// For each batch of input rows fetches and locks the rows of a unique index that their keys name,
+/// in one request of sorted keys.
+public final class KeyLookupOperator implements Operator {
+  private final KeyLookup plan;
+  private final Operator input;
+  private final EvaluationContext context;
+  private final RowLocker locker;
+  private final EntryDecoder decoder;
+  private final @Nullable CompiledExpression condition;
+  private final List<SqlType> pairTypes;
+
+  /// Under SKIP LOCKED the input goes on at a later snapshot, where a row may have moved ahead of
+  /// it.
+  private final Set<Key> delivered = new HashSet<>();
+
+  public KeyLookupOperator(
+      KeyLookup plan, Operator input, DataAccess data, EvaluationContext context) {
+    this.plan = plan;
+    this.input = new Portions(input);
+    this.context = context;
+    this.locker =
+        new RowLocker(plan.index(), new Expressions(plan.keys()), plan.locking(), data, context);
+    this.decoder = new EntryDecoder(plan.index(), plan.sources());
+    this.condition = Expressions.compile(plan.condition());
+    this.pairTypes = new ArrayList<>(plan.input().types());
+    this.pairTypes.addAll(decoder.types());
+  }
+
+  @Override
+  public void open() {
+    delivered.clear();
+    input.open();
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
+    for (Batch batch = input.next(wanted); batch != null; batch = input.next(wanted)) {
+      context.checkCancelled();
+      Batch joined = join(batch);
+      if (joined.size() > 0) {
+        return joined;
+      }
+    }
+    return null;
+  }
+
+  private Batch join(Batch batch) {
+    @Nullable Key[] wanted = locker.keys(batch);
+    Map<Key, byte[]> found = locker.fetch(wanted);
+    BatchBuilder builder = new BatchBuilder(pairTypes);
+    int inputWidth = batch.columnCount();
+    for (int i = 0; i < wanted.length; i++) {
+      Key key = wanted[i];
+      byte[] value = key == null ? null : found.get(key);
+      if (key != null && value != null && (!plan.locking().skips() || delivered.add(key))) {
+        @Nullable Object[] pair = new @Nullable Object[pairTypes.size()];
+        for (int c = 0; c < inputWidth; c++) {
+          pair[c] = batch.get(i, c);
+        }
+        @Nullable Object[] fetched = decoder.decode(key, value);
+        System.arraycopy(fetched, 0, pair, inputWidth, fetched.length);
+        builder.appendDatums(pair);
+      }
+    }
+    Batch pairs = builder.take();
+    if (condition != null && pairs.size() > 0) {
+      int[] selection = new int[pairs.size()];
+      pairs = pairs.select(selection, condition.filter(pairs, selection, context));
+    }
+    return pairs;
+  }
+
+  @Override
+  public void close() {
+    input.close();
+  }
+}

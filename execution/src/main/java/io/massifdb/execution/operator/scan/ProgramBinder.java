@@ -1,0 +1,44 @@
+package io.massifdb.execution.operator.scan;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.Expression.Constant;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.planner.plan.ExpressionTree;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Makes an expression ready for the journey to a range, where there is neither session nor
+/// parameter: whatever has no column in it becomes a constant.
+public final class ProgramBinder {
+  private final EvaluationContext context;
+
+  public ProgramBinder(EvaluationContext context) {
+    this.context = context;
+  }
+
+  /// From the top, as `CASE` and `AND` have a value although a part of them has none.
+  public Expression bind(Expression node) {
+    if (node instanceof Constant || node instanceof Column) {
+      return node;
+    }
+    if (ExpressionTree.hasColumns(node)) {
+      return withBoundChildren(node);
+    }
+    try {
+      return new Constant(Evaluator.evaluateConstant(node, context), node.type());
+    } catch (SqlException _) {
+      // The error belongs to the rows that reach the expression, if there are any: it is raised
+      // where it is evaluated.
+      return withBoundChildren(node);
+    }
+  }
+
+  private Expression withBoundChildren(Expression node) {
+    List<Expression> children = new ArrayList<>(node.children());
+    children.replaceAll(this::bind);
+    return children.isEmpty() ? node : ExpressionTree.withChildren(node, children);
+  }
+}

@@ -1,0 +1,182 @@
+package io.massifdb.execution.operator.scan;
+
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.profile.PlanProfile;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.program.ScanAggregation;
+import io.massifdb.expression.program.ScanOutput;
+import io.massifdb.expression.program.ScanProgram;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.KeyFilter;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Reads spans of an index, chunk by chunk; filter and projections run beside the data, and the
+/// lower phase of an aggregation too.
+public final class ScanOperator implements Operator {
+  /// Who wants more rows gets whole pages, which are read ahead and from memory.
+  private static final int SMALL_PAGE_ROWS_MAX = 2048;
+
+  private final IndexScan plan;
+
+  /// Null when the scan's rows are delivered.
+  private final @Nullable ScanAggregation aggregation;
+
+  private final ScanRestriction restriction;
+  private final DataAccess data;
+  private final EvaluationContext context;
+
+  /// Is told of the rows that stay beside the data; null when nobody wants to know.
+  private final @Nullable PlanProfile profile;
+
+  private final Deque<KeySpans> spans = new ArrayDeque<>();
+  private List<SqlType> types = List.of();
+  private byte[] program = new byte[0];
+  private DataAccess.@Nullable Chunks chunks;
+  private final Deque<Batch> batches = new ArrayDeque<>();
+  private long rowsLeft;
+  private long lastPageRows;
+
+  public ScanOperator(IndexScan plan, DataAccess data, EvaluationContext context) {
+    this.plan = plan;
+    this.aggregation = null;
+    this.restriction = new ScanRestriction(plan, null);
+    this.data = data;
+    this.context = context;
+    this.profile = null;
+  }
+
+  /// Delivers the groups of the scan's rows.
+  public ScanOperator(
+      IndexScan plan,
+      ScanAggregation aggregation,
+      DataAccess data,
+      EvaluationContext context,
+      @Nullable PlanProfile profile) {
+    this.plan = plan;
+    this.aggregation = aggregation;
+    this.restriction = new ScanRestriction(plan, aggregation);
+    this.data = data;
+    this.context = context;
+    this.profile = profile;
+  }
+
+  @Override
+  public void restrict(int column, KeyFilter keys) {
+    restriction.restrict(column, keys);
+  }
+
+  @Override
+  public void open() {
+    spans.clear();
+    batches.clear();
+    lastPageRows = 0;
+    SpanEncoder encoder = new SpanEncoder(plan.index(), context);
+    List<KeySpan> all =
+        plan.spans().skips() ? SkipSpans.of(plan, encoder, data) : encoder.spans(plan.spans());
+    if (plan.reverse()) {
+      all.forEach(span -> spans.addFirst(KeySpans.of(span)));
+    } else if (!all.isEmpty()) {
+      spans.add(new KeySpans(all));
+    }
+    rowsLeft =
+        Expressions.count(
+            plan.limit(), SqlState.INVALID_ROW_COUNT_IN_LIMIT_CLAUSE, "LIMIT", context);
+    ScanProgram bound = restriction.take(program(plan, context));
+    if (aggregation != null) {
+      bound = bound.aggregating(aggregation);
+    }
+    types = bound.outputTypes();
+    program = bound.encode();
+  }
+
+  /// What is done with an entry beside the data, with the parameters of this run in it.
+  public static ScanProgram program(IndexScan plan, EvaluationContext context) {
+    ProgramBinder binder = new ProgramBinder(context);
+    Expression filter = plan.filter();
+    return new ScanProgram(
+        plan.index().keyColumns(),
+        plan.index().valueLayout(),
+        plan.sources(),
+        filter == null ? null : binder.bind(filter),
+        plan.projections().stream().map(binder::bind).toList(),
+        -1);
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
+    while (batches.isEmpty()) {
+      context.checkCancelled();
+      DataAccess.Chunk chunk = rowsLeft == 0 ? null : nextChunk(pageRows(wanted));
+      if (chunk == null) {
+        return null;
+      }
+      byte[] output = chunk.output();
+      if (chunk.rows() > 0 && output != null) {
+        if (rowsLeft > 0) {
+          rowsLeft = Math.max(0, rowsLeft - chunk.rows());
+        }
+        batches.addAll(ScanOutput.batches(output, types));
+      }
+    }
+    Batch batch = batches.pollFirst();
+    // Without projections a range gives what the filter read, too.
+    boolean hasColumns = aggregation != null || !plan.columns().isEmpty();
+    return batch == null || hasColumns ? batch : batch.withoutColumns();
+  }
+
+  /// Pages grow while the rows turn out not to be enough; 0 = no limit.
+  private long pageRows(int wanted) {
+    if (plan.locking().locks()) {
+      return wanted == ALL ? 0 : wanted;
+    }
+    lastPageRows = Math.clamp(4 * lastPageRows, wanted, ALL);
+    return lastPageRows > SMALL_PAGE_ROWS_MAX || aggregation != null ? 0 : lastPageRows;
+  }
+
+  private DataAccess.@Nullable Chunk nextChunk(long rowsMax) {
+    while (true) {
+      DataAccess.Chunks open = chunks;
+      if (open == null) {
+        KeySpans next = spans.pollFirst();
+        if (next == null) {
+          return null;
+        }
+        open = data.scan(next, plan.reverse(), program, Math.max(0, rowsLeft), plan.locking());
+        open = profile == null ? open : profile.measured(plan, open);
+        chunks = open;
+      }
+      DataAccess.Chunk chunk = open.next(rowsMax);
+      if (chunk != null) {
+        return chunk;
+      }
+      open.close();
+      chunks = null;
+    }
+  }
+
+  @Override
+  public void close() {
+    spans.clear();
+    batches.clear();
+    if (chunks != null) {
+      chunks.close();
+      chunks = null;
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Sorts in memory and on disk, and top-N. */
+@NullMarked
+package io.massifdb.execution.operator.sort;
+
+import org.jspecify.annotations.NullMarked;

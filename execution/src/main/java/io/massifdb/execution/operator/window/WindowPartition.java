@@ -1,0 +1,94 @@
+package io.massifdb.execution.operator.window;
+
+import io.massifdb.execution.memory.RowStore;
+import io.massifdb.execution.operator.sort.DatumOrder;
+import io.massifdb.execution.operator.sort.RowOrder;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.planner.plan.SortKey;
+import io.massifdb.planner.plan.WindowFrame.Limit;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The rows of one partition in their order, numbered from 0, and their peer groups: rows that the
+/// order does not tell apart.
+final class WindowPartition {
+  private final RowStore rows;
+  private final int[] order;
+  private final int from;
+  private final int[] groupOf;
+  private final int[] groupStart;
+  private final int groups;
+  private final boolean descending;
+
+  /// @param keys the order of the rows
+  WindowPartition(RowStore rows, int[] order, int from, int end, List<SortKey> keys) {
+    RowOrder rowOrder = new RowOrder(keys);
+    this.descending = !keys.isEmpty() && keys.getFirst().descending();
+    this.rows = rows;
+    this.order = order;
+    this.from = from;
+    int size = end - from;
+    groupOf = new int[size];
+    groupStart = new int[size + 1];
+    int group = 0;
+    for (int i = 1; i < size; i++) {
+      int order1 = order[from + i - 1];
+      int order2 = order[from + i];
+      if (rowOrder.compare(rows.columns(), order1, rows.columns(), order2) != 0) {
+        groupStart[++group] = i;
+      }
+      groupOf[i] = group;
+    }
+    groups = group + 1;
+    groupStart[groups] = size;
+  }
+
+  int size() {
+    return groupOf.length;
+  }
+
+  int groups() {
+    return groups;
+  }
+
+  int group(int row) {
+    return groupOf[row];
+  }
+
+  /// First row of a peer group; of the group behind the last one, the size.
+  int groupStart(int group) {
+    return groupStart[Math.max(0, Math.min(group, groups))];
+  }
+
+  /// The first row that is not before what the limit of `row` says, or, if `beyond`, that is behind
+  /// it. Rows without a value are near each other only.
+  int first(Limit limit, int row, boolean beyond) {
+    Vector positions = rows.columns()[limit.position()];
+    Vector values = rows.columns()[limit.value()];
+    if (positions.isNull(order[from + row])) {
+      return groupStart(group(row) + (beyond ? 1 : 0));
+    }
+    int low = positions.isNull(order[from]) ? groupStart(1) : 0;
+    int high = positions.isNull(order[from + size() - 1]) ? groupStart(groups - 1) : size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      int compared = DatumOrder.compare(positions, order[from + middle], values, order[from + row]);
+      int distance = descending ? -compared : compared;
+      if (beyond ? distance <= 0 : distance < 0) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  @Nullable Object value(int column, int row) {
+    return rows.columns()[column].get(order[from + row]);
+  }
+
+  SqlType type(int column) {
+    return rows.types().get(column);
+  }
+}

@@ -1,0 +1,43 @@
+package io.massifdb.execution.profile;
+
+import io.massifdb.execution.DataAccess;
+import io.massifdb.planner.plan.PhysicalPlan;
+import org.jspecify.annotations.Nullable;
+
+/// Counts and times a scan whose rows are used up beside the data.
+final class MeasuredChunks implements DataAccess.Chunks {
+  private final DataAccess.Chunks chunks;
+  private final NodeMeasure measure;
+  private final PhysicalPlan node;
+  private final PlanProfile profile;
+  private boolean first = true;
+
+  MeasuredChunks(DataAccess.Chunks chunks, PhysicalPlan node, PlanProfile profile) {
+    this.chunks = chunks;
+    this.measure = profile.measure(node);
+    this.node = node;
+    this.profile = profile;
+    measure.loops++;
+  }
+
+  @Override
+  public DataAccess.@Nullable Chunk next(long rowsMax) {
+    long started = profile.enter(node);
+    DataAccess.Chunk chunk = chunks.next(rowsMax);
+    long spent = profile.leave() - started;
+    measure.nanos += spent;
+    if (first) {
+      measure.nanosToFirst += spent;
+      first = false;
+    }
+    if (chunk != null) {
+      measure.rows += chunk.rows();
+    }
+    return chunk;
+  }
+
+  @Override
+  public void close() {
+    chunks.close();
+  }
+}

@@ -1,0 +1,102 @@
+package io.massifdb.execution.profile;
+
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.planner.explain.NodeRun;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.txnlayer.routing.RequestCost;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// What the nodes of one running plan did, for EXPLAIN ANALYZE. Confined to the query's thread, but
+/// for [#add].
+///
+/// A request counts for the node that is running, and for the root when none is, as in the commit.
+/// Pages that are read ahead arrive while others run: they count for the last reader of their
+/// index.
+public final class PlanProfile {
+  private final LongSupplier nanos;
+  private final IdentityHashMap<PhysicalPlan, NodeMeasure> measures = new IdentityHashMap<>();
+  private final Queue<RequestCost> arrived = new ConcurrentLinkedQueue<>();
+  private final Map<KeySpan, PhysicalPlan> scanners = new HashMap<>();
+  private final Deque<PhysicalPlan> running = new ArrayDeque<>();
+  private @Nullable PhysicalPlan root;
+
+  /// @param nanos a monotonic clock
+  public PlanProfile(LongSupplier nanos) {
+    this.nanos = nanos;
+  }
+
+  /// From any thread.
+  public void add(RequestCost cost) {
+    arrived.add(cost);
+  }
+
+  /// The node's operator, measured. Inputs come before their node.
+  public Operator measured(PhysicalPlan node, Operator operator) {
+    root = node;
+    return new MeasuredOperator(operator, node, this);
+  }
+
+  /// One run of a scan that is no operator of its own, measured.
+  public DataAccess.Chunks measured(PhysicalPlan scan, DataAccess.Chunks chunks) {
+    return new MeasuredChunks(chunks, scan, this);
+  }
+
+  /// The node runs until [#leave]; both give the time.
+  long enter(PhysicalPlan node) {
+    settle();
+    running.push(node);
+    if (node instanceof PhysicalPlan.IndexScan scan) {
+      scanners.put(scan.index().span(), scan);
+    }
+    return nanos.getAsLong();
+  }
+
+  long leave() {
+    settle();
+    running.pop();
+    return nanos.getAsLong();
+  }
+
+  private void settle() {
+    for (RequestCost cost = arrived.poll(); cost != null; cost = arrived.poll()) {
+      measure(payer(cost)).add(cost);
+    }
+  }
+
+  private PhysicalPlan payer(RequestCost cost) {
+    PhysicalPlan now = Objects.requireNonNull(running.isEmpty() ? root : running.peek());
+    if (!(cost instanceof RequestCost.OfRange request)
+        || !request.scans()
+        || (now instanceof PhysicalPlan.LookupJoin join
+            && join.entries().index().span().contains(request.key()))) {
+      return now;
+    }
+    return scanners.entrySet().stream()
+        .filter(scanner -> scanner.getKey().contains(request.key()))
+        .map(Map.Entry::getValue)
+        .findAny()
+        .orElse(now);
+  }
+
+  public NodeMeasure measure(PhysicalPlan node) {
+    return measures.computeIfAbsent(node, _ -> new NodeMeasure());
+  }
+
+  /// What the node did so far; null when it is none of this plan.
+  public @Nullable NodeRun run(PhysicalPlan node) {
+    settle();
+    NodeMeasure measure = measures.get(node);
+    return measure == null ? null : measure.toRun();
+  }
+}

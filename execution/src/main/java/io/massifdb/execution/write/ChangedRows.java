@@ -1,0 +1,71 @@
+package io.massifdb.execution.write;
+
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.spill.KeySet;
+import io.massifdb.execution.spill.RowSpool;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// The primary keys of the rows that a statement has inserted, updated or deleted. Its reads show
+/// the table as it was, so this is how its parts avoid changing a row twice. Keys are kept only for
+/// tables where that can happen.
+public final class ChangedRows implements AutoCloseable {
+  private final ExecutionContext context;
+  private final Map<Long, Object> firstWriters = new TreeMap<>();
+  private final Set<Long> tracked = new TreeSet<>();
+  private @Nullable KeySet keys;
+
+  public ChangedRows(ExecutionContext context) {
+    this.context = context;
+  }
+
+  /// Announces a part that writes to the table. All parts do so before the first one runs.
+  ///
+  /// @param part its identity; the clauses of a MERGE are one part, since their rows are disjoint
+  @SuppressWarnings("ReferenceEquality") // equal plans are different parts
+  public void addWriter(TableLayout table, Object part) {
+    if (firstWriters.computeIfAbsent(table.tableId(), _ -> part) != part) {
+      track(table);
+    }
+  }
+
+  /// Keeps the table's keys even if only one part writes to it.
+  public void track(TableLayout table) {
+    tracked.add(table.tableId());
+  }
+
+  boolean tracks(TableLayout table) {
+    return tracked.contains(table.tableId());
+  }
+
+  void add(TableLayout table, @Nullable Object[] row) {
+    if (!tracks(table)) {
+      return;
+    }
+    if (keys == null) {
+      keys =
+          new KeySet(
+              context.spill(),
+              context.memory(),
+              RowSpool.bytesMax(context),
+              context.evaluation()::checkCancelled);
+    }
+    keys.add(table.primary().key(row));
+  }
+
+  boolean contains(TableLayout table, @Nullable Object[] row) {
+    return keys != null && keys.contains(table.primary().key(row));
+  }
+
+  @Override
+  public void close() {
+    if (keys != null) {
+      keys.close();
+      keys = null;
+    }
+  }
+}

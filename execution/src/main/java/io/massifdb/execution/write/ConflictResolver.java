@@ -1,0 +1,185 @@
+package io.massifdb.execution.write;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.Conflict;
+import io.massifdb.planner.plan.Locking;
+import io.massifdb.planner.plan.PhysicalPlan.Insert;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// INSERT ... ON CONFLICT. It looks up the conflicts of many rows at once, with the statement's own
+/// writes in view, and then decides row by row.
+final class ConflictResolver {
+  private final TableLayout table;
+  private final ExecutionContext context;
+  private final RowWriter writer;
+  private final RowConstraints constraints;
+  private final List<IndexLayout> arbiters;
+  private final @Nullable ConflictUpdate update;
+  private final ReferenceWatch references;
+  private final GeneratedColumns generated;
+  private final ChangedRows changed;
+
+  /// For the rows at hand, the table row that holds each arbiter key. DO NOTHING reads only the
+  /// columns of the index entry.
+  private final Map<Key, @Nullable Object[]> holders = new HashMap<>();
+
+  ConflictResolver(
+      Insert plan,
+      Conflict conflict,
+      @Nullable ConflictUpdate update,
+      ReferenceWatch references,
+      ChangedRows changed,
+      ExecutionContext context) {
+    this.references = references;
+    this.changed = changed;
+    this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
+    this.table = plan.table();
+    this.context = context;
+    this.writer = new RowWriter(table, context.data(), context.evaluation());
+    this.constraints = new RowConstraints(table, plan.checks(), context.evaluation());
+    this.arbiters =
+        table.indexes().stream()
+            .filter(IndexLayout::unique)
+            .filter(index ->
+                conflict.arbiters().isEmpty() || conflict.arbiters().contains(index.indexId()))
+            .toList();
+    this.update = update;
+  }
+
+  /// Inserts each row or handles its conflict.
+  ///
+  /// @param written gets each row that was inserted or updated, as it is now and then as it was
+  void write(Batch batch, Consumer<@Nullable Object[]> written) {
+    RowWrites source = new RowWrites(batch);
+    for (int from = 0; from < batch.size(); from += Batch.CAPACITY) {
+      context.evaluation().checkCancelled();
+      List<@Nullable Object[]> rows = new ArrayList<>();
+      for (int i = from; i < Math.min(batch.size(), from + Batch.CAPACITY); i++) {
+        rows.add(source.row(i));
+      }
+      holders.clear();
+      arbiters.forEach(index -> findHolders(index, rows));
+      for (@Nullable Object[] row : rows) {
+        @Nullable Object[] present = holderOf(row);
+        @Nullable Object[] result = present == null ? insert(row) : update(present, row);
+        if (result != null) {
+          changed.add(table, result);
+          arbiterKeys(result).forEach(key -> holders.put(key, result));
+          written.accept(pair(result, present));
+        }
+      }
+      writer.flush();
+    }
+  }
+
+  private void findHolders(IndexLayout index, List<@Nullable Object[]> rows) {
+    Map<Key, byte[]> entries = lock(rows.stream().filter(index::mayConflict).map(index::key));
+    Map<Key, @Nullable Object[]> byPrimaryKey = new TreeMap<>();
+    entries.forEach((key, value) -> {
+      @Nullable Object[] holder = new @Nullable Object[table.columns().size()];
+      index.decode(key.bytes(), value, holder);
+      holders.put(key, holder);
+      if (update != null && !index.primary()) {
+        byPrimaryKey.put(table.primary().key(holder), holder);
+      }
+    });
+    Map<Key, byte[]> stored = lock(byPrimaryKey.keySet().stream());
+    byPrimaryKey.forEach((key, holder) -> {
+      byte[] value = stored.get(key);
+      if (value == null) {
+        throw new AssertionError("index " + index.name() + " has an entry without a row");
+      }
+      table.primary().decode(key.bytes(), value, holder);
+    });
+  }
+
+  /// Locks all keys and returns the entries that exist.
+  private Map<Key, byte[]> lock(Stream<Key> wanted) {
+    List<Key> keys = wanted.distinct().sorted().toList();
+    Map<Key, byte[]> found = new TreeMap<>();
+    if (!keys.isEmpty()) {
+      List<byte @Nullable []> values = context.data().check(keys, Locking.EXCLUSIVE);
+      for (int i = 0; i < keys.size(); i++) {
+        byte[] value = values.get(i);
+        if (value != null) {
+          found.put(keys.get(i), value);
+        }
+      }
+    }
+    return found;
+  }
+
+  private List<Key> arbiterKeys(@Nullable Object[] row) {
+    return arbiters.stream().filter(it -> it.mayConflict(row)).map(it -> it.key(row)).toList();
+  }
+
+  /// The table row that the row conflicts with.
+  private @Nullable Object @Nullable [] holderOf(@Nullable Object[] row) {
+    for (Key key : arbiterKeys(row)) {
+      @Nullable Object[] holder = holders.get(key);
+      if (holder != null) {
+        return holder;
+      }
+    }
+    return null;
+  }
+
+  private static @Nullable Object[] pair(
+      @Nullable Object[] first, @Nullable Object @Nullable [] second) {
+    @Nullable Object[] pair = Arrays.copyOf(first, 2 * first.length);
+    if (second != null) {
+      System.arraycopy(second, 0, pair, first.length, first.length);
+    }
+    return pair;
+  }
+
+  private @Nullable Object[] insert(@Nullable Object[] row) {
+    writer.insert(row);
+    references.written(null, row);
+    return row;
+  }
+
+  /// Returns the row that was written, null when there is none.
+  private @Nullable Object @Nullable [] update(
+      @Nullable Object[] present, @Nullable Object[] excluded) {
+    if (update == null) {
+      return null;
+    }
+    if (changed.contains(table, present)) {
+      throw new SqlException(
+              SqlState.CARDINALITY_VIOLATION,
+              "ON CONFLICT DO UPDATE command cannot affect row a second time")
+          .withHint(
+              "Ensure that no rows proposed for insertion within the same command have duplicate"
+                  + " constrained values.");
+    }
+    Batch assigned = update.newRow(pair(present, excluded));
+    if (assigned == null) {
+      return null;
+    }
+    Batch filled = generated.fill(assigned);
+    constraints.test(filled);
+    @Nullable Object[] row = new RowWrites(filled).row(0);
+    writer.removeOld(present, row);
+    writer.addNew(present, row);
+    references.removed(present, row);
+    references.written(present, row);
+    changed.add(table, present);
+    arbiterKeys(present).forEach(holders::remove);
+    return row;
+  }
+}

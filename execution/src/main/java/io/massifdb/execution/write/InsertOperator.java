@@ -1,0 +1,121 @@
+package io.massifdb.execution.write;
+
+import io.massifdb.catalog.layout.TableColumn;
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.LongVector;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.planner.plan.Conflict;
+import io.massifdb.planner.plan.PhysicalPlan.Insert;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// INSERT, with or without ON CONFLICT.
+public final class InsertOperator extends WritingOperator {
+  private final Insert plan;
+  private final Expressions row;
+  private final RowConstraints constraints;
+  private final RowWriter writer;
+  private final ReferenceWatch references;
+  private final @Nullable ConflictUpdate update;
+  private final ChangedRows changed;
+
+  public InsertOperator(
+      Insert plan,
+      Operator input,
+      @Nullable ConflictUpdate update,
+      ChangedRows changed,
+      ExecutionContext context) {
+    super(plan.table(), input, plan.input().types(), plan.returning(), context);
+    this.plan = plan;
+    this.update = update;
+    this.changed = changed;
+    this.row = new Expressions(plan.row());
+    this.constraints = new RowConstraints(table, plan.checks(), context.evaluation());
+    this.writer = new RowWriter(table, context.data(), context.evaluation());
+    this.references = new ReferenceWatch(table, plan.references(), plan.referenced(), context);
+  }
+
+  @Override
+  void write(RowSpool rows) {
+    Conflict conflict = plan.conflict();
+    ConflictResolver resolver =
+        conflict == null
+            ? null
+            : new ConflictResolver(plan, conflict, update, references, changed, context);
+    Consumer<Batch> check = resolver == null ? references::check : references::checkChanged;
+    if (!rows.isOnDisk() || !references.hasChecks()) {
+      rows.forEach(batch -> check.accept(write(batch, resolver)));
+      return;
+    }
+    // A row may refer to one that comes later.
+    try (RowSpool written = new RowSpool(resolver == null ? tableTypes() : pairTypes(), context)) {
+      rows.forEach(batch -> written.append(write(batch, resolver)));
+      written.forEach(check);
+    }
+  }
+
+  /// Returns the rows that were written, if RETURNING or a foreign key needs them.
+  private Batch write(Batch input, @Nullable ConflictResolver resolver) {
+    Batch batch = newRows(input);
+    constraints.test(batch);
+    Batch written = resolver == null ? insert(batch) : resolve(batch, resolver);
+    returnRows(written);
+    return written;
+  }
+
+  private Batch insert(Batch batch) {
+    RowWrites rows = new RowWrites(batch);
+    for (int i = 0; i < batch.size(); i++) {
+      @Nullable Object[] inserted = rows.row(i);
+      writer.insert(inserted);
+      references.written(null, inserted);
+      changed.add(table, inserted);
+    }
+    writer.flush();
+    count(batch.size());
+    return batch;
+  }
+
+  private List<SqlType> pairTypes() {
+    return Stream.concat(tableTypes().stream(), tableTypes().stream()).toList();
+  }
+
+  /// Returns each new row followed by the one that it replaced.
+  private Batch resolve(Batch batch, ConflictResolver resolver) {
+    BatchBuilder results = new BatchBuilder(pairTypes());
+    resolver.write(
+        batch,
+        written -> {
+          count(1);
+          if (returnsRows() || references.hasChecks()) {
+            results.appendDatums(written);
+          }
+        });
+    return results.take();
+  }
+
+  private Batch newRows(Batch rows) {
+    Vector[] columns = row.evaluate(rows, context.evaluation());
+    for (int ordinal : table.primary().keyOrdinals()) {
+      TableColumn column = table.columns().get(ordinal);
+      if (column.hidden()) {
+        LongVector ids = new LongVector(column.type(), rows.size());
+        ids.resize(rows.size());
+        for (int i = 0; i < rows.size(); i++) {
+          ids.setLong(i, context.rowIds().next());
+        }
+        columns[ordinal] = ids;
+      }
+    }
+    return new GeneratedColumns(plan.generated(), context.evaluation())
+        .fill(new Batch(rows.size(), columns));
+  }
+}

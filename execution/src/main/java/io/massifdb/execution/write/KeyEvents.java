@@ -1,0 +1,101 @@
+package io.massifdb.execution.write;
+
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.Executor;
+import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Any number of keys of one foreign key to which the same thing happened. A few stay in a list;
+/// more go to a spool. Whoever holds the object closes it.
+public final class KeyEvents implements AutoCloseable {
+  /// Up to so many keys fit into the parameters of a statement.
+  private static final int FEW_MAX = 256;
+
+  /// What happened to a key.
+  public enum Kind {
+    /// A referencing row got it, and the referenced table lacked it then.
+    MISSING,
+    /// A referencing row got it from one part of a statement, and a later part may remove it.
+    WRITTEN,
+    /// The referenced row is gone.
+    DELETED,
+    /// The referenced row has another key, whose values follow those of the old one.
+    UPDATED;
+
+    /// Whether the referenced table lost the key.
+    public boolean removes() {
+      return this == DELETED || this == UPDATED;
+    }
+  }
+
+  private final long keyOid;
+  private final Kind kind;
+  private final List<SqlType> types;
+  private final ExecutionContext context;
+  private final List<@Nullable Object[]> recent = new ArrayList<>();
+  private @Nullable RowSpool spool;
+
+  KeyEvents(long keyOid, Kind kind, List<SqlType> types, ExecutionContext context) {
+    this.keyOid = keyOid;
+    this.kind = kind;
+    this.types = types;
+    this.context = context;
+  }
+
+  public long keyOid() {
+    return keyOid;
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  /// The types of a row's values.
+  public List<SqlType> types() {
+    return types;
+  }
+
+  /// The rows; null when they are many, and a plan must read them ([Executor]).
+  public @Nullable List<@Nullable Object[]> few() {
+    return spool == null ? recent : null;
+  }
+
+  void add(@Nullable Object[] row) {
+    recent.add(row);
+    if (recent.size() > FEW_MAX) {
+      spooled();
+    }
+  }
+
+  void addAll(KeyEvents other) {
+    if (other.spool != null) {
+      other.spool.forEach(spooled()::append);
+    }
+    other.recent.forEach(this::add);
+  }
+
+  /// Moves all rows to the spool.
+  public RowSpool spooled() {
+    if (spool == null) {
+      spool = new RowSpool(types, context);
+    }
+    if (!recent.isEmpty()) {
+      BatchBuilder rows = new BatchBuilder(types);
+      recent.forEach(rows::appendDatums);
+      recent.clear();
+      spool.append(rows.take());
+    }
+    return spool;
+  }
+
+  @Override
+  public void close() {
+    if (spool != null) {
+      spool.close();
+    }
+  }
+}

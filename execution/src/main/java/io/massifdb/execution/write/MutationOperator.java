@@ -1,0 +1,9 @@
+package io.massifdb.execution.write;
+
+import io.massifdb.execution.operator.Operator;
+
+/// An operator that writes.
+public interface MutationOperator extends Operator {
+  /// Rows written so far.
+  long affectedRows();
+}

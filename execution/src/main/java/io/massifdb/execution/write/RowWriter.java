@@ -1,0 +1,138 @@
+package io.massifdb.execution.write;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.DataAccess;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.planner.plan.Locking;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Writes table rows to the primary index and all secondary ones. An index that is being added or
+/// dropped is maintained as its state says. Entries whose keys must be free are collected, so that
+/// they are checked in few round trips: [#flush] ends the writing.
+final class RowWriter {
+  private static final int PENDING_MAX = 1000;
+
+  private final TableLayout table;
+  private final List<IndexLayout> indexes;
+  private final DataAccess data;
+  private final EvaluationContext context;
+
+  /// Whether the rows are stored under numbers of [RowIdSource]. Nobody else has them, so that
+  /// nothing is looked up: what a long COPY has read must be valid at its commit.
+  private final boolean numbered;
+
+  private final List<KeyValue> pending = new ArrayList<>();
+
+  RowWriter(TableLayout table, DataAccess data, EvaluationContext context) {
+    this.table = table;
+    this.indexes = table.indexes();
+    this.data = data;
+    this.context = context;
+    this.numbered =
+        table.primary().keyOrdinals().stream()
+            .anyMatch(ordinal -> table.columns().get(ordinal).hidden());
+  }
+
+  void insert(@Nullable Object[] row) {
+    for (IndexLayout index : indexes) {
+      if (index.state().isWritten() && index.includes(row)) {
+        insert(index, row);
+      }
+    }
+  }
+
+  private void insert(IndexLayout index, @Nullable Object[] row) {
+    KeyValue entry = index.entry(row);
+    boolean mayBeTaken = index.mayConflict(row) && !(numbered && index.primary());
+    if (mayBeTaken) {
+      pending.add(entry);
+      if (pending.size() >= PENDING_MAX) {
+        flush();
+      }
+    } else {
+      data.put(entry.key(), index.value(row));
+    }
+  }
+
+  /// Writes what was collected.
+  void flush() {
+    if (pending.isEmpty()) {
+      return;
+    }
+    Key taken = data.insert(List.copyOf(pending));
+    pending.clear();
+    if (taken != null) {
+      throw DuplicateKeys.error(table, taken, context);
+    }
+  }
+
+  void delete(@Nullable Object[] row) {
+    for (IndexLayout index : indexes) {
+      if (index.includes(row)) {
+        delete(index, row);
+      }
+    }
+  }
+
+  /// While a unique index is built, a row may lack its entry and another row may have the key.
+  private void delete(IndexLayout index, @Nullable Object[] row) {
+    Key key = index.key(row);
+    if (isUnfinishedUnique(index, row)) {
+      byte[] present = data.check(List.of(key), Locking.EXCLUSIVE).getFirst();
+      if (present != null && !Arrays.equals(present, index.value(row))) {
+        return;
+      }
+    }
+    data.delete(key);
+  }
+
+  private static boolean isUnfinishedUnique(IndexLayout index, @Nullable Object[] row) {
+    return !index.state().isPublic() && index.mayConflict(row);
+  }
+
+  /// Whether an update removes the row's entry and inserts another, rather than overwriting it.
+  private static boolean replaces(
+      IndexLayout index, @Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    return !index.key(oldRow).equals(index.key(newRow))
+        || (isUnfinishedUnique(index, oldRow)
+            && !Arrays.equals(index.value(oldRow), index.value(newRow)));
+  }
+
+  /// First half of an update: removes the entries whose key changes. The halves are apart so that a
+  /// statement can move rows to keys that others of its rows leave.
+  void removeOld(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    for (IndexLayout index : indexes) {
+      if (!index.includes(oldRow)) {
+        continue;
+      }
+      if (!index.state().isWritten()
+          || !index.includes(newRow)
+          || replaces(index, oldRow, newRow)) {
+        delete(index, oldRow);
+      }
+    }
+  }
+
+  /// Second half of an update.
+  void addNew(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    for (IndexLayout index : indexes) {
+      if (!index.state().isWritten() || !index.includes(newRow)) {
+        continue;
+      }
+      if (!index.includes(oldRow) || replaces(index, oldRow, newRow)) {
+        insert(index, newRow);
+        continue;
+      }
+      byte[] value = index.value(newRow);
+      if (!Arrays.equals(value, index.value(oldRow))) {
+        data.put(index.key(newRow), value);
+      }
+    }
+  }
+}

@@ -1,0 +1,95 @@
+package io.massifdb.execution.write;
+
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.planner.plan.PhysicalPlan.Update;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// UPDATE. A row that the input names several times (UPDATE ... FROM) is changed once.
+public final class UpdateOperator extends WritingOperator {
+  private final Expressions row;
+  private final RowConstraints constraints;
+  private final RowWriter writer;
+  private final GeneratedColumns generated;
+  private final ReferenceWatch references;
+  private final TargetRows targets;
+
+  public UpdateOperator(Update plan, Operator input, TargetRows targets, ExecutionContext context) {
+    super(plan.table(), input, plan.input().types(), plan.returning(), context);
+    this.targets = targets;
+    this.row = new Expressions(plan.row());
+    this.constraints = new RowConstraints(table, plan.checks(), context.evaluation());
+    this.writer = new RowWriter(table, context.data(), context.evaluation());
+    this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
+    this.references = new ReferenceWatch(table, plan.references(), plan.referenced(), context);
+  }
+
+  @Override
+  void write(RowSpool rows) {
+    if (!rows.isOnDisk()) {
+      targets.forEach(
+          rows,
+          old -> {
+            if (old.size() > 0) {
+              Batch pairs = removeOld(old);
+              addNew(pairs);
+              references.checkChanged(pairs);
+            }
+          });
+      return;
+    }
+    // All old keys go before a new one comes, and references are checked after the last write.
+    List<SqlType> types = new ArrayList<>(tableTypes());
+    types.addAll(rows.types());
+    try (RowSpool pairs = new RowSpool(types, context)) {
+      targets.forEach(rows, old -> pairs.append(removeOld(old)));
+      pairs.forEach(this::addNew);
+      if (references.hasChecks()) {
+        pairs.forEach(references::checkChanged);
+      }
+    }
+  }
+
+  /// Returns each new table row followed by its input row.
+  private Batch removeOld(Batch old) {
+    Vector[] values = row.evaluate(old, context.evaluation());
+    Batch changed = generated.fill(new Batch(old.rowCount(), values, old.selection(), old.size()));
+    constraints.test(changed);
+    RowWrites oldRows = new RowWrites(old);
+    RowWrites newRows = new RowWrites(changed);
+    for (int i = 0; i < old.size(); i++) {
+      writer.removeOld(oldRows.row(i, 0, table.columns().size()), newRows.row(i));
+    }
+    return beside(changed, old);
+  }
+
+  private void addNew(Batch pairs) {
+    RowWrites rows = new RowWrites(pairs);
+    int width = table.columns().size();
+    for (int i = 0; i < pairs.size(); i++) {
+      @Nullable Object[] newRow = rows.row(i, 0, width);
+      @Nullable Object[] oldRow = rows.row(i, width, 2 * width);
+      writer.addNew(oldRow, newRow);
+      targets.noteChanged(newRow);
+      references.removed(oldRow, newRow);
+      references.written(oldRow, newRow);
+    }
+    writer.flush();
+    count(pairs.size());
+    returnRows(pairs);
+  }
+
+  private static Batch beside(Batch left, Batch right) {
+    Vector[] columns = new Vector[left.columnCount() + right.columnCount()];
+    System.arraycopy(left.columns(), 0, columns, 0, left.columnCount());
+    System.arraycopy(right.columns(), 0, columns, left.columnCount(), right.columnCount());
+    return new Batch(left.rowCount(), columns, left.selection(), left.size());
+  }
+}

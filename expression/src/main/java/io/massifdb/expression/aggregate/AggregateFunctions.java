@@ -1,0 +1,179 @@
+package io.massifdb.expression.aggregate;
+
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.DateTimes;
+import io.massifdb.expression.value.Interval;
+import java.util.List;
+import java.util.Locale;
+
+/// The aggregates: what they take and give, and which accumulator computes them.
+public final class AggregateFunctions {
+  private static final List<String> ORDERED =
+      List.of(
+          "int2",
+          "int4",
+          "int8",
+          "numeric",
+          "float4",
+          "float8",
+          "text",
+          "bpchar",
+          "date",
+          "time",
+          "timetz",
+          "timestamp",
+          "timestamptz",
+          "interval",
+          "oid",
+          "anyarray",
+          "anyenum",
+          "bytea",
+          "uuid",
+          "inet");
+
+  private AggregateFunctions() {}
+
+  public static void register(FunctionRegistry registry) {
+    registry.mergeable("count() int8", (_, _) -> new CountAccumulator(false));
+    registry.mergeable("count(any) int8", (_, _) -> new CountAccumulator(true));
+    registerSums(registry);
+    for (String type : ORDERED) {
+      registry.mergeable(
+          "min(" + type + ") " + type, (_, result) -> new ExtremeAccumulator(result, false));
+      registry.mergeable(
+          "max(" + type + ") " + type, (_, result) -> new ExtremeAccumulator(result, true));
+    }
+    for (String name : List.of("bool_and", "every")) {
+      registry.mergeable(
+          name + "(bool) bool",
+          (_, _) -> new FoldAccumulator(SqlType.BOOLEAN, (a, b) -> (Boolean) a && (Boolean) b));
+    }
+    registry.mergeable(
+        "bool_or(bool) bool",
+        (_, _) -> new FoldAccumulator(SqlType.BOOLEAN, (a, b) -> (Boolean) a || (Boolean) b));
+    for (String type : List.of("int2", "int4", "int8")) {
+      String signature = "(" + type + ") " + type;
+      registry.mergeable(
+          "bit_and" + signature,
+          (_, result) -> new FoldAccumulator(result, (a, b) -> (Long) a & (Long) b));
+      registry.mergeable(
+          "bit_or" + signature,
+          (_, result) -> new FoldAccumulator(result, (a, b) -> (Long) a | (Long) b));
+      registry.mergeable(
+          "bit_xor" + signature,
+          (_, result) -> new FoldAccumulator(result, (a, b) -> (Long) a ^ (Long) b));
+    }
+    registry.mergeable(
+        "any_value(anyelement) anyelement",
+        (_, result) -> new FoldAccumulator(result, (a, _) -> a));
+    registerCollectors(registry);
+    registerSpread(registry);
+    registerPairs(registry);
+    registerOrderedSets(registry);
+  }
+
+  private static void registerPairs(FunctionRegistry registry) {
+    for (PairAccumulator.Kind kind : PairAccumulator.Kind.values()) {
+      String result = kind == PairAccumulator.Kind.REGR_COUNT ? "int8" : "float8";
+      registry.aggregate(
+          kind.name().toLowerCase(Locale.ROOT) + "(float8,float8) " + result,
+          (_, _) -> new PairAccumulator(kind));
+    }
+  }
+
+  /// What stands in WITHIN GROUP is their last argument.
+  private static void registerOrderedSets(FunctionRegistry registry) {
+    for (String type : List.of("float8", "interval")) {
+      registry.aggregate(
+          "percentile_cont(float8," + type + ") " + type,
+          (types, _) -> new OrderedSetAccumulator(OrderedSetAccumulator.Kind.CONTINUOUS, types));
+      registry.aggregate(
+          "percentile_cont(float8[]," + type + ") " + type + "[]",
+          (types, _) -> new OrderedSetAccumulator(OrderedSetAccumulator.Kind.CONTINUOUS, types));
+    }
+    registry.aggregate(
+        "percentile_disc(float8,anyelement) anyelement",
+        (types, _) -> new OrderedSetAccumulator(OrderedSetAccumulator.Kind.DISCRETE, types));
+    registry.aggregate(
+        "percentile_disc(float8[],anyelement) anyarray",
+        (types, _) -> new OrderedSetAccumulator(OrderedSetAccumulator.Kind.DISCRETE, types));
+    registry.aggregate(
+        "mode(anyelement) anyelement",
+        (types, _) -> new OrderedSetAccumulator(OrderedSetAccumulator.Kind.MODE, types));
+  }
+
+  /// Sums of floats depend on their order, and those of intervals may leave the range of the type
+  /// on the way: their parts would not give what the whole gives.
+  private static void registerSums(FunctionRegistry registry) {
+    registry.mergeable("sum(int2) int8", (_, _) -> new LongSumAccumulator());
+    registry.mergeable("sum(int4) int8", (_, _) -> new LongSumAccumulator());
+    registry.mergeable("sum(int8) numeric", (_, _) -> new NumericSumAccumulator(false));
+    registry.mergeable("sum(numeric) numeric", (_, _) -> new NumericSumAccumulator(false));
+    registry.aggregate(
+        "sum(float4) float4", (_, _) -> new FloatSumAccumulator(SqlType.FLOAT4, false));
+    registry.aggregate(
+        "sum(float8) float8", (_, _) -> new FloatSumAccumulator(SqlType.FLOAT8, false));
+    registry.aggregate(
+        "sum(interval) interval",
+        (_, _) ->
+            new FoldAccumulator(
+                SqlType.INTERVAL, (a, b) -> DateTimes.add((Interval) a, (Interval) b)));
+    for (String type : List.of("int2", "int4", "int8", "numeric")) {
+      registry.mergeable("avg(" + type + ") numeric", (_, _) -> new NumericSumAccumulator(true));
+    }
+    registry.aggregate(
+        "avg(float4) float8", (_, _) -> new FloatSumAccumulator(SqlType.FLOAT8, true));
+    registry.aggregate(
+        "avg(float8) float8", (_, _) -> new FloatSumAccumulator(SqlType.FLOAT8, true));
+    registry.aggregate("avg(interval) interval", (_, _) -> new IntervalAverageAccumulator());
+  }
+
+  private static void registerCollectors(FunctionRegistry registry) {
+    registry.aggregate("string_agg(text,text) text", (_, _) -> new StringAccumulator(false));
+    registry.aggregate("string_agg(bytea,bytea) bytea", (_, _) -> new StringAccumulator(true));
+    registry.aggregate(
+        "array_agg(anynonarray) anyarray",
+        (types, result) ->
+            new CollectAccumulator(
+                result.elementType(),
+                types,
+                CollectAccumulator.Shape.ARRAY,
+                EvaluationContext.NONE));
+    registry.aggregate(
+        "json_object_agg(any,any) json",
+        (types, _, context) -> new JsonObjectAccumulator(types, false, context));
+    registry.aggregate(
+        "jsonb_object_agg(any,any) jsonb",
+        (types, _, context) -> new JsonObjectAccumulator(types, true, context));
+    registry.aggregate(
+        "array_agg(anyarray) anyarray", (types, result) -> new ArraysAccumulator(types, result));
+    for (String name : List.of("json_agg", "jsonb_agg")) {
+      String type = name.substring(0, name.indexOf('_'));
+      registry.aggregate(
+          name + "(anyelement) " + type,
+          (types, _, context) ->
+              new CollectAccumulator(
+                  types.getFirst(),
+                  types,
+                  CollectAccumulator.Shape.valueOf(type.toUpperCase(Locale.ROOT)),
+                  context));
+    }
+  }
+
+  private static void registerSpread(FunctionRegistry registry) {
+    for (SpreadAccumulator.Kind kind : SpreadAccumulator.Kind.values()) {
+      for (String name : kind.names()) {
+        for (String type : List.of("int2", "int4", "int8", "numeric")) {
+          registry.mergeable(
+              name + "(" + type + ") numeric", (_, _) -> new SpreadAccumulator(kind, false));
+        }
+        for (String type : List.of("float4", "float8")) {
+          registry.aggregate(
+              name + "(" + type + ") float8", (_, _) -> new SpreadAccumulator(kind, true));
+        }
+      }
+    }
+  }
+}

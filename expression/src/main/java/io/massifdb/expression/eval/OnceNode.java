@@ -1,0 +1,46 @@
+package io.massifdb.expression.eval;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Rows;
+import io.massifdb.expression.vector.Vector;
+
+/// An expression without columns: computed once for a batch, not for each row of it.
+final class OnceNode extends CompiledExpression {
+  private final CompiledExpression expression;
+
+  private OnceNode(CompiledExpression expression) {
+    super(expression.type());
+    this.expression = expression;
+  }
+
+  /// The node itself when it reads columns or gives something else each time.
+  static CompiledExpression wrap(Expression source, CompiledExpression node) {
+    return isSteady(source) ? new OnceNode(node) : node;
+  }
+
+  static boolean isSteady(Expression source) {
+    return switch (source) {
+      case Expression.Column _, Expression.Bound _ -> false;
+      case Expression.Call call when call.function().isVolatile() -> false;
+      default -> {
+        for (Expression child : source.children()) {
+          if (!isSteady(child)) {
+            yield false;
+          }
+        }
+        yield true;
+      }
+    };
+  }
+
+  @Override
+  Vector evaluate(Rows rows, EvaluationContext context) {
+    int count = rows.batch().rowCount();
+    if (count <= 1 || rows.count() == 0) {
+      return expression.evaluate(rows, context);
+    }
+    Vector value = expression.evaluate(Rows.of(new Batch(1)), context);
+    return Leaves.filled(type(), value.get(0), count);
+  }
+}

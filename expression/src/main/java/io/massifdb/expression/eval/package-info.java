@@ -1,0 +1,5 @@
+/** Compiles expressions into nodes that compute whole vectors. Start at {@link Evaluator}. */
+@NullMarked
+package io.massifdb.expression.eval;
+
+import org.jspecify.annotations.NullMarked;

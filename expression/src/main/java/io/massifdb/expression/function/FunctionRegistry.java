@@ -1,0 +1,120 @@
+package io.massifdb.expression.function;
+
+import io.massifdb.expression.aggregate.Accumulator;
+import io.massifdb.expression.function.Function.Flag;
+import io.massifdb.expression.function.Function.Kind;
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/// Collects the entries of the library. A signature reads `name(type, type) result`; `type=` marks
+/// an argument that may be left out, `variadic type` the last one that may be repeated.
+public final class FunctionRegistry {
+  private final List<Entry> entries = new ArrayList<>();
+
+  /// One entry under construction.
+  public static final class Entry {
+    private final String name;
+    private final List<SqlType> arguments = new ArrayList<>();
+    private final SqlType result;
+    private final Kind kind;
+    private final Set<Flag> flags;
+    private final Function.Implementation implementation;
+    private int optional;
+    private boolean variadic;
+
+    Entry(String signature, Kind kind, Set<Flag> flags, Function.Implementation implementation) {
+      int open = signature.lastIndexOf('(');
+      int close = signature.lastIndexOf(')');
+      this.name = signature.substring(0, open);
+      this.result = type(signature.substring(close + 1).trim());
+      this.kind = kind;
+      this.flags = flags;
+      this.implementation = implementation;
+      String list = signature.substring(open + 1, close);
+      if (!list.isBlank()) {
+        for (String part : list.split(",", -1)) {
+          addArgument(part.trim());
+        }
+      }
+    }
+
+    private void addArgument(String part) {
+      String text = part;
+      if (text.endsWith("=")) {
+        optional++;
+        text = text.substring(0, text.length() - 1);
+      }
+      if (text.startsWith("variadic ")) {
+        variadic = true;
+        text = text.substring("variadic ".length());
+      }
+      arguments.add(type(text));
+    }
+
+    private static SqlType type(String name) {
+      SqlType type = SqlType.fromName(name);
+      if (type == null) {
+        throw new AssertionError("unknown type in a signature: " + name);
+      }
+      return type;
+    }
+
+    public Entry with(Flag... more) {
+      flags.addAll(List.of(more));
+      return this;
+    }
+
+    private Function build() {
+      return new Function(name, arguments, optional, result, kind, variadic, flags, implementation);
+    }
+  }
+
+  private Entry add(Entry entry) {
+    entries.add(entry);
+    return entry;
+  }
+
+  /// A function that gives NULL for NULL.
+  public Entry strict(String signature, Function.Scalar implementation) {
+    return add(new Entry(signature, Kind.SCALAR, EnumSet.of(Flag.STRICT), implementation));
+  }
+
+  /// A function that wants to see NULLs.
+  public Entry lax(String signature, Function.Scalar implementation) {
+    return add(new Entry(signature, Kind.SCALAR, EnumSet.noneOf(Flag.class), implementation));
+  }
+
+  public Entry rows(String signature, Function.SetReturning implementation) {
+    return add(new Entry(signature, Kind.SET_RETURNING, EnumSet.of(Flag.STRICT), implementation));
+  }
+
+  /// Rows of a function that wants to see NULLs.
+  public Entry laxRows(String signature, Function.SetReturning implementation) {
+    return add(
+        new Entry(signature, Kind.SET_RETURNING, EnumSet.noneOf(Flag.class), implementation));
+  }
+
+  /// An aggregate that does not care for the session.
+  public Entry aggregate(
+      String signature, BiFunction<List<SqlType>, SqlType, Accumulator> implementation) {
+    return aggregate(signature, (types, result, _) -> implementation.apply(types, result));
+  }
+
+  public Entry aggregate(String signature, Function.Aggregate implementation) {
+    return add(new Entry(signature, Kind.AGGREGATE, EnumSet.noneOf(Flag.class), implementation));
+  }
+
+  /// An aggregate that ranges may compute of their rows.
+  public Entry mergeable(
+      String signature, BiFunction<List<SqlType>, SqlType, Accumulator> implementation) {
+    return aggregate(signature, implementation).with(Flag.MERGEABLE);
+  }
+
+  List<Function> build() {
+    return entries.stream().map(Entry::build).toList();
+  }
+}

@@ -1,0 +1,51 @@
+package io.massifdb.expression.function;
+
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.UserCasts;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// Remembers what [FunctionResolver] chose: `=` has dozens of candidates, and each call in a
+/// statement is resolved by the validator, the converter and the planner. Thread-safe.
+
+final class Resolutions {
+  /// Lengths of strings and of lists of arguments make ever new calls.
+  private static final int SIZE_MAX = 4_096;
+
+  private static final int ARGUMENTS_MAX = 4;
+  private static final Map<Call, ResolvedFunction> KNOWN = new ConcurrentHashMap<>();
+
+  private record Call(String name, List<SqlType> arguments) {}
+
+  private Resolutions() {}
+
+  static @Nullable ResolvedFunction of(String name, List<SqlType> arguments) {
+    if (!isAlwaysTheSame(arguments)) {
+      return FunctionResolver.resolve(FunctionLibrary.functions(name), arguments);
+    }
+    if (KNOWN.size() > SIZE_MAX) {
+      KNOWN.clear();
+    }
+    Call call = new Call(name, List.copyOf(arguments));
+    ResolvedFunction resolved = KNOWN.get(call);
+    if (resolved == null) {
+      resolved = FunctionResolver.resolve(FunctionLibrary.functions(name), arguments);
+      if (resolved != null) {
+        KNOWN.put(call, resolved);
+      }
+    }
+    return resolved;
+  }
+
+  /// The types and casts of users differ from one database, and one moment, to the next.
+  private static boolean isAlwaysTheSame(List<SqlType> arguments) {
+    for (SqlType type : arguments) {
+      if (type.user() != null || type.isArray()) {
+        return false;
+      }
+    }
+    return arguments.size() <= ARGUMENTS_MAX && !UserCasts.areInForce();
+  }
+}

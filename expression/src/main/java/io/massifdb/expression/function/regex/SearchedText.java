@@ -1,0 +1,50 @@
+package io.massifdb.expression.function.regex;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.EvaluationContext;
+
+/// A text that counts how often it is looked at. A matcher that backtracks can take for ever, and
+/// there is no other way into it.
+final class SearchedText implements CharSequence {
+  private static final int LOOKS_BETWEEN_CHECKS = 1 << 16;
+
+  /// Some seconds: a search that takes longer is unlikely to end.
+  private static final long LOOKS_MAX = 1L << 30;
+
+  private final String text;
+  private final EvaluationContext context;
+  private long looks;
+
+  SearchedText(String text, EvaluationContext context) {
+    this.text = text;
+    this.context = context;
+  }
+
+  @Override
+  public char charAt(int index) {
+    if (++looks % LOOKS_BETWEEN_CHECKS == 0) {
+      context.checkCancelled();
+      if (looks >= LOOKS_MAX) {
+        throw new SqlException(
+            SqlState.INVALID_REGULAR_EXPRESSION, "regular expression is too complex");
+      }
+    }
+    return text.charAt(index);
+  }
+
+  @Override
+  public int length() {
+    return text.length();
+  }
+
+  @Override
+  public CharSequence subSequence(int start, int end) {
+    return text.substring(start, end);
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}

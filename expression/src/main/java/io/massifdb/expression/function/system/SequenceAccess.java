@@ -1,0 +1,14 @@
+package io.massifdb.expression.function.system;
+
+/// Port to the sequences of the session's database; a sequence is named by the oid of its relation.
+public interface SequenceAccess {
+  /// @param expected how many values the caller is about to ask for
+  long next(long sequenceOid, int expected);
+
+  /// Last value that this session obtained; 55000 when none.
+  long current(long sequenceOid);
+
+  long last();
+
+  long set(long sequenceOid, long value, boolean called);
+}

@@ -1,0 +1,68 @@
+package io.massifdb.expression.ignored;
+
+/// Everything that is accepted without effect. `docs/sql/ignored.md` lists each reason.
+public enum Ignored {
+  UNLOGGED(false, "All data is logged and replicated."),
+  STORAGE_PARAMETER(false, "MassifDB has no pages, TOAST or autovacuum to tune."),
+  STATISTICS_OPTION(false, "ANALYZE samples all columns in the same way."),
+  OPERATOR_CLASS(false, "An index uses the default order of its types."),
+  VACUUM(false, "Old row versions are removed in the background."),
+  CLUSTER(false, "Rows are always stored in primary key order."),
+  CHECKPOINT(false, "A commit is durable when it returns."),
+  REPLICATION(false, "MassifDB has no logical or streaming replication."),
+  ROW_SECURITY(false, "MassifDB has no row-level security."),
+  TRIGGER(false, "MassifDB has no triggers or rules."),
+  EXTENSION(false, "The supported functions of this extension are built in."),
+  EXPLAIN_OPTION(false, "The plan is printed with the same details either way."),
+  DATABASE_OPTION(false, "Every database is created empty, in the same way."),
+  PLANNER_SETTING(false, "The planner has no such switch."),
+  TUNING_SETTING(false, "MassifDB has no such mechanism to tune."),
+  DIAGNOSTIC_SETTING(false, "A session cannot configure logs, traces or statistics."),
+  SYNCHRONOUS_COMMIT(false, "Every commit waits for a majority of replicas."),
+  COMMENT(false, "Comments are stored for tables, views, columns, indexes and constraints only."),
+  XML(false, "MassifDB has no XML type."),
+
+  DISABLED_TRIGGERS(true, "Foreign keys are still enforced."),
+  LOCALE(true, "Text is sorted by code point and classified as in C.UTF-8."),
+  ENCODING(true, "Every database is encoded in UTF8."),
+  TABLESPACE(true, "MassifDB has no tablespaces."),
+  ACCESS_METHOD(true, "MassifDB stores all tables in the same way."),
+  UNKNOWN_OPTION(true, "MassifDB does not know this option."),
+  DEFERRAL(true, "Only foreign keys can be deferred."),
+  GRANTOR(true, "The statement acts in the name of the current user."),
+  IDENTITY_OPTION(true, "An identity sequence begins at START and belongs to its column."),
+  NODE_SETTING(true, "This is a setting of the node, not of a session."),
+  UNSUPPORTED_VALUE(true, "MassifDB does not support this value."),
+  DEFAULT_ROLE(true, "The role does not exist, or the user may not assume it."),
+  UNTRACKED_TABLE(true, "MassifDB does not collect these rows.");
+
+  private final boolean misleads;
+  private final String reason;
+
+  Ignored(boolean misleads, String reason) {
+    this.misleads = misleads;
+    this.reason = reason;
+  }
+
+  /// True if a client might rely on the effect: it gets a WARNING instead of a NOTICE.
+  public boolean misleads() {
+    return misleads;
+  }
+
+  public String reason() {
+    return reason;
+  }
+
+  public String predicate() {
+    return this == UNTRACKED_TABLE ? "is always empty" : "has no effect";
+  }
+
+  public IgnoredNotice of(String subject) {
+    return new IgnoredNotice(this, subject);
+  }
+
+  /// The notice for `noun "name"`.
+  public IgnoredNotice of(String noun, String name) {
+    return of(noun + " \"" + name + "\"");
+  }
+}

@@ -1,0 +1,210 @@
+package io.massifdb.expression.program;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.codec.EntryReader;
+import io.massifdb.expression.eval.CompiledExpression;
+import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.kvapi.port.RowBlock;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Collects index entries as they are stored and filters them many at a time, one condition after
+/// the other. A column is decoded when the first condition needs it, and only for the rows that are
+/// still alive; what no condition needs, for the rows that pass.
+final class EntryBatch {
+  private static final int FIRST_CAPACITY = 32;
+  private static final byte[] NOTHING = {};
+
+  /// A condition, and the columns that it needs.
+  private record Stage(CompiledExpression condition, BitSet columns) {}
+
+  /// Of the rows of a block, columns for fewer than one in so many are not worth keeping.
+  private static final int FEW = 16;
+
+  private final ScanProgram program;
+  private final EntryReader reader;
+  private final List<KeyTest> keyTests;
+  private final List<Stage> stages;
+  private final Vector[] vectors;
+  private final BitSet decoded = new BitSet();
+  private final BitSet wanted = new BitSet();
+  private byte[][] keys = new byte[FIRST_CAPACITY][];
+  private byte[][] values = new byte[FIRST_CAPACITY][];
+  private int size;
+
+  /// @param joinKeys tested first: a join leaves few rows more often than a condition
+  /// @param conditions all must be true, each is tested where those before it are
+  EntryBatch(ScanProgram program, List<ScanProgram.JoinKey> joinKeys, List<Expression> conditions) {
+    this.program = program;
+    this.reader = new EntryReader(program);
+    this.keyTests = joinKeys.stream().map(KeyTest::new).toList();
+    this.stages =
+        conditions.stream()
+            .map(condition -> new Stage(Evaluator.compile(condition), columns(condition)))
+            .toList();
+    this.vectors = Batch.vectors(program.columnTypes(), FIRST_CAPACITY);
+    if (program.projections().isEmpty()) {
+      wanted.set(0, vectors.length);
+    } else {
+      program.projections().forEach(projection -> wanted.or(columns(projection)));
+    }
+  }
+
+  private static BitSet columns(Expression expression) {
+    BitSet columns = new BitSet();
+    collect(expression, columns);
+    return columns;
+  }
+
+  private static void collect(Expression expression, BitSet columns) {
+    if (expression instanceof Expression.Column column) {
+      columns.set(column.index());
+    }
+    expression.children().forEach(child -> collect(child, columns));
+  }
+
+  int size() {
+    return size;
+  }
+
+  void add(byte[] key, byte[] value) {
+    if (size == keys.length) {
+      int capacity = Math.min(Batch.CAPACITY, size * 4);
+      keys = Arrays.copyOf(keys, capacity);
+      values = Arrays.copyOf(values, capacity);
+    }
+    keys[size] = key;
+    values[size++] = value;
+  }
+
+  /// The rows that pass, valid until the next call; the collection starts anew.
+  Batch take() {
+    int rowCount = size;
+    for (Vector vector : vectors) {
+      vector.clear();
+      vector.resize(size);
+    }
+    decoded.clear();
+    int[] alive = new int[size];
+    Arrays.setAll(alive, i -> i);
+    int count = size;
+    for (KeyTest test : keyTests) {
+      if (test.isWorthwhile()) {
+        decode(test.columns(), alive, count);
+        count = test.filter(vectors, alive, count);
+      }
+    }
+    for (Stage stage : stages) {
+      decode(stage.columns(), alive, count);
+      count =
+          stage
+              .condition()
+              .filter(new Batch(rowCount, vectors, alive, count), alive, ScanContext.INSTANCE);
+      if (count == 0) {
+        break;
+      }
+    }
+    decode(wanted, alive, count);
+    Batch passed = new Batch(rowCount, vectors, selection(alive, count), count);
+    Arrays.fill(keys, 0, size, NOTHING);
+    Arrays.fill(values, 0, size, NOTHING);
+    size = 0;
+    return passed;
+  }
+
+  /// Loops over all rows are the fastest.
+  private int @Nullable [] selection(int[] alive, int count) {
+    return count == size ? null : alive;
+  }
+
+  /// The rows `from` to `to` of a block that pass. Valid until the next call; nothing that was
+  /// added may be waiting.
+  Batch take(RowBlock rows, int from, int to) {
+    int rowCount = rows.size();
+    Vector[] columns = new Vector[vectors.length];
+    int[] alive = new int[to - from];
+    Arrays.setAll(alive, i -> from + i);
+    int count = alive.length;
+    BlockColumns known = BlockColumns.of(rows, program);
+    for (KeyTest test : keyTests) {
+      if (test.isWorthwhile()) {
+        fill(columns, test.columns(), known, rows, alive, count);
+        count = test.filter(columns, alive, count);
+      }
+    }
+    for (Stage stage : stages) {
+      fill(columns, stage.columns(), known, rows, alive, count);
+      count =
+          stage
+              .condition()
+              .filter(new Batch(rowCount, columns, alive, count), alive, ScanContext.INSTANCE);
+      if (count == 0) {
+        break;
+      }
+    }
+    fill(columns, wanted, known, rows, alive, count);
+    return new Batch(rowCount, columns, count == rowCount ? null : alive, count);
+  }
+
+  private void fill(
+      Vector[] columns, BitSet needed, BlockColumns known, RowBlock rows, int[] alive, int count) {
+    for (int column = needed.nextSetBit(0); column >= 0; column = needed.nextSetBit(column + 1)) {
+      if (columns[column] != null) {
+        continue;
+      }
+      ScanProgram.Source source = program.columns().get(column);
+      Vector whole = known.find(source);
+      if (whole == null && !areFew(count, rows)) {
+        whole = decode(column, rows, allRows(rows.size()), rows.size());
+        known.keep(source, whole, rows);
+      }
+      columns[column] = whole != null ? whole : decode(column, rows, alive, count);
+    }
+  }
+
+  /// So few of a block's rows are better decoded one by one.
+  static boolean areFew(int count, RowBlock rows) {
+    return count * FEW < rows.size();
+  }
+
+  private static int[] allRows(int count) {
+    int[] all = new int[count];
+    Arrays.setAll(all, i -> i);
+    return all;
+  }
+
+  /// One column of some rows, in a vector of its own.
+  private Vector decode(int column, RowBlock rows, int[] numbers, int count) {
+    Vector vector = Vector.create(vectors[column].type(), rows.size());
+    vector.resize(rows.size());
+    if (reader.isOfKey(column)) {
+      reader.readKeyColumn(column, rows.keys(), numbers, count, vector);
+    } else {
+      reader.readValues(column, rows.values(), numbers, count, vector);
+    }
+    return vector;
+  }
+
+  private void decode(BitSet columns, int[] alive, int count) {
+    for (int column = columns.nextSetBit(0); column >= 0; column = columns.nextSetBit(column + 1)) {
+      if (decoded.get(column)) {
+        continue;
+      }
+      if (reader.isOfKey(column)) {
+        reader.readKeys(keys, alive, count, vectors);
+        for (int i = 0; i < vectors.length; i++) {
+          if (reader.isOfKey(i)) {
+            decoded.set(i);
+          }
+        }
+      } else {
+        reader.readValues(column, values, alive, count, vectors[column]);
+        decoded.set(column);
+      }
+    }
+  }
+}

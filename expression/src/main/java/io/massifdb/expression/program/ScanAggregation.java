@@ -1,0 +1,101 @@
+package io.massifdb.expression.program;
+
+import io.massifdb.expression.aggregate.Accumulator;
+import io.massifdb.expression.codec.ByteReader;
+import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.codec.DatumCodec;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What a scan sends in place of its rows: their groups, each with the states of aggregates over
+/// the rows of this part of the scan. The gateway merges the states of all parts, in the order of
+/// the scan ([Accumulator#merge]).
+///
+/// @param groups places of the columns that make a group, in the rows that would be sent; none =
+///   all rows are one group, which is there when there is a row
+public record ScanAggregation(List<Integer> groups, List<Call> calls) {
+  /// One aggregate; its function is [Function#isMergeable].
+  ///
+  /// @param arguments places of the columns that hold the arguments
+  /// @param filterColumn place of a boolean column: only rows where it is true count; -1 = all rows
+  /// @param type of the final value
+  public record Call(Function function, List<Integer> arguments, int filterColumn, SqlType type) {
+    public Call {
+      arguments = List.copyOf(arguments);
+    }
+
+    /// Fresh state for rows of these types.
+    Accumulator accumulator(List<SqlType> rowTypes) {
+      if (!(function.implementation() instanceof Function.Aggregate aggregate)) {
+        throw new AssertionError("no aggregate: " + function);
+      }
+      List<SqlType> types = arguments.stream().map(rowTypes::get).toList();
+      return aggregate.create(types, type, EvaluationContext.NONE);
+    }
+  }
+
+  public ScanAggregation {
+    groups = List.copyOf(groups);
+    calls = List.copyOf(calls);
+  }
+
+  /// What is sent of rows of these types: the columns of the group, then a state for each call.
+  public List<SqlType> outputTypes(List<SqlType> rowTypes) {
+    List<SqlType> types = new ArrayList<>();
+    groups.forEach(column -> types.add(rowTypes.get(column)));
+    calls.forEach(call -> types.add(call.accumulator(rowTypes).stateType()));
+    return types;
+  }
+
+  public byte[] encode() {
+    ByteWriter out = new ByteWriter(64);
+    writeTo(out);
+    return out.toBytes();
+  }
+
+  public static ScanAggregation decode(byte[] bytes) {
+    return readFrom(new ByteReader(bytes));
+  }
+
+  void writeTo(ByteWriter out) {
+    writeAll(out, groups);
+    out.writeVarint(calls.size());
+    for (Call call : calls) {
+      out.writeString(call.function().signature());
+      writeAll(out, call.arguments());
+      out.writeSigned(call.filterColumn());
+      DatumCodec.writeType(out, call.type());
+    }
+  }
+
+  static ScanAggregation readFrom(ByteReader in) {
+    List<Integer> groups = readAll(in);
+    List<Call> calls = new ArrayList<>();
+    for (int count = in.readCount(); count > 0; count--) {
+      calls.add(
+          new Call(
+              FunctionLibrary.bySignature(in.readString()),
+              readAll(in),
+              (int) in.readSigned(),
+              DatumCodec.readType(in)));
+    }
+    return new ScanAggregation(groups, calls);
+  }
+
+  private static void writeAll(ByteWriter out, List<Integer> places) {
+    out.writeVarint(places.size());
+    places.forEach(out::writeVarint);
+  }
+
+  private static List<Integer> readAll(ByteReader in) {
+    List<Integer> places = new ArrayList<>();
+    for (int count = in.readCount(); count > 0; count--) {
+      places.add(in.readCount());
+    }
+    return places;
+  }
+}

@@ -1,0 +1,231 @@
+package io.massifdb.expression.program;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.codec.ByteReader;
+import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.codec.DatumCodec;
+import io.massifdb.expression.codec.ExpressionCodec;
+import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.codec.RowColumn;
+import io.massifdb.expression.codec.RowLayout;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.vector.KeyFilter;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What a scan does with each key and value at the range: decode the wanted columns, filter,
+/// project, and either send the rows up to a limit, or group and aggregate them.
+///
+/// @param keyColumns all columns of the index key
+/// @param layout columns of the row value
+/// @param columns the wanted columns: the batch that filter and projections see
+/// @param filter boolean over the wanted columns; null = all rows
+/// @param projections output columns over the wanted columns; empty = the wanted columns
+/// @param limit rows to deliver at most; -1 = no limit
+/// @param aggregation over the projected rows, without a limit; null = they are sent themselves
+/// @param joinKeys rows that fail these tests may be left out; without a limit
+public record ScanProgram(
+    List<KeyColumn> keyColumns,
+    RowLayout layout,
+    List<Source> columns,
+    @Nullable Expression filter,
+    List<Expression> projections,
+    long limit,
+    @Nullable ScanAggregation aggregation,
+    List<JoinKey> joinKeys) {
+  /// A column that a join compares with what its other side has.
+  ///
+  /// @param column place in [#columns], of a type whose values are whole numbers
+  public record JoinKey(int column, KeyFilter partners) {}
+
+  /// Where a wanted column comes from.
+  public sealed interface Source {
+    /// Place in [#keyColumns].
+    record KeyPart(int index) implements Source {}
+
+    /// Place in [#layout].
+    record ValuePart(int index) implements Source {}
+  }
+
+  public ScanProgram {
+    keyColumns = List.copyOf(keyColumns);
+    columns = List.copyOf(columns);
+    projections = List.copyOf(projections);
+    joinKeys = List.copyOf(joinKeys);
+    if ((aggregation != null || !joinKeys.isEmpty()) && limit >= 0) {
+      throw new AssertionError("a limit of rows that are not sent");
+    }
+  }
+
+  /// A program that sends rows.
+  public ScanProgram(
+      List<KeyColumn> keyColumns,
+      RowLayout layout,
+      List<Source> columns,
+      @Nullable Expression filter,
+      List<Expression> projections,
+      long limit) {
+    this(keyColumns, layout, columns, filter, projections, limit, null, List.of());
+  }
+
+  /// The same program, which sends groups.
+  public ScanProgram aggregating(ScanAggregation newAggregation) {
+    return new ScanProgram(
+        keyColumns, layout, columns, filter, projections, limit, newAggregation, joinKeys);
+  }
+
+  /// The same program, which may leave out rows without a partner.
+  public ScanProgram joining(List<JoinKey> newJoinKeys) {
+    return new ScanProgram(
+        keyColumns, layout, columns, filter, projections, limit, aggregation, newJoinKeys);
+  }
+
+  /// First byte of a program that sends rows.
+  private static final int ROWS = 1;
+
+  /// First byte of one that sends groups; the aggregation stands at its end.
+  private static final int GROUPS = 2;
+
+  /// First byte of join keys; behind them stands a program of one of the other kinds.
+  private static final int JOIN_KEYS = 3;
+
+  /// The bytes that a scan request carries.
+  public byte[] encode() {
+    ByteWriter out = new ByteWriter(256);
+    if (!joinKeys.isEmpty()) {
+      out.writeByte(JOIN_KEYS);
+      out.writeVarint(joinKeys.size());
+      for (JoinKey key : joinKeys) {
+        out.writeVarint(key.column());
+        key.partners().writeTo(out);
+      }
+    }
+    out.writeByte(aggregation == null ? ROWS : GROUPS);
+    writeTo(out);
+    if (aggregation != null) {
+      aggregation.writeTo(out);
+    }
+    return out.toBytes();
+  }
+
+  /// All but the aggregation.
+  void writeTo(ByteWriter out) {
+    out.writeVarint(keyColumns.size());
+    for (KeyColumn column : keyColumns) {
+      DatumCodec.writeType(out, column.type());
+      out.writeByte((column.descending() ? 1 : 0) | (column.nullsFirst() ? 2 : 0));
+    }
+    out.writeVarint(layout.size());
+    for (RowColumn column : layout.columns()) {
+      out.writeVarint(column.id());
+      DatumCodec.writeType(out, column.type());
+      DatumCodec.writeNullable(out, column.missing(), column.type());
+    }
+    out.writeVarint(columns.size());
+    for (Source source : columns) {
+      switch (source) {
+        case Source.KeyPart part -> out.writeVarint(part.index() * 2L);
+        case Source.ValuePart part -> out.writeVarint(part.index() * 2L + 1);
+      }
+    }
+    ExpressionCodec.writeOptional(out, filter);
+    ExpressionCodec.writeAll(out, projections);
+    out.writeSigned(limit);
+  }
+
+  public static ScanProgram decode(byte[] bytes) {
+    return decode(new ByteReader(bytes));
+  }
+
+  private static ScanProgram decode(ByteReader in) {
+    return switch (in.readByte()) {
+      case ROWS -> readFrom(in);
+      case GROUPS -> readFrom(in).aggregating(ScanAggregation.readFrom(in));
+      case JOIN_KEYS -> {
+        List<JoinKey> keys = new ArrayList<>();
+        for (int count = in.readCount(); count > 0; count--) {
+          keys.add(new JoinKey(in.readCount(), KeyFilter.readFrom(in)));
+        }
+        yield decode(in).joining(keys);
+      }
+      default -> throw ByteReader.corrupted();
+    };
+  }
+
+  static ScanProgram readFrom(ByteReader in) {
+    List<KeyColumn> keyColumns = new ArrayList<>();
+    for (int count = in.readCount(); count > 0; count--) {
+      SqlType type = DatumCodec.readType(in);
+      int order = in.readByte();
+      keyColumns.add(new KeyColumn(type, (order & 1) != 0, (order & 2) != 0));
+    }
+    List<RowColumn> layout = new ArrayList<>();
+    for (int count = in.readCount(); count > 0; count--) {
+      int id = in.readCount();
+      SqlType type = DatumCodec.readType(in);
+      layout.add(new RowColumn(id, type, DatumCodec.readNullable(in, type)));
+    }
+    List<Source> columns = new ArrayList<>();
+    for (int count = in.readCount(); count > 0; count--) {
+      int place = in.readCount();
+      columns.add(
+          (place & 1) == 0 ? new Source.KeyPart(place >> 1) : new Source.ValuePart(place >> 1));
+    }
+    Expression filter = ExpressionCodec.readOptional(in);
+    List<Expression> projections = ExpressionCodec.readAll(in);
+    return new ScanProgram(
+        keyColumns, new RowLayout(layout), columns, filter, projections, in.readSigned());
+  }
+
+  /// Whether an expression may run at a range: no function of it needs the session or draws random
+  /// numbers, and it reads nothing but columns and constants.
+  public static boolean isPushable(Expression expression) {
+    boolean self =
+        switch (expression) {
+          case Expression.Call call ->
+              !call.function().isGatewayOnly()
+                  && !call.function().isVolatile()
+                  && !call.function().isStable();
+          case Expression.Quantified quantified -> !quantified.operator().isGatewayOnly();
+          case Expression.Cast cast ->
+              isSessionFree(cast.operand().type()) && isSessionFree(cast.type());
+          case Expression.Parameter _, Expression.Correlation _ -> false;
+          default -> true;
+        };
+    return self && expression.children().stream().allMatch(ScanProgram::isPushable);
+  }
+
+  /// Conversions of timestamptz depend on the session's time zone, those of `reg*` on the
+  /// catalogue.
+  private static boolean isSessionFree(SqlType type) {
+    return !type.kind().isRegistered()
+        && type.kind() != TypeKind.TIMESTAMPTZ
+        && type.kind() != TypeKind.RECORD
+        && (!type.isArray() || isSessionFree(type.elementType()));
+  }
+
+  /// Types of the wanted columns.
+  public List<SqlType> columnTypes() {
+    return columns.stream()
+        .map(source ->
+            switch (source) {
+              case Source.KeyPart part -> keyColumns.get(part.index()).type();
+              case Source.ValuePart part -> layout.columns().get(part.index()).type();
+            })
+        .toList();
+  }
+
+  /// Types of the columns of the batches that come out.
+  public List<SqlType> outputTypes() {
+    return aggregation == null ? rowTypes() : aggregation.outputTypes(rowTypes());
+  }
+
+  /// Types of the projected rows.
+  List<SqlType> rowTypes() {
+    return projections.isEmpty()
+        ? columnTypes()
+        : projections.stream().map(Expression::type).toList();
+  }
+}

@@ -1,0 +1,37 @@
+package io.massifdb.expression.program;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlFailures;
+import io.massifdb.expression.codec.BatchCodec;
+import io.massifdb.kvapi.port.ScanEvaluator;
+import org.jspecify.annotations.Nullable;
+
+/// Runs [ScanProgram]s at a range: rows are decoded into a batch, and each full batch is filtered,
+/// projected and encoded. The output is a sequence of frames, each a length of four bytes and a
+/// [BatchCodec] batch; [ScanOutput] reads it.
+///
+/// A scan that counts rows against a limit or locks them must know at once whether a row passed.
+/// For it the filter is evaluated for the row alone (a batch of one); projections work on whole
+/// batches always.
+public final class ScanProgramEvaluator implements ScanEvaluator {
+  @Override
+  public RowChange change(byte[] program, byte[] key, byte @Nullable [] value) {
+    if (value == null) {
+      return RowChange.NONE;
+    }
+    try {
+      return new WriteEvaluation(WriteProgram.decode(program)).change(key, value);
+    } catch (SqlException exception) {
+      throw SqlFailures.toProgramFailure(exception);
+    }
+  }
+
+  @Override
+  public Evaluation begin(byte[] program, long rowLimit, boolean rowByRow) {
+    try {
+      return new ScanEvaluation(ScanProgram.decode(program), rowLimit, rowByRow);
+    } catch (SqlException exception) {
+      throw SqlFailures.toProgramFailure(exception);
+    }
+  }
+}

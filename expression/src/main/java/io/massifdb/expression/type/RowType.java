@@ -1,0 +1,74 @@
+package io.massifdb.expression.type;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.value.RecordValue;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The fields of a row: those of a composite type, or of a row that no type describes, as `ROW(a,
+/// b)`, a whole row of a table, or the columns that a query names for a function. A value is a
+/// [RecordValue].
+///
+/// @param oid of the composite type; 0 for a row without one
+/// @param name as `format_type` shows it, quoted and qualified where needed
+public record RowType(int oid, int arrayOid, String name, List<Field> fields) implements UserType {
+  /// One field; a name may come twice.
+  public record Field(String name, SqlType type) {}
+
+  public RowType {
+    fields = List.copyOf(fields);
+  }
+
+  /// A row that no type describes.
+  public static RowType of(List<Field> fields) {
+    return new RowType(0, 0, TypeKind.RECORD.sqlName(), fields);
+  }
+
+  public boolean isNamed() {
+    return oid != 0;
+  }
+
+  /// The number of a field, -1 when there is none of this name.
+  public int indexOf(String field) {
+    for (int i = 0; i < fields.size(); i++) {
+      if (fields.get(i).name().equals(field)) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  public List<SqlType> types() {
+    return fields.stream().map(Field::type).toList();
+  }
+
+  public RowType withName(String newName) {
+    return new RowType(oid, arrayOid, newName, fields);
+  }
+
+  /// The row, if its fields meet the conditions of their domains. For what comes from outside: no
+  /// conversion looks at a value that has the type already.
+  public RecordValue checked(RecordValue row, EvaluationContext context) {
+    DomainChecks.ofParts(SqlType.row(this)).check(row, context);
+    return row;
+  }
+
+  /// The row with its fields converted to those of this type; 42846 when their numbers differ.
+  public RecordValue convert(RecordValue row, boolean explicit, EvaluationContext context) {
+    if (row.types().size() != fields.size()) {
+      throw new SqlException(
+          SqlState.CANNOT_COERCE,
+          "cannot cast type record to " + name,
+          "Input has too " + (row.types().size() < fields.size() ? "few" : "many") + " columns.",
+          null);
+    }
+    @Nullable Object[] values = new @Nullable Object[fields.size()];
+    for (int i = 0; i < values.length; i++) {
+      Object value = row.values().get(i);
+      values[i] = Casts.cast(value, row.types().get(i), fields.get(i).type(), explicit, context);
+    }
+    return new RecordValue(types(), java.util.Arrays.asList(values));
+  }
+}

@@ -1,0 +1,124 @@
+package io.massifdb.expression.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.codec.RowCodec;
+import io.massifdb.expression.codec.RowColumn;
+import io.massifdb.expression.codec.RowLayout;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.program.ScanProgram.Source;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.Numeric;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.port.RowBlock;
+import io.massifdb.kvapi.port.ScanEvaluator;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** A program makes of a block what it makes of its rows, whoever decoded the block before. */
+class BlockColumnsTest {
+  private static final int ROWS = 500;
+  private static final List<KeyColumn> KEY =
+      List.of(KeyColumn.descending(SqlType.TEXT), KeyColumn.ascending(SqlType.INT4));
+  private static final RowColumn NAME = new RowColumn(2, SqlType.TEXT);
+  private static final RowColumn AMOUNT = new RowColumn(3, SqlType.NUMERIC);
+  private static final RowColumn LATER = new RowColumn(4, SqlType.INT8, 7L);
+  private static final RowLayout OLD = new RowLayout(List.of(NAME, AMOUNT));
+  private static final RowLayout NEW = new RowLayout(List.of(NAME, AMOUNT, LATER));
+
+  private final byte[][] keys = new byte[ROWS][];
+  private final byte[][] values = new byte[ROWS][];
+  private long memory = 1 << 20;
+
+  BlockColumnsTest() {
+    for (int i = 0; i < ROWS; i++) {
+      keys[i] = KeyCodec.encode(9, 1, KEY, List.of("k" + i % 7, (long) i));
+      List<@Nullable Object> row = new ArrayList<>();
+      row.add(i % 5 == 0 ? null : "name " + i);
+      row.add(Numeric.of(i * 10L, 1));
+      values[i] = RowCodec.encode(OLD, row);
+    }
+  }
+
+  @Test
+  void blocksAndRowsGiveTheSame() {
+    RowBlock block = new RowBlock(keys, values, this::take);
+    for (int round = 0; round < 2; round++) {
+      for (RowLayout layout : List.of(OLD, NEW, OLD)) {
+        for (int least : new int[] {0, 490, ROWS}) {
+          ScanProgram program = program(layout, least);
+          assertThat(ofBlock(program, block, 0, ROWS)).isEqualTo(ofRows(program, 0, ROWS));
+          assertThat(ofBlock(program, block, 3, 400)).isEqualTo(ofRows(program, 3, 400));
+          assertThat(ofBlock(program, block, 495, 497)).isEqualTo(ofRows(program, 495, 497));
+        }
+      }
+    }
+    assertThat(memory).isLessThan(1 << 20);
+  }
+
+  @Test
+  void withoutMemoryNothingStays() {
+    RowBlock block = new RowBlock(keys, values, (_, bytes) -> bytes <= 0);
+    ScanProgram program = program(OLD, 0);
+    assertThat(ofBlock(program, block, 0, ROWS)).isEqualTo(ofRows(program, 0, ROWS));
+    assertThat(BlockColumns.of(block, program).find(new Source.ValuePart(0))).isNull();
+  }
+
+  private boolean take(RowBlock block, long bytes) {
+    memory -= bytes;
+    return true;
+  }
+
+  /** Rows whose number is at least so high. */
+  private static ScanProgram program(RowLayout layout, int least) {
+    List<Source> columns = new ArrayList<>(List.of(new Source.KeyPart(1), new Source.KeyPart(0)));
+    for (int i = 0; i < layout.size(); i++) {
+      columns.add(new Source.ValuePart(i));
+    }
+    Expression number = new Expression.Column(0, SqlType.INT4);
+    Expression limit = new Expression.Constant((long) least, SqlType.INT4);
+    ResolvedFunction atLeast =
+        FunctionLibrary.resolveOrThrow(">=", List.of(SqlType.INT4, SqlType.INT4));
+    Expression filter =
+        new Expression.Call(atLeast.function(), List.of(number, limit), atLeast.result());
+    return new ScanProgram(KEY, layout, columns, filter, List.of(), -1);
+  }
+
+  private static List<List<@Nullable Object>> ofBlock(
+      ScanProgram program, RowBlock block, int from, int to) {
+    ScanEvaluator.Evaluation evaluation =
+        new ScanProgramEvaluator().begin(program.encode(), 0, false);
+    evaluation.accept(block, from, to);
+    return rows(program, evaluation);
+  }
+
+  private List<List<@Nullable Object>> ofRows(ScanProgram program, int from, int to) {
+    ScanEvaluator.Evaluation evaluation =
+        new ScanProgramEvaluator().begin(program.encode(), 0, false);
+    for (int i = from; i < to; i++) {
+      evaluation.accept(keys[i], values[i]);
+    }
+    return rows(program, evaluation);
+  }
+
+  private static List<List<@Nullable Object>> rows(
+      ScanProgram program, ScanEvaluator.Evaluation evaluation) {
+    List<List<@Nullable Object>> rows = new ArrayList<>();
+    for (Batch batch : ScanOutput.batches(evaluation.finish(), program.outputTypes())) {
+      for (int i = 0; i < batch.size(); i++) {
+        List<@Nullable Object> row = new ArrayList<>();
+        for (int column = 0; column < batch.columnCount(); column++) {
+          row.add(batch.get(i, column));
+        }
+        rows.add(row);
+      }
+    }
+    return rows;
+  }
+}

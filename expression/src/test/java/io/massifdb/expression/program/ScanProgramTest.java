@@ -1,0 +1,112 @@
+package io.massifdb.expression.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.SqlFailures;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.codec.RowCodec;
+import io.massifdb.expression.codec.RowColumn;
+import io.massifdb.expression.codec.RowLayout;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.program.ScanProgram.Source;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.KeyFilter;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.kvapi.port.ScanEvaluator;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class ScanProgramTest {
+  private static final List<KeyColumn> KEY = List.of(KeyColumn.ascending(SqlType.INT4));
+  private static final RowLayout LAYOUT =
+      new RowLayout(List.of(new RowColumn(2, SqlType.TEXT), new RowColumn(3, SqlType.INT8)));
+  private static final List<Source> COLUMNS =
+      List.of(new Source.ValuePart(1), new Source.KeyPart(0));
+
+  private static Expression call(String name, Expression left, Expression right) {
+    ResolvedFunction resolved =
+        FunctionLibrary.resolveOrThrow(name, List.of(left.type(), right.type()));
+    return new Expression.Call(resolved.function(), List.of(left, right), resolved.result());
+  }
+
+  private static List<List<@Nullable Object>> run(ScanProgram program, long limit) {
+    ScanEvaluator.Evaluation evaluation =
+        new ScanProgramEvaluator().begin(program.encode(), limit, limit > 0);
+    for (long i = 0; i < 3000; i++) {
+      evaluation.accept(
+          KeyCodec.encode(9, 1, KEY, List.of(i)),
+          RowCodec.encode(LAYOUT, List.of("row " + i, i * 10)));
+    }
+    List<List<@Nullable Object>> rows = new ArrayList<>();
+    for (Batch batch : ScanOutput.batches(evaluation.finish(), program.outputTypes())) {
+      for (int i = 0; i < batch.size(); i++) {
+        List<@Nullable Object> row = new ArrayList<>();
+        for (int c = 0; c < batch.columnCount(); c++) {
+          row.add(batch.get(i, c));
+        }
+        rows.add(row);
+      }
+    }
+    return rows;
+  }
+
+  @Test
+  void filtersAndProjects() {
+    Expression value = new Expression.Column(0, SqlType.INT8);
+    Expression key = new Expression.Column(1, SqlType.INT4);
+    ScanProgram program =
+        new ScanProgram(
+            KEY,
+            LAYOUT,
+            COLUMNS,
+            call(">=", key, new Expression.Constant(2998L, SqlType.INT4)),
+            List.of(call("+", value, key)),
+            -1);
+    assertThat(run(program, 0)).containsExactly(List.of(32978L), List.of(32989L));
+  }
+
+  @Test
+  void withoutFilterAllColumnsComeInBatches() {
+    ScanProgram program = new ScanProgram(KEY, LAYOUT, COLUMNS, null, List.of(), -1);
+    assertThat(run(program, 0)).hasSize(3000).last().isEqualTo(List.of(29990L, 2999L));
+    assertThat(run(program, 5)).hasSize(5);
+  }
+
+  @Test
+  void rowsWithoutAPartnerInAJoinAreLeftOut() {
+    ScanProgram all = new ScanProgram(KEY, LAYOUT, COLUMNS, null, List.of(), -1);
+    KeyFilter partners = Objects.requireNonNull(KeyFilter.of(numbers(7L, null, 2900L)));
+    ScanProgram program = all.joining(List.of(new ScanProgram.JoinKey(1, partners)));
+    assertThat(run(program, 0)).containsExactly(List.of(70L, 7L), List.of(29000L, 2900L));
+  }
+
+  private static Vector numbers(@Nullable Long... values) {
+    Vector vector = Vector.create(SqlType.INT4, values.length);
+    Arrays.asList(values).forEach(vector::append);
+    return vector;
+  }
+
+  @Test
+  void errorsOfTheProgramKeepTheirState() {
+    Expression key = new Expression.Column(1, SqlType.INT4);
+    Expression zero = new Expression.Constant(0L, SqlType.INT4);
+    ScanProgram program =
+        new ScanProgram(KEY, LAYOUT, COLUMNS, call("=", call("/", key, zero), zero), List.of(), -1);
+    assertThatThrownBy(() -> run(program, 0))
+        .isInstanceOfSatisfying(
+            ScanEvaluator.ProgramFailure.class,
+            failure ->
+                assertThat(SqlFailures.decode(failure.error()).state())
+                    .isEqualTo(SqlState.DIVISION_BY_ZERO));
+  }
+}

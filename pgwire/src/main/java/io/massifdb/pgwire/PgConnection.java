@@ -1,0 +1,419 @@
+package io.massifdb.pgwire;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.pgwire.auth.Authentication;
+import io.massifdb.pgwire.auth.PasswordExchange;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The state machine of one client connection, without IO: messages in, messages into the writer,
+ * and what to do next.
+ *
+ * <pre>
+ * STARTUP --Startup, trust--------------------------> READY <--> COPY
+ *    |  \--Startup--> PASSWORD -------------------ok--/   \--error in the extended protocol--> SKIPPING --Sync--> READY
+ *    \--TlsRequest: START_TLS, then STARTUP again;  Cancel: CLOSE
+ * </pre>
+ *
+ * <p>Confined to one thread.
+ */
+public final class PgConnection {
+  private static final Logger LOG = LoggerFactory.getLogger(PgConnection.class);
+  private static final String DEFAULT_NAME = "massif";
+
+  private final ConnectionHost host;
+  private final FrontendDecoder decoder;
+  private final MessageWriter writer;
+  private State state = State.STARTUP;
+  private Map<String, String> parameters = Map.of();
+  private @Nullable PasswordExchange exchange;
+  private @Nullable Round round;
+
+  /** Whether the COPY FROM STDIN under way was begun by an Execute, so that Sync ends it. */
+  private boolean copyOfExecute;
+
+  private @Nullable SessionPort session;
+  private boolean encrypted;
+
+  /** The client was told that it may send the next query, and has not begun to. */
+  private boolean resting;
+
+  private enum State {
+    STARTUP,
+    PASSWORD,
+    READY,
+    SKIPPING
+  }
+
+  /** What the owner of the socket has to do after a message. */
+  public enum Next {
+    CONTINUE,
+    /** Answer "S" and switch to TLS in one step, then go on reading. */
+    START_TLS,
+    CLOSE
+  }
+
+  public PgConnection(ConnectionHost host, FrontendDecoder decoder, MessageWriter writer) {
+    this.host = host;
+    this.decoder = decoder;
+    this.writer = writer;
+  }
+
+  /** Handles all complete messages that the decoder has. Blocks while statements run. */
+  public Next process() {
+    try (var _ = session == null ? null : session.serve(round != null)) {
+      while (true) {
+        decoder.expect(writer.encoding());
+        FrontendMessage message = decoder.next();
+        if (message == null) {
+          writer.flush();
+          return Next.CONTINUE;
+        }
+        Next next = receive(message);
+        if (next != Next.CONTINUE) {
+          writer.flush();
+          return next;
+        }
+      }
+    } catch (SqlException e) {
+      return fatal(e);
+    } catch (RuntimeException | AssertionError e) {
+      LOG.error("connection failed", e);
+      return fatal(new SqlException(SqlState.INTERNAL_ERROR, "internal error: " + e));
+    }
+  }
+
+  /** Ends the connection with a message, for example at shutdown. */
+  public Next fatal(SqlException error) {
+    if (session == null) {
+      host.loginFailed(parameters, error);
+    } else {
+      host.statementFailed(error);
+    }
+    writer.error("FATAL", error);
+    writer.flush();
+    return Next.CLOSE;
+  }
+
+  /** The connection is gone: rolls back and forgets the session. */
+  public void close() {
+    SessionPort open = session;
+    session = null;
+    if (open != null) {
+      open.close();
+    }
+  }
+
+  public boolean isIdle() {
+    SessionPort open = session;
+    return open == null || open.transactionStatus() == 'I';
+  }
+
+  /** Tells the client of notifications at once if it is idle; otherwise it hears of them later. */
+  public void notificationsCame() {
+    SessionPort open = session;
+    if (open != null && resting && open.transactionStatus() == 'I') {
+      open.deliverNotifications();
+      writer.flush();
+    }
+  }
+
+  private Next receive(FrontendMessage message) {
+    return switch (state) {
+      case STARTUP -> startup(message);
+      case PASSWORD -> authenticate(message);
+      case READY, SKIPPING -> converse(message);
+    };
+  }
+
+  // ---- login
+
+  private Next startup(FrontendMessage message) {
+    return switch (message) {
+      case FrontendMessage.TlsRequest _ -> {
+        if (encrypted || decoder.hasBytes()) {
+          // Bytes sent before the handshake could be an attacker's (CVE-2021-23214).
+          throw new SqlException(
+              SqlState.PROTOCOL_VIOLATION, "received unencrypted data after SSL request");
+        }
+        encrypted = host.offersTls();
+        if (!encrypted) {
+          writer.declineEncryption();
+        }
+        yield encrypted ? Next.START_TLS : Next.CONTINUE;
+      }
+      case FrontendMessage.GssRequest _ -> {
+        writer.declineEncryption();
+        yield Next.CONTINUE;
+      }
+      case FrontendMessage.Cancel(int processId, int secretKey) -> {
+        host.cancel(processId, secretKey);
+        yield Next.CLOSE;
+      }
+      case FrontendMessage.Startup(int major, int minor, Map<String, String> given) ->
+          startup(major, minor, given);
+      default -> throw unexpected(message);
+    };
+  }
+
+  private Next startup(int major, int minor, Map<String, String> given) {
+    if (major != 3) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "unsupported frontend protocol %d.%d: server supports 3.0".formatted(major, minor));
+    }
+    Map<String, String> all = new LinkedHashMap<>(given);
+    String user = all.getOrDefault("user", DEFAULT_NAME);
+    all.put("user", user);
+    all.putIfAbsent("database", given.containsKey("user") ? user : DEFAULT_NAME);
+    List<String> unknown = all.keySet().stream().filter(name -> name.startsWith("_pq_.")).toList();
+    unknown.forEach(all::remove);
+    parameters = all;
+    if (host.offersTls() && !encrypted && !host.trusts()) {
+      throw new SqlException(
+          SqlState.INVALID_AUTHORIZATION_SPECIFICATION, "this server requires TLS");
+    }
+    if (minor > 0 || !unknown.isEmpty()) {
+      writer.negotiateProtocolVersion(unknown);
+    }
+    if (host.trusts()) {
+      return welcome(new Authentication.Trust());
+    }
+    exchange = new PasswordExchange(user, host.authenticator(), host::random, writer);
+    state = State.PASSWORD;
+    return Next.CONTINUE;
+  }
+
+  private Next authenticate(FrontendMessage message) {
+    PasswordExchange current = exchange;
+    if (message instanceof FrontendMessage.Terminate) {
+      return Next.CLOSE;
+    }
+    if (!(message instanceof FrontendMessage.Password(byte[] content)) || current == null) {
+      throw unexpected(message);
+    }
+    Authentication proven = current.receive(content);
+    return proven == null ? Next.CONTINUE : welcome(proven);
+  }
+
+  private Next welcome(Authentication authentication) {
+    SessionPort opened = host.open(parameters, authentication, writer);
+    session = opened;
+    exchange = null;
+    decoder.loggedIn();
+    writer.authenticationOk();
+    Map<String, String> reported = new LinkedHashMap<>(opened.reportedSettings());
+    // First, since the other values are sent in it.
+    String encoding = reported.remove(MessageWriter.CLIENT_ENCODING);
+    if (encoding != null) {
+      writer.parameterStatus(MessageWriter.CLIENT_ENCODING, encoding);
+    }
+    reported.forEach(writer::parameterStatus);
+    opened.startupNotices().forEach(writer::ignored);
+    writer.backendKeyData(opened.processId(), opened.secretKey());
+    state = State.READY;
+    writer.readyForQuery(opened.transactionStatus());
+    resting = true;
+    return Next.CONTINUE;
+  }
+
+  // ---- conversation
+
+  private Next converse(FrontendMessage message) {
+    SessionPort open = session;
+    if (open == null) {
+      throw unexpected(message);
+    }
+    resting = false;
+    if (message instanceof FrontendMessage.Terminate) {
+      return Next.CLOSE;
+    }
+    boolean simple =
+        message instanceof FrontendMessage.Query
+            || message instanceof FrontendMessage.FunctionCall
+            || (message instanceof FrontendMessage.Oversized big
+                && (big.type() == 'Q' || big.type() == 'F'))
+            || (message instanceof FrontendMessage.Malformed bad
+                && (bad.type() == 'Q' || bad.type() == 'F'));
+    if (state == State.SKIPPING && !(message instanceof FrontendMessage.Sync)) {
+      return Next.CONTINUE;
+    }
+    try {
+      if (round == null) {
+        round = new Round(open, writer);
+      }
+      round.serve(message, each -> converse(each, open));
+    } catch (SqlException e) {
+      if (open.mustEnd()) {
+        return fatal(e);
+      }
+      failed(e, simple, message, open);
+    } catch (StackOverflowError _) {
+      failed(
+          new SqlException(SqlState.STATEMENT_TOO_COMPLEX, "stack depth limit exceeded"),
+          simple,
+          message,
+          open);
+    } catch (OutOfMemoryError e) {
+      LOG.error("out of memory in a statement", e);
+      failed(new SqlException(SqlState.OUT_OF_MEMORY, "out of memory"), simple, message, open);
+    } catch (RuntimeException | AssertionError e) {
+      LOG.error("statement failed", e);
+      failed(
+          new SqlException(SqlState.INTERNAL_ERROR, "internal error: " + e), simple, message, open);
+    }
+    return Next.CONTINUE;
+  }
+
+  private void failed(
+      SqlException error, boolean simple, FrontendMessage message, SessionPort open) {
+    host.statementFailed(error);
+    open.failed();
+    writer.error("ERROR", error);
+    boolean copyOfQuery = isCopyEnd(message) && !copyOfExecute;
+    copyOfExecute = false;
+    if (simple || message instanceof FrontendMessage.Sync || copyOfQuery) {
+      ready(open);
+    } else {
+      state = State.SKIPPING;
+    }
+  }
+
+  private static boolean isCopyEnd(FrontendMessage message) {
+    return message instanceof FrontendMessage.CopyDone
+        || message instanceof FrontendMessage.CopyFail
+        || message instanceof FrontendMessage.CopyData
+        || (message instanceof FrontendMessage.Oversized big && big.type() == 'd')
+        || (message instanceof FrontendMessage.Malformed bad && bad.type() == 'f');
+  }
+
+  private static boolean mayComeInCopy(FrontendMessage message) {
+    return isCopyEnd(message)
+        || message instanceof FrontendMessage.Sync
+        || message instanceof FrontendMessage.Flush;
+  }
+
+  private void ready(SessionPort open) {
+    round = null;
+    state = State.READY;
+    if (open.transactionStatus() == 'I') {
+      open.deliverNotifications();
+    }
+    writer.readyForQuery(open.transactionStatus());
+    writer.flush();
+    resting = true;
+  }
+
+  private void converse(FrontendMessage message, SessionPort open) {
+    if (open.isCopying() && !mayComeInCopy(message)) {
+      throw unexpected(message);
+    }
+    switch (message) {
+      case FrontendMessage.Query(String sql) -> {
+        open.simpleQuery(sql);
+        if (open.isCopying()) {
+          writer.flush();
+        } else {
+          ready(open);
+        }
+      }
+      case FrontendMessage.Parse parse -> {
+        open.parse(parse);
+        writer.parseComplete();
+      }
+      case FrontendMessage.Bind bind -> {
+        open.bind(bind);
+        writer.bindComplete();
+      }
+      case FrontendMessage.Describe(boolean portal, String name) -> {
+        if (portal) {
+          open.describePortal(name);
+        } else {
+          open.describeStatement(name);
+        }
+      }
+      case FrontendMessage.Execute execute -> {
+        open.execute(execute, decoder.isSyncNext());
+        copyOfExecute = open.isCopying();
+        if (copyOfExecute) {
+          writer.flush();
+        }
+      }
+      case FrontendMessage.Close(boolean portal, String name) -> {
+        if (portal) {
+          open.closePortal(name);
+        } else {
+          open.closeStatement(name);
+        }
+        writer.closeComplete();
+      }
+      case FrontendMessage.Sync _ when open.isCopying() -> {
+        // Sent with the Execute that began the copy: as in PostgreSQL another one comes behind the
+        // data.
+      }
+      case FrontendMessage.Sync _ -> {
+        if (state != State.SKIPPING) {
+          open.sync();
+        }
+        ready(open);
+      }
+      case FrontendMessage.Flush _ -> writer.flush();
+      // Outside of a copy the data of one that failed is left over: ignored, as in PostgreSQL.
+      case FrontendMessage.CopyData(byte[] content) -> {
+        if (open.isCopying()) {
+          open.copyData(content);
+        }
+      }
+      case FrontendMessage.CopyDone _ -> {
+        if (open.isCopying()) {
+          open.copyDone(decoder.isSyncNext());
+          if (!copyOfExecute) {
+            ready(open);
+          }
+          copyOfExecute = false;
+        }
+      }
+      case FrontendMessage.CopyFail(String reason) -> {
+        if (open.isCopying()) {
+          open.copyFail(reason);
+          ready(open);
+        }
+      }
+      case FrontendMessage.FunctionCall call -> {
+        open.functionCall(call);
+        ready(open);
+      }
+      case FrontendMessage.Oversized(byte type, int length) -> {
+        if (type != 'd' || open.isCopying()) {
+          throw new SqlException(
+              SqlState.PROGRAM_LIMIT_EXCEEDED,
+              "message is too long: size %d, maximum size %d"
+                  .formatted(length, FrontendDecoder.MESSAGE_BYTES_MAX));
+        }
+      }
+      case FrontendMessage.Malformed(byte type, SqlException error) -> {
+        if (type != 'f' || open.isCopying()) {
+          throw error;
+        }
+      }
+      case FrontendMessage.TlsRequest _,
+          FrontendMessage.GssRequest _,
+          FrontendMessage.Cancel _,
+          FrontendMessage.Startup _,
+          FrontendMessage.Password _,
+          FrontendMessage.Terminate _ ->
+          throw unexpected(message);
+    }
+  }
+
+  private static SqlException unexpected(FrontendMessage message) {
+    return new SqlException(
+        SqlState.PROTOCOL_VIOLATION, "unexpected message " + message.getClass().getSimpleName());
+  }
+}

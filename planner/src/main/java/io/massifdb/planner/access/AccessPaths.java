@@ -1,0 +1,342 @@
+package io.massifdb.planner.access;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.expression.Expression;
+import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.cost.JoinCosts;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.Locking;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
+import io.massifdb.planner.plan.SpanTemplate;
+import io.massifdb.planner.statistics.ColumnStatistics;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Chooses how a table is read, by cost in the unit of [JoinCosts]:
+///
+/// - spans of one index, for a first key column with few values below each of them (skip scan);
+/// - the union of what several indexes find for the operands of an OR;
+/// - the intersection of what two indexes find, when that saves enough fetches of rows;
+/// - when only the first rows of an order are wanted, an index that has this order.
+public final class AccessPaths {
+  private static final double SPAN_COST = 2;
+
+  /// A row compared with the last of those that are the first so far.
+  private static final double SORT_COST = 1;
+
+  /// The wanted rows may lie later in an index than their share suggests.
+  private static final double CAUTION = 2;
+
+  /// A scan of a whole table conflicts with every writer of the table, however small it is. So it
+  /// competes as if it read at least so many rows, and an index that leads to a few rows wins.
+  private static final double WHOLE_SCAN_ROWS_MIN = 1000;
+
+  private static final int UNION_INPUTS_MAX = 8;
+
+  /// What is read from a table.
+  ///
+  /// @param output ordinals of the columns to deliver
+  /// @param conjuncts over the ordinals
+  /// @param generated what the hidden columns of indexes hold, by ordinal
+  public record Read(
+      TableLayout table,
+      List<Integer> output,
+      List<Expression> conjuncts,
+      Locking locking,
+      Map<Integer, Expression> generated) {
+
+    /// The primary keys of the rows that pass other conditions.
+    Read keysWhere(List<Expression> conditions) {
+      // Locked rows are tested again, and what is volatile must be asked once.
+      List<Expression> tested =
+          conditions.stream()
+              .filter(it -> !(locking.locks() && ExpressionTree.isVolatile(it)))
+              .toList();
+      return new Read(
+          table, table.primary().keyOrdinals(), tested, locking.ofCandidates(), generated);
+    }
+
+    /// With further columns behind the others.
+    Read with(Set<Integer> ordinals) {
+      Set<Integer> all = new LinkedHashSet<>(output);
+      all.addAll(ordinals);
+      return new Read(table, List.copyOf(all), conjuncts, locking, generated);
+    }
+  }
+
+  /// A way through one index.
+  ///
+  /// @param seeks cost of getting to the entries
+  private record Path(IndexLayout index, SpanBuilder.Spans spans, double seeks, double entries) {
+    double cost(Read read, double share) {
+      double each = !isDirect(read, index) ? 1 + JoinCosts.SEEK : index.primary() ? 1 : 0.9;
+      return seeks + entries * share * each;
+    }
+
+    double costWithConflicts(Read read) {
+      boolean whole = spans.template().isAll() && index.condition() < 0;
+      return cost(read, 1) + (whole ? Math.max(0, WHOLE_SCAN_ROWS_MIN - entries) : 0);
+    }
+
+    PhysicalPlan keys(Read read) {
+      return TableReads.by(read.keysWhere(List.of()), index, spans, /* reverse= */ false);
+    }
+  }
+
+  private final CardinalityEstimator estimator;
+  private final boolean indexScans;
+
+  public AccessPaths(CardinalityEstimator estimator, boolean indexScans) {
+    this.estimator = estimator;
+    this.indexScans = indexScans;
+  }
+
+  /// @param cost in the unit of [JoinCosts]
+  public record Planned(PhysicalPlan plan, double cost) {}
+
+  /// The cheapest plan; its output is exactly the wanted columns.
+  public Planned plan(Read read) {
+    List<Path> paths = paths(read);
+    Path path = cheapest(paths, read);
+    Planned best =
+        new Planned(
+            TableReads.by(read, path.index(), path.spans(), /* reverse= */ false),
+            path.cost(read, 1));
+    if (paths.size() == 1 || best.cost() < 2 * JoinCosts.REQUEST) {
+      return best;
+    }
+    for (Expression conjunct : read.conjuncts()) {
+      if (conjunct instanceof Expression.Or or) {
+        best = unionOr(best, read, Disjunctions.branches(or));
+      }
+    }
+    return intersectionOr(best, read, paths);
+  }
+
+  private static Path cheapest(List<Path> paths, Read read) {
+    Path best = paths.getFirst();
+    double least = best.costWithConflicts(read);
+    for (Path path : paths.subList(1, paths.size())) {
+      double cost = path.costWithConflicts(read);
+      if (cost < least) {
+        best = path;
+        least = cost;
+      }
+    }
+    return best;
+  }
+
+  /// The first rows, of which no others are locked; the output begins with the wanted columns.
+  ///
+  /// @param first over the ordinals
+  public PhysicalPlan first(Read read, FirstRows first) {
+    Read wide = read.with(first.columns());
+    Planned whole = plan(wide);
+    if (first.keys().isEmpty()) {
+      return first.limited(whole.plan());
+    }
+    double rows = estimator.rows(whole.plan());
+    PhysicalPlan ordered = inOrder(read, first, rows, whole.cost() + rows * SORT_COST);
+    if (ordered != null) {
+      return first.limited(ordered);
+    }
+    if (!read.locking().locks()) {
+      return first.over(wide.output()::indexOf).of(whole.plan());
+    }
+    Read keys = read.keysWhere(read.conjuncts()).with(first.columns());
+    PhysicalPlan sorted = first.over(keys.output()::indexOf).sorted(plan(keys).plan());
+    return first.limited(TableReads.rows(read, sorted, List.of()));
+  }
+
+  /// All rows, by an index that has their order; null when none gives the first ones for that cost.
+  ///
+  /// @param rows of which the first are wanted, were everything read
+  public @Nullable PhysicalPlan inOrder(Read read, FirstRows first, double rows, double costMax) {
+
+    PhysicalPlan best = null;
+    double bestCost = costMax;
+    for (Path path : paths(read)) {
+      IndexOrder order =
+          IndexOrder.of(
+              path.index(),
+              path.spans().template(),
+              first.sortKeys(),
+              ordinal -> read.table().columns().get(ordinal).nullable());
+      double share = Math.min(1, CAUTION * first.count() / rows + passedOver(read, path, rows));
+      if (order != IndexOrder.OTHER && path.cost(read, share) <= bestCost) {
+        best = TableReads.by(read, path.index(), path.spans(), order == IndexOrder.BACKWARD);
+        bestCost = path.cost(read, share);
+      }
+    }
+    return best;
+  }
+
+  /// The share of a path's entries before the first that passes. A condition on a column that grows
+  /// with the index, as times do with serial numbers, keeps rows that lie together: on average
+  /// behind half of the others.
+  private double passedOver(Read read, Path path, double rows) {
+    double ofCondition =
+        read.conjuncts().stream()
+            .filter(conjunct -> !path.spans().used().contains(conjunct))
+            .flatMap(conjunct -> ExpressionTree.columns(conjunct).stream())
+            .mapToDouble(ordinal -> estimator.correlation(read.table(), ordinal))
+            .max()
+            .orElse(0);
+    double together =
+        ofCondition * estimator.correlation(read.table(), path.index().keyOrdinals().getFirst());
+    return together * together * Math.max(0, 1 - rows / path.entries()) / 2;
+  }
+
+  /// The primary index comes first.
+  private List<Path> paths(Read read) {
+    SpanBuilder builder = new SpanBuilder(read.conjuncts());
+    List<Path> paths = new ArrayList<>();
+    addPaths(read, read.table().primary(), builder, paths);
+    for (IndexLayout index : read.table().secondaries()) {
+      if (indexScans && index.state().isPublic() && applies(read, index)) {
+        addPaths(read, index, builder, paths);
+      }
+    }
+    return paths;
+  }
+
+  private void addPaths(Read read, IndexLayout index, SpanBuilder builder, List<Path> paths) {
+    SpanBuilder.Spans spans = spans(read, index, builder);
+    paths.add(new Path(index, spans, SPAN_COST, entries(read, index, spans)));
+    ColumnStatistics leading = estimator.keyColumn(index, 0);
+    if (indexScans && leading != null && spans.template().isAll()) {
+      SpanBuilder.Spans skipping = builder.skipping(index.keyOrdinals());
+      if (skipping != null) {
+        double seeks = (leading.distinct() + 1) * (JoinCosts.REQUEST + 2 * JoinCosts.SEEK);
+        paths.add(new Path(index, skipping, seeks, entries(read, index, skipping)));
+      }
+    }
+  }
+
+  private Planned unionOr(Planned best, Read read, List<List<Expression>> branches) {
+    if (branches.size() > UNION_INPUTS_MAX) {
+      return best;
+    }
+    List<Path> parts = new ArrayList<>();
+    double rows = 0;
+    for (List<Expression> branch : branches) {
+      List<Expression> all = new ArrayList<>(branch);
+      read.conjuncts().stream().filter(it -> !(it instanceof Expression.Or)).forEach(all::add);
+      parts.add(
+          Collections.min(
+              paths(read.keysWhere(all)),
+              Comparator.comparingDouble(it -> it.seeks() + it.entries() * JoinCosts.SEEK)));
+      rows += parts.getLast().entries();
+      if (rows * JoinCosts.SEEK > best.cost()) {
+        return best;
+      }
+    }
+    return combinedOr(best, read, SetOperation.Kind.UNION, parts, rows);
+  }
+
+  private Planned intersectionOr(Planned best, Read read, List<Path> paths) {
+    List<Path> two =
+        paths.stream()
+            .filter(path -> !path.spans().used().isEmpty())
+            .sorted(Comparator.comparingDouble(Path::entries))
+            .limit(2)
+            .toList();
+    if (two.size() < 2
+        || !Collections.disjoint(two.get(0).spans().used(), two.get(1).spans().used())) {
+      return best;
+    }
+    double all = estimator.spanRows(read.table().primary(), SpanTemplate.ALL);
+    double share =
+        CardinalityEstimator.together(two.stream().map(path -> path.entries() / all).toList());
+    return combinedOr(best, read, SetOperation.Kind.INTERSECT, two, all * share);
+  }
+
+  /// Primary keys from several indexes, then their rows; unless the best so far is cheaper.
+  private static Planned combinedOr(
+      Planned best, Read read, SetOperation.Kind kind, List<Path> parts, double rows) {
+    double cost = rows * JoinCosts.SEEK;
+    for (Path part : parts) {
+      cost += JoinCosts.REQUEST + part.seeks() + part.entries() * (1 + JoinCosts.BUILD);
+    }
+    if (cost >= best.cost()) {
+      return best;
+    }
+    List<PhysicalPlan> inputs = parts.stream().map(part -> part.keys(read)).toList();
+    PhysicalPlan keys = new SetOperation(inputs.getFirst().columns(), kind, false, inputs);
+    return new Planned(TableReads.rows(read, keys, read.conjuncts()), cost);
+  }
+
+  private static SpanBuilder.Spans spans(Read read, IndexLayout index, SpanBuilder builder) {
+    HashShards shards = HashShards.of(index, read.generated());
+    if (shards == null) {
+      return builder.spans(index.keyOrdinals());
+    }
+    List<Expression> conjuncts = new ArrayList<>(read.conjuncts());
+    conjuncts.add(shards.condition(read.conjuncts()));
+    SpanBuilder.Spans spans = new SpanBuilder(conjuncts).spans(index.keyOrdinals());
+    // All shards and nothing else is the whole index.
+    return spans.template().branches().stream().allMatch(branch -> branch.size() > 1)
+        ? spans
+        : builder.spans(index.keyOrdinals());
+  }
+
+  /// A partial index is of use when the query asks for all that its predicate says.
+  public static boolean applies(Read read, IndexLayout index) {
+    if (index.condition() < 0) {
+      return true;
+    }
+    Expression condition = read.generated().get(index.condition());
+    return condition != null
+        && ExpressionTree.conjuncts(condition).stream()
+            .map(part -> IndexExpressions.replace(part, read.table(), read.generated()))
+            .allMatch(read.conjuncts()::contains);
+  }
+
+  private double entries(Read read, IndexLayout index, SpanBuilder.Spans spans) {
+    return estimator.spanRows(index, spans.template()) * shareOf(read, index);
+  }
+
+  /// Whether the index's entries are enough. Locks are on the table's rows.
+  static boolean isDirect(Read read, IndexLayout index) {
+    return index.primary() || (!read.locking().locks() && isCovering(read, index));
+  }
+
+  /// A partial index has entries for some of the rows only.
+  private double shareOf(Read read, IndexLayout index) {
+    Expression condition = index.condition() < 0 ? null : read.generated().get(index.condition());
+    return condition == null ? 1 : estimator.share(read.table(), condition);
+  }
+
+  private static boolean isCovering(Read read, IndexLayout index) {
+    for (int ordinal : read.output()) {
+      if (!covers(read.table(), index, ordinal)) {
+        return false;
+      }
+    }
+    for (Expression conjunct : read.conjuncts()) {
+      if (!covers(read.table(), index, conjunct)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  public static boolean covers(TableLayout table, IndexLayout index, int ordinal) {
+    return index.covers(table.columns().get(ordinal).id());
+  }
+
+  /// Whether an entry is enough to test a condition over the ordinals.
+  public static boolean covers(TableLayout table, IndexLayout index, Expression conjunct) {
+    return !ExpressionTree.any(
+        conjunct,
+        node -> node instanceof Expression.Column column && !covers(table, index, column.index()));
+  }
+}

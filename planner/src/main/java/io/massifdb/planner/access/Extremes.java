@@ -1,0 +1,85 @@
+package io.massifdb.planner.access;
+
+import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.Expression.Constant;
+import io.massifdb.expression.Expression.IsNull;
+import io.massifdb.expression.Expression.Not;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
+import io.massifdb.planner.translate.Leaves;
+import io.massifdb.planner.translate.Piece;
+import io.massifdb.planner.translate.RelTranslator;
+import java.util.List;
+import java.util.SortedSet;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.AggregateCall;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.logical.LogicalTableScan;
+import org.jspecify.annotations.Nullable;
+
+/// MIN and MAX over a table need one row each where an index has the order.
+public final class Extremes {
+  private Extremes() {}
+
+  /// The rows that hold the extremes, in place of the aggregate's input; null when it needs more.
+  ///
+  /// @param needed columns of the input
+  public static @Nullable Piece rows(
+      Aggregate aggregate, SortedSet<Integer> needed, RelTranslator translator) {
+    List<AggregateCall> calls = aggregate.getAggCallList();
+    if (aggregate.getGroupCount() > 0
+        || calls.isEmpty()
+        || !calls.stream().allMatch(Extremes::isExtreme)
+        || !isTable(aggregate.getInput())) {
+      return null;
+    }
+    List<Piece> parts =
+        calls.stream().map(call -> row(call, aggregate.getInput(), needed, translator)).toList();
+    Piece first = parts.getFirst();
+    if (parts.stream()
+        .anyMatch(
+            part -> sorts(part.plan()) || !part.plan().types().equals(first.plan().types()))) {
+      return null;
+    }
+    List<PhysicalPlan> plans = parts.stream().map(Piece::plan).toList();
+    PhysicalPlan all =
+        new SetOperation(first.plan().columns(), SetOperation.Kind.UNION, true, plans);
+    return parts.size() == 1 ? first : new Piece(all, first.positions(), parts.size());
+  }
+
+  private static boolean isExtreme(AggregateCall call) {
+    return !call.hasFilter() && (is(call, "min") || is(call, "max"));
+  }
+
+  private static boolean is(AggregateCall call, String name) {
+    return call.getAggregation().getName().equalsIgnoreCase(name);
+  }
+
+  /// Not one whose rows are locked: all of those have to be.
+  private static boolean isTable(RelNode node) {
+    return switch (node) {
+      case Filter filter -> isTable(filter.getInput());
+      case Project project -> !project.containsOver() && isTable(project.getInput());
+      default -> node instanceof LogicalTableScan scan && Leaves.isStored(scan);
+    };
+  }
+
+  private static Piece row(
+      AggregateCall call, RelNode input, SortedSet<Integer> needed, RelTranslator translator) {
+    int argument = call.getArgList().getFirst();
+    Column value = new Column(argument, RelTranslator.types(input).get(argument));
+    FirstRows.Key key = new FirstRows.Key(value, is(call, "max"), false);
+    FirstRows one = new FirstRows(List.of(key), new Constant(1L, SqlType.INT8), null);
+    return translator.first(input, needed, List.of(new Not(new IsNull(value))), one);
+  }
+
+  /// Or finds that there is nothing to read.
+  private static boolean sorts(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.TopN
+        || plan instanceof PhysicalPlan.Values
+        || plan.children().stream().anyMatch(Extremes::sorts);
+  }
+}

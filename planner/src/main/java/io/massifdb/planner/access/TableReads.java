@@ -1,0 +1,217 @@
+package io.massifdb.planner.access;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableColumn;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.program.ScanProgram.Source;
+import io.massifdb.planner.access.AccessPaths.Read;
+import io.massifdb.planner.join.LookupBuilder;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.JoinKind;
+import io.massifdb.planner.plan.OutputColumn;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.PhysicalPlan.Compute;
+import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
+import io.massifdb.planner.plan.PhysicalPlan.KeyLookup;
+import io.massifdb.planner.plan.PhysicalPlan.PointGet;
+import io.massifdb.planner.plan.SpanTemplate;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the read of a table by the way that [AccessPaths] chose.
+public final class TableReads {
+  private TableReads() {}
+
+  /// The rows come in the order of the index, or against it.
+  static PhysicalPlan by(Read read, IndexLayout index, SpanBuilder.Spans spans, boolean reverse) {
+    List<Expression> rest = new ArrayList<>(read.conjuncts());
+    rest.removeIf(conjunct -> spans.used().contains(conjunct));
+    return AccessPaths.isDirect(read, index)
+        ? directRead(read, index, spans.template(), rest, reverse)
+        : lookupRead(read, index, spans.template(), rest, reverse);
+  }
+
+  private static PhysicalPlan directRead(
+      Read read, IndexLayout index, SpanTemplate spans, List<Expression> rest, boolean reverse) {
+    List<Expression> pushed = new ArrayList<>();
+    List<Expression> kept = new ArrayList<>();
+    boolean points = !reverse && index.unique() && spans.isPoints(index.keyColumns().size());
+    for (Expression conjunct : rest) {
+      (points || ExpressionTree.isPushable(conjunct) ? pushed : kept).add(conjunct);
+    }
+    Set<Integer> delivered = new LinkedHashSet<>(read.output());
+    kept.forEach(conjunct -> delivered.addAll(ExpressionTree.columns(conjunct)));
+    Set<Integer> fetched = new LinkedHashSet<>(delivered);
+    pushed.forEach(conjunct -> fetched.addAll(ExpressionTree.columns(conjunct)));
+    List<Integer> inner = List.copyOf(fetched);
+    List<Integer> outer = List.copyOf(delivered);
+    Expression filter = over(pushed, inner);
+    List<Source> sources = sources(read.table(), index, inner);
+    List<Expression> projections =
+        inner.size() == outer.size() ? List.of() : columns(read.table(), outer, inner);
+    List<OutputColumn> columns = outputs(read.table(), outer);
+    PhysicalPlan scan =
+        points
+            ? new PointGet(
+                columns,
+                read.table().name(),
+                index,
+                sources,
+                spans,
+                filter,
+                projections,
+                read.locking())
+            : new IndexScan(
+                columns,
+                read.table().name(),
+                index,
+                sources,
+                spans,
+                filter,
+                projections,
+                null,
+                reverse,
+                read.locking());
+    return finish(read, scan, outer, kept);
+  }
+
+  private static PhysicalPlan lookupRead(
+      Read read, IndexLayout index, SpanTemplate spans, List<Expression> rest, boolean reverse) {
+    TableLayout table = read.table();
+    List<Expression> early = new ArrayList<>();
+    List<Expression> late = new ArrayList<>();
+    for (Expression conjunct : rest) {
+      (AccessPaths.covers(table, index, conjunct) ? early : late).add(conjunct);
+    }
+    return rows(read, directRead(read.keysWhere(early), index, spans, early, reverse), late);
+  }
+
+  /// The table's rows for the primary keys with which the input's rows begin, in their order.
+  ///
+  /// @param conjuncts those that the input has not tested
+  static PhysicalPlan rows(Read read, PhysicalPlan input, List<Expression> conjuncts) {
+    return read.locking().locks() ? lockedRows(read, input) : plainRows(read, input, conjuncts);
+  }
+
+  private static PhysicalPlan plainRows(Read read, PhysicalPlan input, List<Expression> conjuncts) {
+    TableLayout table = read.table();
+    List<Integer> keys = table.primary().keyOrdinals();
+    LookupBuilder lookup =
+        new LookupBuilder(
+            input,
+            JoinKind.INNER,
+            table.primary(),
+            columns(table, keys, keys),
+            new Read(table, read.output(), conjuncts, read.locking(), read.generated()));
+    List<Expression> projections = new ArrayList<>();
+    for (int ordinal : read.output()) {
+      projections.add(new Column(lookup.place(ordinal), table.columns().get(ordinal).type()));
+    }
+    return new Compute(outputs(table, read.output()), lookup.build(null), null, projections);
+  }
+
+  /// A row may have changed between its entry and its lock: everything is tested again.
+  private static PhysicalPlan lockedRows(Read read, PhysicalPlan input) {
+    TableLayout table = read.table();
+    List<Integer> keys = table.primary().keyOrdinals();
+    Set<Integer> fetched = new LinkedHashSet<>(read.output());
+    read.conjuncts().forEach(conjunct -> fetched.addAll(ExpressionTree.columns(conjunct)));
+    List<Integer> inner = List.copyOf(fetched);
+    List<OutputColumn> columns = new ArrayList<>(input.columns());
+    columns.addAll(outputs(table, inner));
+    Expression condition =
+        ExpressionTree.and(
+            read.conjuncts().stream()
+                .map(conjunct ->
+                    ExpressionTree.mapColumns(
+                        conjunct, ordinal -> input.columns().size() + inner.indexOf(ordinal)))
+                .toList());
+    PhysicalPlan lookup =
+        new KeyLookup(
+            columns,
+            input,
+            table.name(),
+            table.primary(),
+            columns(table, keys, keys),
+            sources(table, table.primary(), inner),
+            condition,
+            read.locking());
+    List<Expression> projections = new ArrayList<>();
+    for (int ordinal : read.output()) {
+      projections.add(
+          new Column(
+              input.columns().size() + inner.indexOf(ordinal),
+              table.columns().get(ordinal).type()));
+    }
+    return new Compute(outputs(table, read.output()), lookup, null, projections);
+  }
+
+  /// Reads an index, with conditions that can all be tested beside the data.
+  public static IndexScan scan(Read read, IndexLayout index, SpanTemplate spans) {
+    Set<Integer> fetched = new LinkedHashSet<>(read.output());
+    read.conjuncts().forEach(conjunct -> fetched.addAll(ExpressionTree.columns(conjunct)));
+    List<Integer> inner = List.copyOf(fetched);
+    return new IndexScan(
+        outputs(read.table(), read.output()),
+        read.table().name(),
+        index,
+        sources(read.table(), index, inner),
+        spans,
+        over(read.conjuncts(), inner),
+        inner.size() == read.output().size()
+            ? List.of()
+            : columns(read.table(), read.output(), inner),
+        null,
+        false,
+        read.locking());
+  }
+
+  private static PhysicalPlan finish(
+      Read read, PhysicalPlan scan, List<Integer> delivered, List<Expression> kept) {
+    if (kept.isEmpty()) {
+      return scan;
+    }
+    return new Compute(
+        outputs(read.table(), read.output()),
+        scan,
+        over(kept, delivered),
+        delivered.equals(read.output()) ? null : columns(read.table(), read.output(), delivered));
+  }
+
+  /// The conjunction over columns that stand in this order.
+  private static @Nullable Expression over(List<Expression> conjuncts, List<Integer> order) {
+    return ExpressionTree.and(
+        conjuncts.stream()
+            .map(conjunct -> ExpressionTree.mapColumns(conjunct, order::indexOf))
+            .toList());
+  }
+
+  private static List<Expression> columns(
+      TableLayout table, List<Integer> wanted, List<Integer> order) {
+    List<Expression> columns = new ArrayList<>();
+    for (int ordinal : wanted) {
+      columns.add(new Column(order.indexOf(ordinal), table.columns().get(ordinal).type()));
+    }
+    return columns;
+  }
+
+  public static List<Source> sources(TableLayout table, IndexLayout index, List<Integer> ordinals) {
+    return ordinals.stream()
+        .map(ordinal -> index.source(table.columns().get(ordinal).id()))
+        .toList();
+  }
+
+  public static List<OutputColumn> outputs(TableLayout table, List<Integer> ordinals) {
+    List<OutputColumn> outputs = new ArrayList<>();
+    for (int ordinal : ordinals) {
+      TableColumn column = table.columns().get(ordinal);
+      outputs.add(new OutputColumn(column.name(), column.type()));
+    }
+    return outputs;
+  }
+}

@@ -1,0 +1,51 @@
+package io.massifdb.planner.cost;
+
+import io.massifdb.planner.join.LookupTarget;
+import io.massifdb.planner.translate.Piece;
+
+/// What joins cost. The unit is one row that a scan reads and tests. Figures are ratios, rounded.
+public final class JoinCosts {
+  /// A row put into a hash table.
+  public static final double BUILD = 1;
+
+  /// A row looked up in one.
+  static final double PROBE = 0.5;
+
+  /// A row of which it is found out beside the data that it has no partner.
+  static final double TEST = 0.1;
+
+  /// A pair of rows put together.
+  public static final double OUTPUT = 0.2;
+
+  /// The way to the first index entry of a key, when many are looked up at once: five microseconds,
+  /// on one processor, where scans take as many as there are.
+  public static final double SEEK = 60;
+
+  /// What one request costs beyond its rows.
+  public static final double REQUEST = 200;
+
+  private JoinCosts() {}
+
+  /// Reading a relation by itself.
+  public static double scan(Piece piece) {
+    LookupTarget target = piece.lookup();
+    return target == null ? piece.rows() : target.scanCost();
+  }
+
+  /// A join by hash of inputs that are there, without what it delivers.
+  ///
+  /// @param joined rows that it delivers
+  public static double hash(double left, double right, double joined) {
+    return Math.min(probe(left, joined) + right * BUILD, left * BUILD + probe(right, joined));
+  }
+
+  /// A join of inputs in the order of their keys, without what it delivers.
+  public static double merge(double left, double right) {
+    return (left + right) * PROBE;
+  }
+
+  /// Most rows without a partner never reach the join.
+  private static double probe(double rows, double joined) {
+    return rows * TEST + Math.min(rows, joined) * PROBE;
+  }
+}

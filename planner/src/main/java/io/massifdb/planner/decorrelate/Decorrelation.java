@@ -1,0 +1,148 @@
+package io.massifdb.planner.decorrelate;
+
+import io.massifdb.sqlfrontend.validate.LockingScan;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.apache.calcite.rel.RelHomogeneousShuttle;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.AggregateCall;
+import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.logical.LogicalCorrelate;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.jspecify.annotations.Nullable;
+
+/// Correlated sub-queries as joins, from the innermost to the outermost (ADR 0039). Only these
+/// forms are rewritten; any other is run for each outer row, which is always right.
+///
+/// - What [Lifting] can take the correlated conditions out of is joined on them.
+/// - An aggregate without keys has one row for every outer row. It is grouped and then joined
+///   ([KeyedGroups]), or joined and then grouped ([GroupedCorrelations]).
+public final class Decorrelation {
+  private static final Set<String> SMALL = Set.of("count", "sum", "avg", "min", "max");
+
+  private final LogicalCorrelate correlate;
+  private final RelNode left;
+  private final CorrelationId outer;
+  private final RexBuilder builder;
+  private final Lifting lifting;
+
+  private Decorrelation(LogicalCorrelate correlate) {
+    this.correlate = correlate;
+    this.left = correlate.getLeft();
+    this.outer = correlate.getCorrelationId();
+    this.builder = correlate.getCluster().getRexBuilder();
+    this.lifting = new Lifting(outer, builder);
+  }
+
+  public static RelNode rewrite(RelNode root) {
+    return root.accept(
+        new RelHomogeneousShuttle() {
+          @Override
+          public RelNode visit(RelNode other) {
+            RelNode node = super.visit(other);
+            return node instanceof LogicalCorrelate correlate && !locks(correlate.getRight())
+                ? new Decorrelation(correlate).joined()
+                : node;
+          }
+        });
+  }
+
+  /// Run for all outer rows at once, a sub-query would lock rows that none wants.
+  public static boolean locks(RelNode node) {
+    return node instanceof LockingScan || node.getInputs().stream().anyMatch(Decorrelation::locks);
+  }
+
+  private RelNode joined() {
+    Uncorrelated rows = lifting.of(correlate.getRight());
+    if (rows != null) {
+      return asKnown(
+          rows.joinedTo(left, correlate.getJoinType(), outer),
+          correlate.getRowType().getFieldList());
+    }
+    RelNode pairs =
+        correlate.getJoinType().projectsRight() ? withOneRow(correlate.getRight()) : null;
+    return pairs == null ? correlate : asKnown(pairs, correlate.getRowType().getFieldList());
+  }
+
+  /// Each outer row with the one row of an aggregate without keys, or of projections of that.
+  private @Nullable RelNode withOneRow(RelNode right) {
+    if (right instanceof Aggregate total
+        && total.getGroupSet().isEmpty()
+        && Aggregate.isSimple(total)
+        && !total.getAggCallList().isEmpty()) {
+      return withTotal(total);
+    }
+    if (!(right instanceof LogicalProject project) || project.containsOver()) {
+      return null;
+    }
+    RelNode pairs = withOneRow(project.getInput());
+    if (pairs == null) {
+      return null;
+    }
+    List<RexNode> columns = new ArrayList<>(builder.identityProjects(left.getRowType()));
+    project.getProjects().forEach(it -> columns.add(Uncorrelated.behind(left, it, outer)));
+    return Uncorrelated.projection(pairs, columns);
+  }
+
+  private @Nullable RelNode withTotal(Aggregate total) {
+    Uncorrelated input = lifting.of(total.getInput());
+    if (input == null) {
+      return null;
+    }
+    Uncorrelated groups =
+        total.getAggCallList().stream().allMatch(Decorrelation::isSmall)
+            ? KeyedGroups.of(total, input)
+            : null;
+    RelNode pairs =
+        groups == null
+            ? new GroupedCorrelations(correlate).beside(total, input)
+            : withCounts(groups.joinedTo(left, JoinRelType.LEFT, outer), total);
+    List<RelDataTypeField> fields = new ArrayList<>(left.getRowType().getFieldList());
+    fields.addAll(total.getRowType().getFieldList());
+    return pairs == null ? null : asKnown(pairs, fields);
+  }
+
+  /// Cheap for groups that no outer row asks for; and but for the count, NULL for no rows.
+  private static boolean isSmall(AggregateCall call) {
+    return SMALL.contains(call.getAggregation().getName().toLowerCase(Locale.ROOT));
+  }
+
+  /// Where an outer row has found no group, they are 0.
+  private RelNode withCounts(RelNode pairs, Aggregate total) {
+    List<RexNode> columns = new ArrayList<>(builder.identityProjects(left.getRowType()));
+    for (AggregateCall call : total.getAggCallList()) {
+      RexNode value = builder.makeInputRef(pairs, columns.size());
+      columns.add(
+          call.getAggregation().getName().equalsIgnoreCase("count")
+              ? builder.makeCall(
+                  call.getType(),
+                  SqlStdOperatorTable.COALESCE,
+                  List.of(value, builder.makeBigintLiteral(BigDecimal.ZERO)))
+              : value);
+    }
+    return Uncorrelated.projection(pairs, columns);
+  }
+
+  /// The first columns, with the names and types that nodes above know, what may be NULL included.
+  private RelNode asKnown(RelNode node, List<RelDataTypeField> known) {
+    List<RexNode> columns = new ArrayList<>();
+    for (RelDataTypeField field : known) {
+      RexNode column = builder.makeInputRef(node, columns.size());
+      columns.add(
+          column.getType().equals(field.getType())
+              ? column
+              : builder.makeAbstractCast(field.getType(), column, false));
+    }
+    return LogicalProject.create(
+        node, List.of(), columns, known.stream().map(RelDataTypeField::getName).toList(), Set.of());
+  }
+}

@@ -1,0 +1,177 @@
+package io.massifdb.planner.decorrelate;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.logical.LogicalJoin;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexOver;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexUtil;
+import org.jspecify.annotations.Nullable;
+
+/// Takes the conditions that read an outer row out of a relation made of filters, projections,
+/// joins and groups. Columns that they need are carried up behind those that the relation has.
+final class Lifting {
+  private final CorrelationId outer;
+  private final RexBuilder builder;
+
+  Lifting(CorrelationId outer, RexBuilder builder) {
+    this.outer = outer;
+    this.builder = builder;
+  }
+
+  /// Null where the outer row is read by anything else.
+  @Nullable Uncorrelated of(RelNode node) {
+    if (!readsOuter(node)) {
+      return new Uncorrelated(node, List.of());
+    }
+    return switch (node) {
+      case LogicalFilter filter -> filter(filter);
+      case LogicalProject project -> project(project);
+      case LogicalJoin join when join.getJoinType() == JoinRelType.INNER -> join(join);
+      case LogicalJoin join when !join.getJoinType().generatesNullsOnLeft() -> keptSide(join);
+      case Aggregate groups when Aggregate.isSimple(groups) && groups.getGroupCount() > 0 -> {
+        Uncorrelated input = of(groups.getInput());
+        yield input == null ? null : KeyedGroups.of(groups, input);
+      }
+      default -> null;
+    };
+  }
+
+  private boolean readsOuter(RelNode node) {
+    return RelOptUtil.getVariablesUsed(node).contains(outer);
+  }
+
+  private boolean readsOuter(RexNode node) {
+    return SemiJoins.variables(node).contains(outer);
+  }
+
+  private @Nullable Uncorrelated filter(LogicalFilter filter) {
+    Uncorrelated input = of(filter.getInput());
+    if (input == null || !RexUtil.isDeterministic(filter.getCondition())) {
+      return null;
+    }
+    List<RexNode> lifted = new ArrayList<>(input.conditions());
+    return new Uncorrelated(split(input.node(), filter.getCondition(), lifted), lifted);
+  }
+
+  /// The relation with the conditions that stay.
+  private RelNode split(RelNode input, RexNode condition, List<RexNode> lifted) {
+    List<RexNode> own = new ArrayList<>();
+    for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
+      (readsOuter(conjunct) ? lifted : own).add(conjunct);
+    }
+    return own.isEmpty()
+        ? input
+        : LogicalFilter.create(input, RexUtil.composeConjunction(builder, own));
+  }
+
+  private @Nullable Uncorrelated project(LogicalProject project) {
+    Uncorrelated input = of(project.getInput());
+    if (input == null
+        || project.getProjects().stream().anyMatch(this::readsOuter)
+        || RexOver.containsOver(project.getProjects(), null)
+        || !project.getProjects().stream().allMatch(RexUtil::isDeterministic)) {
+      return null;
+    }
+    List<RexNode> columns = new ArrayList<>(project.getProjects());
+    RexShuttle carry =
+        new RexShuttle() {
+          @Override
+          public RexNode visitInputRef(RexInputRef ref) {
+            int known = columns.indexOf(ref);
+            if (known < 0) {
+              columns.add(ref);
+            }
+            return new RexInputRef(known < 0 ? columns.size() - 1 : known, ref.getType());
+          }
+        };
+    List<RexNode> conditions = carry.apply(input.conditions());
+    return new Uncorrelated(Uncorrelated.projection(input.node(), columns), conditions);
+  }
+
+  private @Nullable Uncorrelated join(LogicalJoin join) {
+    Uncorrelated left = of(join.getLeft());
+    Uncorrelated right = of(join.getRight());
+    if (left == null || right == null || !RexUtil.isDeterministic(join.getCondition())) {
+      return null;
+    }
+    int leftOwn = join.getLeft().getRowType().getFieldCount();
+    int rightOwn = join.getRight().getRowType().getFieldCount();
+    int leftAll = left.node().getRowType().getFieldCount();
+    int rightAll = right.node().getRowType().getFieldCount();
+    RelNode pairs =
+        LogicalJoin.create(
+            left.node(),
+            right.node(),
+            List.of(),
+            builder.makeLiteral(true),
+            Set.of(),
+            JoinRelType.INNER);
+    // The columns that were there before, then those that were carried.
+    List<Integer> order = new ArrayList<>();
+    add(order, 0, leftOwn);
+    add(order, leftAll, leftAll + rightOwn);
+    add(order, leftOwn, leftAll);
+    add(order, leftAll + rightOwn, leftAll + rightAll);
+    List<RexNode> columns =
+        order.stream().map(index -> (RexNode) RexInputRef.of(index, pairs.getRowType())).toList();
+    RelNode ordered = Uncorrelated.projection(pairs, columns);
+    List<RexNode> lifted = new ArrayList<>();
+    left.conditions().forEach(condition -> lifted.add(moved(condition, order, 0)));
+    right.conditions().forEach(condition -> lifted.add(moved(condition, order, leftAll)));
+    return new Uncorrelated(split(ordered, join.getCondition(), lifted), lifted);
+  }
+
+  /// The left rows of a left, semi or anti join may be filtered after it as well.
+  private @Nullable Uncorrelated keptSide(LogicalJoin join) {
+    Uncorrelated left = of(join.getLeft());
+    if (left == null || readsOuter(join.getRight()) || readsOuter(join.getCondition())) {
+      return null;
+    }
+    int own = join.getLeft().getRowType().getFieldCount();
+    int all = left.node().getRowType().getFieldCount();
+    RelNode pairs =
+        LogicalJoin.create(
+            left.node(),
+            join.getRight(),
+            join.getHints(),
+            RexUtil.shift(join.getCondition(), own, all - own),
+            Set.of(),
+            join.getJoinType());
+    List<Integer> order = new ArrayList<>();
+    add(order, 0, own);
+    add(order, all, pairs.getRowType().getFieldCount());
+    add(order, own, all);
+    return new Uncorrelated(
+        Uncorrelated.projection(
+            pairs, order.stream().map(index -> builder.makeInputRef(pairs, index)).toList()),
+        left.conditions().stream().map(condition -> moved(condition, order, 0)).toList());
+  }
+
+  private static void add(List<Integer> order, int from, int end) {
+    for (int i = from; i < end; i++) {
+      order.add(i);
+    }
+  }
+
+  private static RexNode moved(RexNode condition, List<Integer> order, int offset) {
+    return condition.accept(
+        new RexShuttle() {
+          @Override
+          public RexNode visitInputRef(RexInputRef ref) {
+            return new RexInputRef(order.indexOf(ref.getIndex() + offset), ref.getType());
+          }
+        });
+  }
+}

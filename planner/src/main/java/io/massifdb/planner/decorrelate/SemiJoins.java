@@ -1,0 +1,196 @@
+package io.massifdb.planner.decorrelate;
+
+import com.google.common.collect.ImmutableSet;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelHomogeneousShuttle;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.logical.LogicalJoin;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexCorrelVariable;
+import org.apache.calcite.rex.RexFieldAccess;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
+import org.jspecify.annotations.Nullable;
+
+/// EXISTS and NOT EXISTS among the conditions of a query become semi and anti joins where the outer
+/// row is read by the sub-query's own conditions alone:
+///
+/// ```
+/// Filter(a, EXISTS(Filter(b, b.x = a.x AND b.y > 1)))  ->  SemiJoin(a, Filter(b, b.y > 1), b.x = a.x)
+/// ```
+///
+/// Calcite would compute the outer rows a second time to find their partners. What has another form
+/// is left to it.
+public final class SemiJoins extends RelHomogeneousShuttle {
+  private final RexShuttle inside =
+      new RexShuttle() {
+        @Override
+        public RexNode visitSubQuery(RexSubQuery subQuery) {
+          RelNode rewritten = subQuery.rel.accept(SemiJoins.this);
+          return ((RexSubQuery) super.visitSubQuery(subQuery)).clone(rewritten);
+        }
+      };
+
+  private SemiJoins() {}
+
+  public static RelNode rewrite(RelNode root) {
+    return root.accept(new SemiJoins());
+  }
+
+  @Override
+  public RelNode visit(RelNode other) {
+    RelNode node = super.visit(other).accept(inside);
+    return node instanceof LogicalFilter filter && filter.getVariablesSet().size() <= 1
+        ? rewritten(filter)
+        : node;
+  }
+
+  private static RelNode rewritten(LogicalFilter filter) {
+    List<RexNode> below = new ArrayList<>();
+    List<RexNode> above = new ArrayList<>();
+    List<Partner> partners = new ArrayList<>();
+    for (RexNode condition : RelOptUtil.conjunctions(filter.getCondition())) {
+      Partner partner = partner(condition, filter);
+      if (partner != null) {
+        partners.add(partner);
+      } else {
+        // What reads a row further out stays on top, where the next level finds it.
+        RexSubQuery inner = RexUtil.SubQueryFinder.find(condition);
+        boolean cheap = inner == null || inner.getKind() == SqlKind.SCALAR_QUERY;
+        (cheap && variables(condition).isEmpty() ? below : above).add(condition);
+      }
+    }
+    if (partners.isEmpty()) {
+      return filter;
+    }
+    RelNode node = filtered(filter.getInput(), below, Set.of());
+    for (Partner partner : partners) {
+      node =
+          LogicalJoin.create(
+              node, partner.rows(), List.of(), partner.condition(), Set.of(), partner.kind());
+    }
+    return filtered(node, above, filter.getVariablesSet());
+  }
+
+  private static RelNode filtered(
+      RelNode input, List<RexNode> conditions, Set<CorrelationId> variables) {
+    return conditions.isEmpty()
+        ? input
+        : LogicalFilter.create(
+            input,
+            RexUtil.composeConjunction(input.getCluster().getRexBuilder(), conditions),
+            ImmutableSet.copyOf(variables));
+  }
+
+  /// The right side of a join in place of a condition.
+  private record Partner(RelNode rows, RexNode condition, JoinRelType kind) {}
+
+  private static @Nullable Partner partner(RexNode condition, LogicalFilter outer) {
+    boolean negated = condition.getKind() == SqlKind.NOT;
+    RexNode tested = negated ? ((RexCall) condition).operands.get(0) : condition;
+    if (!(tested instanceof RexSubQuery subQuery)
+        || subQuery.getKind() != SqlKind.EXISTS
+        || outer.getVariablesSet().isEmpty()) {
+      return null;
+    }
+    RelNode rows = subQuery.rel;
+    while (rows instanceof LogicalProject project && isPlain(project)) {
+      rows = project.getInput();
+    }
+    if (!(rows instanceof LogicalFilter filter) || !filter.getVariablesSet().isEmpty()) {
+      return null;
+    }
+    CorrelationId row = outer.getVariablesSet().iterator().next();
+    List<RexNode> own = new ArrayList<>();
+    List<RexNode> joining = new ArrayList<>();
+    for (RexNode each : RelOptUtil.conjunctions(filter.getCondition())) {
+      (variables(each).isEmpty() ? own : joining).add(each);
+    }
+    boolean possible =
+        !joining.isEmpty()
+            && joining.stream().allMatch(each -> isOver(each, row))
+            && !RelOptUtil.getVariablesUsed(filter.getInput()).contains(row);
+    if (!possible) {
+      return null;
+    }
+    int width = outer.getRowType().getFieldCount();
+    RexNode all =
+        RexUtil.composeConjunction(outer.getCluster().getRexBuilder(), joining)
+            .accept(new OverBoth(row, width));
+    return new Partner(
+        filtered(filter.getInput(), own, Set.of()),
+        all,
+        negated ? JoinRelType.ANTI : JoinRelType.SEMI);
+  }
+
+  private static boolean isOver(RexNode condition, CorrelationId row) {
+    return RexUtil.SubQueryFinder.find(condition) == null
+        && variables(condition).equals(Set.of(row));
+  }
+
+  /// The outer rows that a condition reads, those of its sub-queries included.
+  static Set<CorrelationId> variables(RexNode condition) {
+    Set<CorrelationId> found = new HashSet<>();
+    condition.accept(
+        new RexShuttle() {
+          @Override
+          public RexNode visitCorrelVariable(RexCorrelVariable variable) {
+            found.add(variable.id);
+            return variable;
+          }
+
+          @Override
+          public RexNode visitSubQuery(RexSubQuery subQuery) {
+            found.addAll(RelOptUtil.getVariablesUsed(subQuery.rel));
+            return super.visitSubQuery(subQuery);
+          }
+        });
+    return found;
+  }
+
+  /// A projection that gives one row for each row: no function in it may be of another mind.
+  private static boolean isPlain(LogicalProject project) {
+    return project.getProjects().stream()
+        .allMatch(each ->
+            each instanceof RexInputRef
+                || each instanceof RexLiteral
+                || each instanceof RexFieldAccess);
+  }
+
+  /// From the conditions of a sub-query to those of a join.
+  private static final class OverBoth extends RexShuttle {
+    private final CorrelationId row;
+    private final int width;
+
+    OverBoth(CorrelationId row, int width) {
+      this.row = row;
+      this.width = width;
+    }
+
+    @Override
+    public RexNode visitInputRef(RexInputRef reference) {
+      return new RexInputRef(reference.getIndex() + width, reference.getType());
+    }
+
+    @Override
+    public RexNode visitFieldAccess(RexFieldAccess access) {
+      return access.getReferenceExpr() instanceof RexCorrelVariable variable
+              && variable.id.equals(row)
+          ? new RexInputRef(access.getField().getIndex(), access.getType())
+          : access;
+    }
+  }
+}

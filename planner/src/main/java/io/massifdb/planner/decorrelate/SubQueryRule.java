@@ -1,0 +1,52 @@
+package io.massifdb.planner.decorrelate;
+
+import java.util.Set;
+import org.apache.calcite.plan.RelOptUtil.Logic;
+import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rel.rules.SubQueryRemoveRule;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.tools.RelBuilder;
+import org.apache.calcite.tools.RelBuilderFactory;
+
+/// Sub-queries become joins, as Calcite does it but for two cases: where unknown may count as
+/// false, as in `(1 IN (SELECT …)) IS TRUE`, it takes a constant for found as soon as there is a
+/// NULL; and it finds what it counted for `= ALL (SELECT …)` by names that columns of a table may
+/// have, too.
+public class SubQueryRule extends SubQueryRemoveRule {
+  /// What Calcite calls its counts beside the outer columns.
+  private static final Set<String> COUNTS = Set.of("c", "d", "dd", "m", "indicator", "trueLiteral");
+
+  public SubQueryRule(SubQueryRemoveRule.Config config, RelBuilderFactory builders) {
+    super(config.withRelBuilderFactory(builders).as(SubQueryRemoveRule.Config.class));
+  }
+
+  @Override
+  protected RexNode apply(
+      RexSubQuery query,
+      Set<CorrelationId> variables,
+      Logic logic,
+      RelBuilder builder,
+      int inputCount,
+      int offset,
+      int subQueryIndex) {
+    boolean constants =
+        query.getOperands().stream().allMatch(operand -> RexUtil.isLiteral(operand, true));
+    Logic exact = constants && logic == Logic.UNKNOWN_AS_FALSE ? Logic.TRUE_FALSE_UNKNOWN : logic;
+    if (query.getKind() == SqlKind.SOME) {
+      // Names mean nothing to the plan.
+      builder.rename(
+          builder.peek().getRowType().getFieldNames().stream()
+              .map(name -> COUNTS.contains(name) ? "outer." + name : name)
+              .toList());
+    }
+    RexNode found =
+        super.apply(query, variables, exact, builder, inputCount, offset, subQueryIndex);
+    // The condition of a filter must not be a cast to the same type that may be NULL.
+    return logic == Logic.TRUE
+        ? RexUtil.removeNullabilityCast(builder.getTypeFactory(), found)
+        : found;
+  }
+}

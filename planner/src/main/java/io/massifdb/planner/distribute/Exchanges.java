@@ -1,0 +1,127 @@
+package io.massifdb.planner.distribute;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.Technique;
+import io.massifdb.planner.access.FirstRows;
+import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.plan.Distribution;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.PhysicalPlan.Compute;
+import io.massifdb.planner.plan.PhysicalPlan.Gather;
+import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
+import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
+import io.massifdb.planner.plan.PhysicalPlan.Sort;
+import io.massifdb.planner.plan.PhysicalPlan.TopN;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Moves work from the gateway to the nodes of a large scan (ADR 0038):
+///
+/// ```
+/// TopN                     TopN
+///   HashJoin                 Gather
+///     Scan big      =>         TopN             once for each range of big
+///     Scan small                 HashJoin
+///                                  Scan big
+///                                  Broadcast
+///                                    Scan small
+/// ```
+///
+/// Likewise below a sort and, by [PartialAggregates], below an aggregation. All three take their
+/// whole input before they deliver a row, so that no flow waits for a client.
+public final class Exchanges {
+  /// Each range gets them and hashes them anew.
+  private static final double BROADCAST_ROWS_MAX = 50_000;
+
+  private static final double BROADCAST_SHARE_MAX = 0.1;
+
+  private final CardinalityEstimator estimator;
+  private final PlannerSettings settings;
+
+  public Exchanges(CardinalityEstimator estimator, PlannerSettings settings) {
+    this.estimator = estimator;
+    this.settings = settings;
+  }
+
+  /// Whether flows are wanted wherever they can be.
+  boolean areForced() {
+    return settings.flowRowsMin() == 0;
+  }
+
+  /// A plan that ends in ORDER BY, with the sorting done at the ranges if that pays.
+  public PhysicalPlan sorted(PhysicalPlan plan) {
+    return switch (plan) {
+      case Compute compute ->
+          new Compute(
+              compute.columns(), sorted(compute.input()), compute.filter(), compute.projections());
+      case Sort sort -> {
+        PhysicalPlan rows = spread(sort.input());
+        yield rows == null || estimator.rows(rows) < settings.flowRowsMin()
+            ? sort
+            : new Gather(new Sort(rows, sort.keys()));
+      }
+      case TopN top -> first(top);
+      default -> plan;
+    };
+  }
+
+  private PhysicalPlan first(TopN top) {
+    PhysicalPlan rows = spread(top.input());
+    if (rows == null) {
+      return top;
+    }
+    Expression count = new FirstRows(List.of(), top.limit(), top.offset()).fromStart().limit();
+    return ExpressionTree.isVolatile(count)
+        ? top
+        : new TopN(
+            new Gather(new TopN(rows, top.keys(), count, null)),
+            top.keys(),
+            top.limit(),
+            top.offset());
+  }
+
+  /// The same rows in [Distribution#SPANS]; null when that cannot be or does not pay.
+  @Nullable PhysicalPlan spread(PhysicalPlan plan) {
+    if (!settings.allows(Technique.FLOWS)
+        || !(Distribution.stages(plan).getLast() instanceof IndexScan scan)) {
+      return null;
+    }
+    double scanned = estimator.spanRows(scan.index(), scan.spans());
+    if (scanned < settings.flowRowsMin()) {
+      return null;
+    }
+    PhysicalPlan spread =
+        withBroadcasts(
+            plan,
+            areForced()
+                ? Double.MAX_VALUE
+                : Math.min(BROADCAST_ROWS_MAX, scanned * BROADCAST_SHARE_MAX));
+    return Distribution.of(spread) == Distribution.SPANS ? spread : null;
+  }
+
+  private PhysicalPlan withBroadcasts(PhysicalPlan plan, double rowsMax) {
+    return switch (plan) {
+      case Compute compute ->
+          new Compute(
+              compute.columns(),
+              withBroadcasts(compute.input(), rowsMax),
+              compute.filter(),
+              compute.projections());
+      case HashJoin join
+          when join.right().isReadOnly() && estimator.rows(join.right()) <= rowsMax ->
+          new HashJoin(
+              join.columns(),
+              withBroadcasts(join.left(), rowsMax),
+              new PhysicalPlan.Broadcast(join.right()),
+              join.kind(),
+              join.leftKeys(),
+              join.rightKeys(),
+              join.nullEqual(),
+              join.condition(),
+              join.nullAware());
+      default -> plan;
+    };
+  }
+}

@@ -1,0 +1,139 @@
+package io.massifdb.planner.distribute;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.program.ScanAggregation;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.plan.AggregateCall;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.OutputColumn;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
+import io.massifdb.planner.plan.PhysicalPlan.Compute;
+import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
+import io.massifdb.planner.plan.PhysicalPlan.PartialAggregate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Splits an aggregation over a scan into two phases:
+///
+/// ```
+/// Aggregate a, sum(b)               Aggregate a, merged sums
+///   Scan a, b                  =>     PartialAggregate a, sum(b)     beside the data
+///                                       Scan a, b
+/// ```
+///
+/// when the ranges then send at most half of the rows, and the answer is the same in each digit
+/// ([io.massifdb.expression.function.Function.Flag#MERGEABLE]).
+public final class PartialAggregates {
+  private static final double GAIN_MIN = 2;
+
+  private final CardinalityEstimator estimator;
+  private final boolean allowed;
+  private final Exchanges exchanges;
+
+  public PartialAggregates(CardinalityEstimator estimator, Exchanges exchanges, boolean allowed) {
+    this.exchanges = exchanges;
+    this.estimator = estimator;
+    this.allowed = allowed;
+  }
+
+  /// The plan itself when it has to stay whole.
+  public PhysicalPlan split(Aggregate plan) {
+    if (!allowed || !isSplittable(plan)) {
+      return plan;
+    }
+    IndexScan scan = scan(plan.input());
+    if (scan == null) {
+      return inFlows(plan);
+    }
+    PartialAggregate partial = partial(plan, scan);
+    return estimator.rows(partial) * GAIN_MIN <= estimator.rows(scan)
+        ? merging(plan, partial)
+        : plan;
+  }
+
+  /// With joins below it, the lower phase is more than the program of a scan can do.
+  private PhysicalPlan inFlows(Aggregate plan) {
+    PhysicalPlan rows = exchanges.spread(plan.input());
+    return rows != null
+            && (exchanges.areForced()
+                || estimator.rows(plan) * GAIN_MIN * GAIN_MIN <= estimator.rows(rows))
+        ? merging(plan, new PhysicalPlan.Gather(partial(plan, rows)))
+        : plan;
+  }
+
+  private static boolean isSplittable(Aggregate plan) {
+    return plan.groupSets().size() == 1
+        && !plan.columns().isEmpty()
+        && plan.calls().stream()
+            .allMatch(call ->
+                call.function().isMergeable() && !call.distinct() && call.order().isEmpty());
+  }
+
+  /// The scan that delivers the rows, with all that is computed of them; null when there is more
+  /// below, or something that only the gateway can compute.
+  private static @Nullable IndexScan scan(PhysicalPlan input) {
+    return switch (input) {
+      case IndexScan scan when scan.limit() == null && !scan.locking().locks() -> scan;
+      case Compute(var columns, IndexScan scan, Expression filter, List<Expression> projections)
+          when filter == null
+              && projections != null
+              && scan.limit() == null
+              && !scan.locking().locks()
+              && projections.stream().allMatch(ExpressionTree::isPushable) ->
+          projected(scan, columns, projections);
+      default -> null;
+    };
+  }
+
+  private static IndexScan projected(
+      IndexScan scan, List<OutputColumn> columns, List<Expression> projections) {
+    List<Expression> own = scan.projections();
+    return new IndexScan(
+        columns,
+        scan.tableName(),
+        scan.index(),
+        scan.sources(),
+        scan.spans(),
+        scan.filter(),
+        own.isEmpty()
+            ? projections
+            : projections.stream().map(it -> ExpressionTree.substitute(it, own)).toList(),
+        null,
+        scan.reverse(),
+        scan.locking());
+  }
+
+  private static PartialAggregate partial(Aggregate plan, PhysicalPlan rows) {
+    List<ScanAggregation.Call> calls = new ArrayList<>();
+    for (AggregateCall call : plan.calls()) {
+      calls.add(
+          new ScanAggregation.Call(
+              call.function(), call.arguments(), call.filterColumn(), call.type()));
+    }
+    ScanAggregation aggregation = new ScanAggregation(plan.groups(), calls);
+    List<SqlType> types = aggregation.outputTypes(rows.types());
+    List<OutputColumn> columns = new ArrayList<>();
+    for (int i = 0; i < types.size(); i++) {
+      columns.add(new OutputColumn(plan.columns().get(i).name(), types.get(i)));
+    }
+    return new PartialAggregate(columns, rows, aggregation);
+  }
+
+  private static Aggregate merging(Aggregate plan, PhysicalPlan partial) {
+    int groups = plan.groups().size();
+    List<AggregateCall> calls = new ArrayList<>();
+    for (AggregateCall call : plan.calls()) {
+      calls.add(AggregateCall.merging(call.function(), groups + calls.size(), call.type()));
+    }
+    return new Aggregate(
+        plan.columns(),
+        partial,
+        IntStream.range(0, groups).boxed().toList(),
+        plan.groupSets(),
+        calls);
+  }
+}

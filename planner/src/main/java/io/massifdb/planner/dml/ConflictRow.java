@@ -1,0 +1,47 @@
+package io.massifdb.planner.dml;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.plan.Conflict;
+import io.massifdb.planner.plan.OutputColumn;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.translate.Piece;
+import io.massifdb.planner.translate.RelTypes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+import org.apache.calcite.rel.AbstractRelNode;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.type.RelDataTypeField;
+
+/// The one row that ON CONFLICT DO UPDATE is looking at, as a leaf of the algebra: it takes the
+/// place of the two tables over which the assignments were validated.
+public final class ConflictRow extends AbstractRelNode {
+  private final IntUnaryOperator places;
+
+  /// @param places from a column to its place in [Conflict#ROW]
+  private ConflictRow(RelNode tables, IntUnaryOperator places) {
+    super(tables.getCluster(), tables.getCluster().traitSet());
+    this.rowType = tables.getRowType();
+    this.places = places;
+  }
+
+  /// Projections over tables become projections over the row.
+  static RelNode beneath(RelNode node, IntUnaryOperator places) {
+    return node instanceof Project project
+        ? project.copy(project.getTraitSet(), List.of(beneath(project.getInput(), places)))
+        : new ConflictRow(node, places);
+  }
+
+  public Piece piece() {
+    List<OutputColumn> columns = new ArrayList<>();
+    List<Expression> row = new ArrayList<>();
+    for (RelDataTypeField field : getRowType().getFieldList()) {
+      SqlType type = RelTypes.toSqlType(field.getType());
+      columns.add(new OutputColumn(field.getName(), type));
+      row.add(new Expression.Correlation(Conflict.ROW, places.applyAsInt(field.getIndex()), type));
+    }
+    return Piece.identity(new PhysicalPlan.Values(columns, List.of(row)), 1);
+  }
+}

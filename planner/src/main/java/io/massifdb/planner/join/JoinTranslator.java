@@ -1,0 +1,333 @@
+package io.massifdb.planner.join;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.Expression.Call;
+import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.Expression.IsNull;
+import io.massifdb.expression.Expression.Not;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.access.Disjunctions;
+import io.massifdb.planner.access.FirstRows;
+import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.JoinKind;
+import io.massifdb.planner.plan.OutputColumn;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.PhysicalPlan.Apply;
+import io.massifdb.planner.translate.Leaves;
+import io.massifdb.planner.translate.Piece;
+import io.massifdb.planner.translate.RelTranslator;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.hint.RelHint;
+import org.apache.calcite.rel.logical.LogicalJoin;
+import org.jspecify.annotations.Nullable;
+
+/// Translates joins: hands each side the conditions that it may test, and has inner joins ordered.
+public final class JoinTranslator {
+
+  /// On a left join whose outer rows may come once more without a partner beside those that have
+  /// one.
+  public static final RelHint MAY_REPEAT = RelHint.builder("MAY_REPEAT").build();
+
+  private final RelTranslator translator;
+  private final Leaves leaves;
+  private final JoinBuilder joins;
+  private final JoinOrder order;
+
+  public JoinTranslator(
+      RelTranslator translator,
+      Leaves leaves,
+      CardinalityEstimator estimator,
+      PlannerSettings settings) {
+    this.translator = translator;
+    this.leaves = leaves;
+    this.joins = new JoinBuilder(estimator, settings);
+    this.order = new JoinOrder(joins, estimator, settings.joinReorderLimit());
+  }
+
+  /// @param first null = all rows, in any order
+  public Piece join(
+      Join join,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      @Nullable FirstRows first) {
+    return switch (join.getJoinType()) {
+      case INNER -> innerJoins(join, needed, conditions, first);
+      case LEFT -> outerJoin(join, JoinKind.LEFT, needed, conditions, first);
+      case RIGHT -> outerJoin(join, JoinKind.RIGHT, needed, conditions, first);
+      case FULL -> outerJoin(join, JoinKind.FULL, needed, conditions, first);
+      case SEMI -> outerJoin(join, JoinKind.SEMI, needed, conditions, first);
+      case ANTI -> outerJoin(join, JoinKind.ANTI, needed, conditions, first);
+      default ->
+          throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "join type " + join.getJoinType());
+    };
+  }
+
+  private Piece innerJoins(
+      Join root,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      @Nullable FirstRows first) {
+    List<RelNode> inputs = new ArrayList<>();
+    List<Expression> conjuncts = new ArrayList<>(conditions);
+    flatten(root, 0, inputs, conjuncts);
+    List<Expression> all = JoinOrder.withImplied(conjuncts);
+    int width = root.getRowType().getFieldCount();
+    List<List<Expression>> own = new ArrayList<>();
+    List<Expression> open = new ArrayList<>(all);
+    int offset = 0;
+    for (RelNode input : inputs) {
+      int from = offset;
+      int end = offset + input.getRowType().getFieldCount();
+      List<Expression> mine =
+          all.stream().filter(conjunct -> JoinOrder.touchesOnly(conjunct, from, end)).toList();
+      open.removeAll(new HashSet<>(mine));
+      List<Expression> restrictions = new ArrayList<>(mine);
+      restrictions.addAll(Disjunctions.implied(all, from, end));
+      own.add(restrictions);
+      offset = end;
+    }
+    // What names no column decides for all rows at once.
+    List<Expression> constant =
+        open.stream().filter(conjunct -> !ExpressionTree.hasColumns(conjunct)).toList();
+    open.removeAll(new HashSet<>(constant));
+    if (constant.stream().anyMatch(RelTranslator::isNeverTrue)) {
+      return RelTranslator.nothing(root);
+    }
+    SortedSet<Integer> carried = RelTranslator.withColumns(needed, open);
+    List<Piece> pieces = new ArrayList<>();
+    offset = 0;
+    for (int i = 0; i < inputs.size(); i++) {
+      pieces.add(leaf(inputs.get(i), offset, width, carried, own.get(i)));
+      offset += inputs.get(i).getRowType().getFieldCount();
+    }
+    Piece whole = RelTranslator.filtered(order.order(pieces, open), constant);
+    if (first == null) {
+      return whole;
+    }
+    Piece ordered = inOrder(pieces, open, first, whole.rows());
+    return ordered == null
+        ? first.of(whole)
+        : first.limited(RelTranslator.filtered(ordered, constant));
+  }
+
+  /// One table in the order of an index and the others looked up, which can stop after the first
+  /// rows; null when that cannot be or does not pay.
+  private @Nullable Piece inOrder(
+      List<Piece> pieces, List<Expression> open, FirstRows first, double rows) {
+    for (int i = 0; i < pieces.size() && first.count() < rows; i++) {
+      List<Piece> others = new ArrayList<>(pieces);
+      Piece leading = leaves.inOrder(others.remove(i), first, rows);
+      Piece joined = leading == null ? null : order.lookedUp(leading, others, open);
+      if (joined != null) {
+        return joined;
+      }
+    }
+    return null;
+  }
+
+  private void flatten(RelNode node, int offset, List<RelNode> inputs, List<Expression> conjuncts) {
+    switch (node) {
+      case Join join when join.getJoinType() == JoinRelType.INNER -> {
+        List<SqlType> types = RelTranslator.types(join);
+        flatten(join.getLeft(), offset, inputs, conjuncts);
+        flatten(
+            join.getRight(),
+            offset + join.getLeft().getRowType().getFieldCount(),
+            inputs,
+            conjuncts);
+        addShifted(translator.conjuncts(join.getCondition(), types), offset, conjuncts);
+      }
+      case Filter filter -> {
+        flatten(filter.getInput(), offset, inputs, conjuncts);
+        addShifted(
+            translator.conjuncts(filter.getCondition(), RelTranslator.types(filter.getInput())),
+            offset,
+            conjuncts);
+      }
+      default -> inputs.add(node);
+    }
+  }
+
+  private static void addShifted(
+      List<Expression> conditions, int offset, List<Expression> conjuncts) {
+    for (Expression condition : conditions) {
+      conjuncts.add(ExpressionTree.mapColumns(condition, column -> column + offset));
+    }
+  }
+
+  private Piece leaf(
+      RelNode input,
+      int offset,
+      int width,
+      SortedSet<Integer> carried,
+      List<Expression> conditions) {
+    int fields = input.getRowType().getFieldCount();
+    SortedSet<Integer> needed = new TreeSet<>();
+    for (int column : carried.subSet(offset, offset + fields)) {
+      needed.add(column - offset);
+    }
+    List<Expression> own =
+        conditions.stream()
+            .map(condition -> ExpressionTree.mapColumns(condition, column -> column - offset))
+            .toList();
+    return translator.translate(input, needed, own).shifted(offset, width);
+  }
+
+  /// Joins whose two sides are not alike.
+  private Piece outerJoin(
+      Join join,
+      JoinKind kind,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      @Nullable FirstRows first) {
+    int leftWidth = join.getLeft().getRowType().getFieldCount();
+    int width = leftWidth + join.getRight().getRowType().getFieldCount();
+    List<SqlType> types = new ArrayList<>(RelTranslator.types(join.getLeft()));
+    types.addAll(RelTranslator.types(join.getRight()));
+    JoinKind narrowed = narrowed(kind, conditions, leftWidth, width);
+    if (narrowed == JoinKind.INNER) {
+      // So the conditions above can be those of the join, as in `a = (SELECT …)`.
+      Join inner =
+          LogicalJoin.create(
+              join.getLeft(),
+              join.getRight(),
+              List.of(),
+              join.getCondition(),
+              Set.of(),
+              JoinRelType.INNER);
+      return innerJoins(inner, needed, conditions, first);
+    }
+    List<Expression> on = translator.conjuncts(join.getCondition(), types);
+    List<Expression> leftOwn = new ArrayList<>();
+    List<Expression> rightOwn = new ArrayList<>();
+    List<Expression> above = new ArrayList<>();
+    for (Expression condition : conditions) {
+      boolean leftPasses = narrowed != JoinKind.RIGHT && narrowed != JoinKind.FULL;
+      boolean rightPasses = narrowed == JoinKind.RIGHT;
+      if (leftPasses && JoinOrder.touchesOnly(condition, 0, leftWidth)) {
+        leftOwn.add(condition);
+      } else if (rightPasses && JoinOrder.touchesOnly(condition, leftWidth, width)) {
+        rightOwn.add(condition);
+      } else {
+        above.add(condition);
+      }
+    }
+    List<Expression> open = new ArrayList<>();
+    for (Expression condition : on) {
+      boolean rightMay = narrowed != JoinKind.RIGHT && narrowed != JoinKind.FULL;
+      boolean leftMay = narrowed == JoinKind.RIGHT || narrowed == JoinKind.SEMI;
+      if (rightMay && JoinOrder.touchesOnly(condition, leftWidth, width)) {
+        rightOwn.add(condition);
+      } else if (leftMay && JoinOrder.touchesOnly(condition, 0, leftWidth)) {
+        leftOwn.add(condition);
+      } else {
+        open.add(condition);
+      }
+    }
+    SortedSet<Integer> carried =
+        RelTranslator.withColumns(RelTranslator.withColumns(needed, open), above);
+    // Each left row gives at least one row, so the first of the join come from the first of these.
+    boolean keepsAll = narrowed == JoinKind.LEFT && above.isEmpty();
+    Piece left =
+        keepsAll && first != null && first.isOver(leftWidth)
+            ? translator
+                .first(join.getLeft(), carried.headSet(leftWidth), leftOwn, first.fromStart())
+                .shifted(0, width)
+            : leaf(join.getLeft(), 0, width, carried, leftOwn);
+    Piece right = leaf(join.getRight(), leftWidth, width, carried, rightOwn);
+    Piece joined = joins.join(narrowed, left, right, open, join.getHints().contains(MAY_REPEAT));
+    Piece own = kind.showsRight() ? joined : truncated(joined, leftWidth);
+    Piece whole = RelTranslator.filtered(own, above);
+    return first == null ? whole : first.of(whole);
+  }
+
+  private static Piece truncated(Piece piece, int width) {
+    return new Piece(piece.plan(), Arrays.copyOf(piece.positions(), width), piece.rows());
+  }
+
+  /// An outer join whose padded rows would be dropped by a condition above need not pad.
+  private static JoinKind narrowed(
+      JoinKind kind, List<Expression> conditions, int leftWidth, int width) {
+    boolean rejectsRight =
+        conditions.stream().anyMatch(condition -> rejectsNulls(condition, leftWidth, width));
+    boolean rejectsLeft =
+        conditions.stream().anyMatch(condition -> rejectsNulls(condition, 0, leftWidth));
+    return switch (kind) {
+      case LEFT -> rejectsRight ? JoinKind.INNER : kind;
+      case RIGHT -> rejectsLeft ? JoinKind.INNER : kind;
+      case FULL -> {
+        if (rejectsLeft && rejectsRight) {
+          yield JoinKind.INNER;
+        }
+        yield rejectsRight ? JoinKind.RIGHT : rejectsLeft ? JoinKind.LEFT : kind;
+      }
+      case INNER, SEMI, ANTI, RIGHT_SEMI, RIGHT_ANTI -> kind;
+    };
+  }
+
+  /// Whether the condition cannot be true when all columns in the range are NULL.
+  private static boolean rejectsNulls(Expression condition, int from, int end) {
+    return switch (condition) {
+      case Call call ->
+          call.function().isStrict()
+              && call.arguments().stream().anyMatch(argument -> isColumn(argument, from, end));
+      case Not not when not.operand() instanceof IsNull isNull ->
+          isColumn(isNull.operand(), from, end);
+      case Expression.In in -> isColumn(in.operand(), from, end);
+      default -> false;
+    };
+  }
+
+  private static boolean isColumn(Expression expression, int from, int end) {
+    return expression instanceof Column column && column.index() >= from && column.index() < end;
+  }
+
+  public Piece correlate(Correlate correlate, List<Expression> conditions) {
+    int leftWidth = correlate.getLeft().getRowType().getFieldCount();
+    JoinKind kind =
+        switch (correlate.getJoinType()) {
+          case INNER -> JoinKind.INNER;
+          case LEFT -> JoinKind.LEFT;
+          case SEMI -> JoinKind.SEMI;
+          case ANTI -> JoinKind.ANTI;
+          default ->
+              throw new SqlException(
+                  SqlState.FEATURE_NOT_SUPPORTED, "correlation " + correlate.getJoinType());
+        };
+    List<Expression> leftOwn = new ArrayList<>();
+    List<Expression> above = new ArrayList<>();
+    for (Expression condition : conditions) {
+      (JoinOrder.touchesOnly(condition, 0, leftWidth) ? leftOwn : above).add(condition);
+    }
+    Piece left =
+        translator.complete(
+            correlate.getLeft(), leftOwn, correlate.getLeft().getRowType().getFieldNames());
+    Piece right =
+        translator.complete(
+            correlate.getRight(), List.of(), correlate.getRight().getRowType().getFieldNames());
+    List<OutputColumn> columns = new ArrayList<>(left.plan().columns());
+    if (kind.showsRight()) {
+      columns.addAll(right.plan().columns());
+    }
+    PhysicalPlan plan =
+        new Apply(
+            columns, left.plan(), right.plan(), kind, correlate.getCorrelationId().getId(), null);
+    return RelTranslator.filtered(
+        Piece.identity(plan, left.rows() * Math.max(1, right.rows())), above);
+  }
+}

@@ -1,0 +1,111 @@
+package io.massifdb.planner.join;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.Expression.Cast;
+import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.access.AccessPaths;
+import io.massifdb.planner.access.HashShards;
+import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.cost.JoinCosts;
+import io.massifdb.planner.plan.ColumnSpan;
+import io.massifdb.planner.plan.SpanTemplate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the index by which a join looks up its partners in a table.
+public final class LookupPaths {
+  /// A way to the partners of a row.
+  ///
+  /// @param keys how many of the first key columns have a value
+  /// @param covering whether the entries hold all that is wanted; else the table's row is fetched
+  ///   for each
+  /// @param cost of the partners of one row
+  record Path(IndexLayout index, int keys, boolean covering, double cost) {}
+
+  private final CardinalityEstimator estimator;
+  private final boolean secondaries;
+
+  LookupPaths(CardinalityEstimator estimator, boolean secondaries) {
+    this.estimator = estimator;
+    this.secondaries = secondaries;
+  }
+
+  /// The cheapest way, null when there is none.
+  ///
+  /// @param given whether the join gives a value for the column of the table with this ordinal
+  @Nullable Path cheapest(LookupTarget target, IntPredicate given) {
+    AccessPaths.Read read = target.read();
+    Path best = path(target, read.table().primary(), given);
+    for (IndexLayout index : read.table().secondaries()) {
+      if (secondaries && index.state().isPublic() && AccessPaths.applies(read, index)) {
+        Path path = path(target, index, given);
+        if (path != null && (best == null || path.cost() < best.cost())) {
+          best = path;
+        }
+      }
+    }
+    return best;
+  }
+
+  /// Whether an equality with a value of some type gives a column of the table, that is, whether
+  /// the value has the column's key form.
+  static boolean isKey(Expression side, SqlType value, LookupTarget target, int ordinal) {
+    Expression bare =
+        side instanceof Cast cast
+                && cast.type().kind().isText()
+                && isPlainText(cast.operand().type())
+            ? cast.operand()
+            : side;
+    return bare instanceof Column column
+        && Objects.equals(target.ordinals().get(column.index()), ordinal)
+        && isFormOf(value, column.type());
+  }
+
+  /// Not char(n), which is compared without its padding.
+  private static boolean isPlainText(SqlType type) {
+    return type.kind() == TypeKind.TEXT || type.kind() == TypeKind.VARCHAR;
+  }
+
+  public static boolean isFormOf(SqlType value, SqlType key) {
+    boolean widened =
+        value.kind().isInteger()
+            && key.kind().isInteger()
+            && value.kind().compareTo(key.kind()) < 0;
+    return widened || value.sameKind(key) || (isPlainText(value) && isPlainText(key));
+  }
+
+  private @Nullable Path path(LookupTarget target, IndexLayout index, IntPredicate given) {
+    List<ColumnSpan> known = new ArrayList<>();
+    HashShards shards = HashShards.of(index, target.read().generated());
+    for (int i = 0; i < index.keyOrdinals().size(); i++) {
+      boolean shard = i == 0 && shards != null && shards.isGiven(given);
+      if (!shard && !given.test(index.keyOrdinals().get(i))) {
+        break;
+      }
+      // Some value that nobody knows yet.
+      Expression value = new Expression.Parameter(0, index.keyColumns().get(i).type());
+      known.add(new ColumnSpan.Points(List.of(value)));
+    }
+    if (known.isEmpty()) {
+      return null;
+    }
+    double entries = estimator.spanRows(index, SpanTemplate.of(known));
+    boolean covering = index.primary() || isCovering(target, index);
+    double cost = JoinCosts.SEEK + entries * (covering ? 1 : 1 + JoinCosts.SEEK);
+    return new Path(index, known.size(), covering, cost);
+  }
+
+  private static boolean isCovering(LookupTarget target, IndexLayout index) {
+    AccessPaths.Read read = target.read();
+    return target.ordinals().values().stream()
+            .allMatch(ordinal -> AccessPaths.covers(read.table(), index, ordinal))
+        && read.conjuncts().stream()
+            .allMatch(conjunct -> AccessPaths.covers(read.table(), index, conjunct));
+  }
+}

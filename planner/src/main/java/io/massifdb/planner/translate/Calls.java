@@ -1,0 +1,47 @@
+package io.massifdb.planner.translate;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.Expression.Cast;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Builds calls of library functions, with the casts of their arguments.
+public final class Calls {
+  private Calls() {}
+
+  static Expression call(String name, List<Expression> arguments) {
+    List<SqlType> types = new ArrayList<>(arguments.size());
+    for (Expression argument : arguments) {
+      types.add(argument.type());
+    }
+    ResolvedFunction resolved = resolve(name, types);
+    return new Expression.Call(
+        resolved.function(), cast(arguments, resolved.arguments()), resolved.result());
+  }
+
+  public static Expression call(String name, Expression... arguments) {
+    return call(name, List.of(arguments));
+  }
+
+  public static ResolvedFunction resolve(String name, List<SqlType> types) {
+    return FunctionLibrary.resolveOrThrow(name, types);
+  }
+
+  static List<Expression> cast(List<Expression> arguments, List<SqlType> types) {
+    List<Expression> converted = new ArrayList<>();
+    for (int i = 0; i < arguments.size(); i++) {
+      converted.add(castKind(arguments.get(i), types.get(i)));
+    }
+    return converted;
+  }
+
+  /// Converts unless the kinds are the same, whatever the modifiers.
+  static Expression castKind(Expression expression, SqlType type) {
+    return expression.type().sameKind(type) || type.kind().isPolymorphic()
+        ? expression
+        : new Cast(expression, type, false);
+  }
+}

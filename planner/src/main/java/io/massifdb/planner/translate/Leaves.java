@@ -1,0 +1,229 @@
+package io.massifdb.planner.translate;
+
+import com.google.common.collect.MapMaker;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.Technique;
+import io.massifdb.planner.access.AccessPaths;
+import io.massifdb.planner.access.FirstRows;
+import io.massifdb.planner.access.IndexExpressions;
+import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.cost.JoinCosts;
+import io.massifdb.planner.join.LookupTarget;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.Locking;
+import io.massifdb.planner.plan.OutputColumn;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.PhysicalPlan.FunctionScan;
+import io.massifdb.planner.plan.PhysicalPlan.StoredScan;
+import io.massifdb.planner.plan.PhysicalPlan.SystemTableScan;
+import io.massifdb.planner.plan.PhysicalPlan.WorkingTable;
+import io.massifdb.sqlfrontend.parser.SyntaxNodes;
+import io.massifdb.sqlfrontend.system.SystemTable;
+import io.massifdb.sqlfrontend.validate.LockingScan;
+import io.massifdb.sqlfrontend.validate.StoredRows;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.apache.calcite.plan.RelOptTable;
+import org.apache.calcite.rel.core.TableFunctionScan;
+import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.schema.TransientTable;
+import org.jspecify.annotations.Nullable;
+
+/// Where rows come from: tables, tables of the catalogue, functions.
+public final class Leaves {
+  /// What a scan of a table costs beyond its rows when some of them are to be locked: it conflicts
+  /// with all who change others. Lookups are better then, however small the table is.
+  private static final double CONFLICT_COST = 50 * JoinCosts.REQUEST;
+
+  /// By the identity of descriptors, which never change. Plans share them, too.
+  private static final ConcurrentMap<TableDescriptor, TableLayout> LAYOUTS =
+      new MapMaker().weakKeys().makeMap();
+
+  private final CatalogSnapshot catalog;
+  private final CardinalityEstimator estimator;
+  private final AccessPaths accessPaths;
+
+  private final Function<TableDescriptor, Map<Integer, Expression>> indexExpressions;
+
+  public Leaves(
+      CatalogSnapshot catalog,
+      CardinalityEstimator estimator,
+      PlannerSettings settings,
+      Function<TableDescriptor, Map<Integer, Expression>> indexExpressions) {
+    this.indexExpressions = indexExpressions;
+    this.catalog = catalog;
+    this.estimator = estimator;
+    this.accessPaths = new AccessPaths(estimator, settings.allows(Technique.INDEX_SCAN));
+  }
+
+  Piece scan(TableScan scan, SortedSet<Integer> needed, List<Expression> conditions) {
+    RelOptTable table = scan.getTable();
+    if (isStored(scan)) {
+      return table(scan, needed, conditions, null);
+    }
+    if (table.unwrap(TransientTable.class) != null) {
+      return RelTranslator.filtered(workingTable(scan), conditions);
+    }
+    StoredRows stored = table.unwrap(StoredRows.class);
+    if (stored != null) {
+      return RelTranslator.filtered(
+          Piece.identity(new StoredScan(columns(scan), stored.name()), 100), conditions);
+    }
+    SystemTable system = table.unwrap(SystemTable.class);
+    if (system == null) {
+      throw new AssertionError("neither a table nor a system table: " + table);
+    }
+    return systemScan(system, RelTranslator.withColumns(needed, conditions), conditions);
+  }
+
+  public TableLayout layout(TableDescriptor table) {
+    String schema = catalog.schema(table.schemaId()).map(SchemaDescriptor::name).orElse("");
+    TableLayout layout = LAYOUTS.computeIfAbsent(table, _ -> TableLayout.of(table, schema));
+    return layout.schemaName().equals(schema) ? layout : TableLayout.of(table, schema);
+  }
+
+  public static boolean isStored(TableScan scan) {
+    return scan.getTable().unwrap(TableDescriptor.class) != null;
+  }
+
+  /// A piece that is a plain read, in the order of the keys; null when that does not pay.
+  ///
+  /// @param rows that come of the whole piece, and of which the first are wanted
+  public @Nullable Piece inOrder(Piece piece, FirstRows first, double rows) {
+    LookupTarget target = piece.lookup();
+    if (target == null || !target.ordinals().keySet().containsAll(first.columns())) {
+      return null;
+    }
+    FirstRows ofTable = first.over(column -> Objects.requireNonNull(target.ordinals().get(column)));
+    PhysicalPlan plan = accessPaths.inOrder(target.read(), ofTable, rows, target.scanCost());
+    double read = Math.max(1, piece.rows() * Math.min(1, first.count() / rows));
+    return plan == null ? null : new Piece(plan, piece.positions(), read);
+  }
+
+  /// @param first null = all rows, in any order
+  Piece table(
+      TableScan scan,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      @Nullable FirstRows first) {
+    TableDescriptor descriptor = scan.getTable().unwrapOrThrow(TableDescriptor.class);
+    TableLayout layout = layout(descriptor);
+    List<ColumnDescriptor> columns = descriptor.publicColumns();
+    int[] ordinals = new int[columns.size()];
+    Arrays.setAll(ordinals, i -> layout.ordinal(columns.get(i).id()));
+    Locking locking =
+        scan instanceof LockingScan locked && !locked.isDeferred()
+            ? Locking.of(locked.lock())
+            : Locking.NONE;
+    Map<Integer, Expression> generated =
+        IndexExpressions.isNeeded(
+                descriptor, conditions.isEmpty() && first != null ? first.values() : conditions)
+            ? indexExpressions.apply(descriptor)
+            : Map.of();
+    List<Integer> output = needed.stream().map(column -> ordinals[column]).toList();
+    UnaryOperator<Expression> ofTable =
+        value ->
+            IndexExpressions.replace(
+                ExpressionTree.mapColumns(value, column -> ordinals[column]), layout, generated);
+    List<Expression> conjuncts = conditions.stream().map(ofTable).toList();
+    AccessPaths.Read read = new AccessPaths.Read(layout, output, conjuncts, locking, generated);
+    int[] positions = new int[ordinals.length];
+    Arrays.fill(positions, Piece.ABSENT);
+    int place = 0;
+    for (int column : needed) {
+      positions[column] = place++;
+    }
+    if (first != null) {
+      PhysicalPlan plan = accessPaths.first(read, first.map(ofTable));
+      return new Piece(plan, positions, Math.max(1, estimator.rows(plan)));
+    }
+    AccessPaths.Planned planned = accessPaths.plan(read);
+    PhysicalPlan plan = planned.plan();
+    double conflicts =
+        scan instanceof LockingScan && !(plan instanceof PhysicalPlan.PointGet) ? CONFLICT_COST : 0;
+    SortedMap<Integer, Integer> shown = new TreeMap<>();
+    needed.forEach(column -> shown.put(column, ordinals[column]));
+    LookupTarget lookup =
+        locking.locks() ? null : new LookupTarget(read, shown, planned.cost() + conflicts);
+    return new Piece(plan, positions, estimator.rows(plan), lookup);
+  }
+
+  private static Piece systemScan(
+      SystemTable table, SortedSet<Integer> needed, List<Expression> conditions) {
+    List<OutputColumn> columns = new ArrayList<>();
+    int[] positions = new int[table.columns().size()];
+    Arrays.fill(positions, Piece.ABSENT);
+    for (int column : needed) {
+      positions[column] = columns.size();
+      columns.add(
+          new OutputColumn(table.columns().get(column).name(), table.columns().get(column).type()));
+    }
+    PhysicalPlan plan =
+        new SystemTableScan(columns, table.schema(), table.name(), List.copyOf(needed));
+    return RelTranslator.filtered(new Piece(plan, positions, 100), conditions);
+  }
+
+  Piece function(TableFunctionScan scan, RexTranslator rex) {
+    if (!(scan.getCall() instanceof RexCall call) || !scan.getInputs().isEmpty()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "table function is not supported: " + scan.getCall());
+    }
+    List<Expression> arguments = rex.translate(call.getOperands(), List.of());
+    String marked = call.getOperator().getName().toLowerCase(Locale.ROOT);
+    String name = marked.replace(SyntaxNodes.WITH_ORDINALITY, "");
+    ResolvedFunction resolved =
+        Calls.resolve(name, arguments.stream().map(Expression::type).toList());
+    List<SqlType> types = RelTranslator.types(scan);
+    List<OutputColumn> columns = new ArrayList<>();
+    for (int i = 0; i < types.size(); i++) {
+      columns.add(new OutputColumn(scan.getRowType().getFieldNames().get(i), types.get(i)));
+    }
+    return Piece.identity(
+        new FunctionScan(
+            columns,
+            resolved.function(),
+            Calls.cast(arguments, resolved.arguments()),
+            resolved.result(),
+            !name.equals(marked)),
+        1000);
+  }
+
+  /// By which a recursion and the scans of its working table know each other.
+  static String workingTableName(RelOptTable table) {
+    return String.join(".", table.getQualifiedName());
+  }
+
+  private static Piece workingTable(TableScan scan) {
+    return Piece.identity(new WorkingTable(columns(scan), workingTableName(scan.getTable())), 10);
+  }
+
+  private static List<OutputColumn> columns(TableScan scan) {
+    List<OutputColumn> columns = new ArrayList<>();
+    List<SqlType> types = RelTranslator.types(scan);
+    for (int i = 0; i < types.size(); i++) {
+      columns.add(new OutputColumn(scan.getRowType().getFieldNames().get(i), types.get(i)));
+    }
+    return columns;
+  }
+}

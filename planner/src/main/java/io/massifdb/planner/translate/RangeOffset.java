@@ -1,0 +1,74 @@
+package io.massifdb.planner.translate;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.Expression.Constant;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+
+/// The offset of a frame by RANGE: the distance from a row's value to the last one of its frame.
+/// Both are computed for each row before the window, on a scale that has room for them.
+///
+/// @param position the row's value
+/// @param value that of the row plus or minus the offset
+/// @param offset as the frame checks it
+record RangeOffset(Expression position, Expression value, Expression offset) {
+  static RangeOffset create(Expression ordered, Expression offset, boolean subtract) {
+    SqlType scale = scale(ordered.type());
+    SqlType distance = isTime(ordered.type().kind()) ? SqlType.INTERVAL : scale;
+    if (!isAccepted(ordered.type(), offset)) {
+      throw unsupported(ordered.type() + " and offset type " + offset.type());
+    }
+    Expression typed =
+        isTime(ordered.type().kind()) || offset.type().kind() != TypeKind.TEXT
+            ? offset
+            : new Expression.Cast(offset, ordered.type().withoutModifiers(), true);
+    Expression converted =
+        typed.type().sameKind(distance) ? typed : new Expression.Cast(typed, distance, true);
+    Expression position = Calls.castKind(ordered, scale);
+    Expression value = Calls.call(subtract ? "-" : "+", position, converted);
+    return new RangeOffset(position, Calls.castKind(value, scale), converted);
+  }
+
+  private static SqlType scale(SqlType ordered) {
+    return switch (ordered.kind()) {
+      case INT2, INT4, INT8, NUMERIC -> SqlType.NUMERIC;
+      case FLOAT4, FLOAT8 -> SqlType.FLOAT8;
+      case DATE, TIMESTAMP -> SqlType.TIMESTAMP;
+      case TIMESTAMPTZ -> SqlType.TIMESTAMPTZ;
+      // A time of day has no room beyond midnight.
+      case TIME, INTERVAL -> SqlType.INTERVAL;
+      default -> throw unsupported(ordered.toString());
+    };
+  }
+
+  private static boolean isTime(TypeKind kind) {
+    return switch (kind) {
+      case DATE, TIMESTAMP, TIMESTAMPTZ, TIME, INTERVAL -> true;
+      default -> false;
+    };
+  }
+
+  private static boolean isAccepted(SqlType ordered, Expression offset) {
+    return switch (offset.type().kind()) {
+      // A constant without a type arrives as text.
+      case UNKNOWN, TEXT -> offset instanceof Constant;
+      case INT2, INT4, INT8 -> !isTime(ordered.kind());
+      case NUMERIC ->
+          switch (ordered.kind()) {
+            case NUMERIC, FLOAT4, FLOAT8 -> true;
+            default -> false;
+          };
+      case FLOAT4, FLOAT8 -> ordered.kind() == TypeKind.FLOAT4 || ordered.kind() == TypeKind.FLOAT8;
+      case INTERVAL -> isTime(ordered.kind());
+      default -> false;
+    };
+  }
+
+  private static SqlException unsupported(String types) {
+    return new SqlException(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        "RANGE with offset PRECEDING/FOLLOWING is not supported for column type " + types);
+  }
+}

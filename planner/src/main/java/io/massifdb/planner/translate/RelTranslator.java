@@ -1,0 +1,571 @@
+package io.massifdb.planner.translate;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.Expression.Constant;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.Technique;
+import io.massifdb.planner.access.Disjunctions;
+import io.massifdb.planner.access.FirstRows;
+import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.cost.Selectivity;
+import io.massifdb.planner.distribute.Exchanges;
+import io.massifdb.planner.distribute.PartialAggregates;
+import io.massifdb.planner.dml.ConflictRow;
+import io.massifdb.planner.join.JoinTranslator;
+import io.massifdb.planner.join.LookupTarget;
+import io.massifdb.planner.plan.AggregateCall;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.OutputColumn;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.PhysicalPlan.Compute;
+import io.massifdb.planner.plan.PhysicalPlan.Recursion;
+import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
+import io.massifdb.planner.rule.FilteredArguments;
+import io.massifdb.planner.rule.LogicalRewrites;
+import io.massifdb.sqlfrontend.validate.SharedScan;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.calcite.plan.RelOptTable;
+import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Collect;
+import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Intersect;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.Minus;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.RepeatUnion;
+import org.apache.calcite.rel.core.SetOp;
+import org.apache.calcite.rel.core.Spool;
+import org.apache.calcite.rel.core.TableFunctionScan;
+import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rel.core.Union;
+import org.apache.calcite.rel.core.Values;
+import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexOver;
+import org.apache.calcite.rex.RexShuttle;
+import org.jspecify.annotations.Nullable;
+
+/// From the logical algebra to physical plans, in one walk from the root. On the way down it
+/// carries the columns that are needed and the conditions that may be tested; each goes as far down
+/// as it can. On the way up come [Piece]s.
+public final class RelTranslator {
+  private final RexTranslator rex;
+  private final Leaves leaves;
+  private final JoinTranslator joins;
+  private final CardinalityEstimator estimator;
+  private final PartialAggregates phases;
+  private final Exchanges exchanges;
+  private final boolean decorrelates;
+
+  /// The shared queries that were met, each behind those that it reads.
+  private final List<PhysicalPlan.Cte> ctes = new ArrayList<>();
+
+  private final Map<Integer, Piece> cteScans = new HashMap<>();
+
+  public RelTranslator(
+      RexTranslator rex, Leaves leaves, CardinalityEstimator estimator, PlannerSettings settings) {
+    this.rex = rex;
+    this.decorrelates = settings.allows(Technique.DECORRELATION);
+    this.leaves = leaves;
+    this.estimator = estimator;
+    this.joins = new JoinTranslator(this, leaves, estimator, settings);
+    this.exchanges = new Exchanges(estimator, settings);
+    this.phases =
+        new PartialAggregates(estimator, exchanges, settings.allows(Technique.PARTIAL_AGGREGATE));
+  }
+
+  /// The whole node, its columns in order and under their names. A literal whose type nobody said
+  /// is text for the client.
+  public PhysicalPlan root(RelNode node, List<String> names) {
+    List<Integer> all = all(node).subList(0, names.size());
+    List<SqlType> types = types(node);
+    types.replaceAll(type -> type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type);
+    PhysicalPlan plan =
+        translate(node, new TreeSet<>(all), List.of()).exactly(all, names, types).plan();
+    return ctes.isEmpty() ? plan : new PhysicalPlan.WithCtes(ctes, plan);
+  }
+
+  private Piece shared(SharedScan.Query query) {
+    Piece scan = cteScans.get(query.id());
+    if (scan == null) {
+      RelNode rows = LogicalRewrites.rewrite(query.rows(), decorrelates);
+      Piece whole = complete(rows, List.of(), query.rows().getRowType().getFieldNames());
+      ctes.add(new PhysicalPlan.Cte(query.id(), whole.plan()));
+      scan =
+          Piece.identity(
+              new PhysicalPlan.CteScan(whole.plan().columns(), query.id(), query.name()),
+              whole.rows());
+      cteScans.put(query.id(), scan);
+    }
+    return scan;
+  }
+
+  public static List<SqlType> types(RelNode node) {
+    List<SqlType> types = new ArrayList<>();
+    for (RelDataTypeField field : node.getRowType().getFieldList()) {
+      types.add(RelTypes.toSqlType(field.getType()));
+    }
+    return types;
+  }
+
+  public Piece complete(RelNode node, List<Expression> conditions, List<String> names) {
+    List<Integer> all = all(node);
+    Piece piece = translate(node, new TreeSet<>(all), conditions);
+    return piece.exactly(all, names, types(node));
+  }
+
+  private static List<Integer> all(RelNode node) {
+    List<Integer> all = new ArrayList<>();
+    for (int i = 0; i < node.getRowType().getFieldCount(); i++) {
+      all.add(i);
+    }
+    return all;
+  }
+
+  /// @param needed columns of the node that must be carried
+  /// @param conditions over the node's columns; the piece delivers only rows for which they are
+  ///   true
+  public Piece translate(RelNode node, SortedSet<Integer> needed, List<Expression> conditions) {
+    Work.checkpoint();
+    if (excludeAll(conditions)) {
+      return nothing(node);
+    }
+    LateLocks locks = new LateLocks(node, leaves);
+    if (!locks.isEmpty()) {
+      return locks.above(translate(locks.rest(), locks.withKeys(needed), conditions));
+    }
+    return switch (node) {
+      case Filter filter -> translate(filter.getInput(), needed, with(filter, conditions));
+      case Project project -> project(project, needed, conditions, null);
+      case TableScan scan -> leaves.scan(scan, needed, conditions);
+      case Join join -> joins.join(join, needed, conditions, null);
+      case Aggregate aggregate ->
+          filtered(
+              new AggregateTranslator(this, estimator, phases)
+                  .translate(
+                      FilteredArguments.guarded(aggregate),
+                      withColumns(needed, conditions),
+                      conditions),
+              conditions);
+      case org.apache.calcite.rel.core.Sort sort -> sort(sort, needed, conditions);
+      case Values values -> filtered(values(values), conditions);
+      case SharedScan scan -> filtered(shared(scan.query()), conditions);
+      case ConflictRow row -> filtered(row.piece(), conditions);
+      case SetOp operation -> setOperation(operation, needed, conditions);
+      case Correlate correlate -> joins.correlate(correlate, conditions);
+      case TableFunctionScan scan -> filtered(leaves.function(scan, rex), conditions);
+      case Collect collect -> filtered(collect(collect), conditions);
+      case RepeatUnion repeat -> filtered(recursion(repeat), conditions);
+      case Spool spool -> translate(spool.getInput(), needed, conditions);
+      default ->
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED, node.getRelTypeName() + " is not supported");
+    };
+  }
+
+  /// As [#translate], but only the first rows, in their order.
+  public Piece first(
+      RelNode node, SortedSet<Integer> needed, List<Expression> conditions, FirstRows first) {
+    if (excludeAll(conditions)) {
+      return first.limited(nothing(node));
+    }
+    SortedSet<Integer> wide = withColumns(needed, first.values());
+    LateLocks locks = new LateLocks(node, leaves);
+    if (!locks.isEmpty()) {
+      Piece all = translate(locks.rest(), locks.withKeys(wide), conditions);
+      PhysicalPlan sorted = first.map(all::map).sorted(all.plan());
+      return first.limited(locks.above(new Piece(sorted, all.positions(), all.rows())));
+    }
+    return switch (node) {
+      case Filter filter -> first(filter.getInput(), needed, with(filter, conditions), first);
+      case Project project when !project.containsOver() ->
+          project(project, needed, conditions, first);
+      case TableScan scan when Leaves.isStored(scan) ->
+          leaves.table(scan, needed, conditions, first);
+      case Join join -> joins.join(join, wide, conditions, first);
+      default -> first.of(translate(node, wide, conditions));
+    };
+  }
+
+  RexTranslator rex() {
+    return rex;
+  }
+
+  public static boolean isNeverTrue(Expression condition) {
+    return condition instanceof Constant constant && !Boolean.TRUE.equals(constant.value());
+  }
+
+  private static boolean excludeAll(List<Expression> conditions) {
+    for (Expression condition : conditions) {
+      if (isNeverTrue(condition)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  public static Piece nothing(RelNode node) {
+    List<OutputColumn> columns = new ArrayList<>();
+    List<SqlType> types = types(node);
+    for (int i = 0; i < types.size(); i++) {
+      columns.add(new OutputColumn(node.getRowType().getFieldNames().get(i), types.get(i)));
+    }
+    return Piece.identity(new PhysicalPlan.Values(columns, List.of()), 1);
+  }
+
+  public static SortedSet<Integer> withColumns(
+      SortedSet<Integer> needed, List<Expression> expressions) {
+    SortedSet<Integer> all = new TreeSet<>(needed);
+    expressions.forEach(expression -> all.addAll(ExpressionTree.columns(expression)));
+    return all;
+  }
+
+  /// Tests conditions on top of a piece.
+  public static Piece filtered(Piece piece, List<Expression> conditions) {
+    Expression condition = ExpressionTree.and(piece.map(conditions));
+    if (condition == null) {
+      return piece;
+    }
+    PhysicalPlan plan = new Compute(piece.plan().columns(), piece.plan(), condition, null);
+    double rows = piece.rows() * Selectivity.blind(condition);
+    return new Piece(plan, piece.positions(), Math.max(1, rows));
+  }
+
+  private List<Expression> with(Filter filter, List<Expression> conditions) {
+    List<Expression> all = new ArrayList<>(conditions);
+    all.addAll(conjuncts(filter.getCondition(), types(filter.getInput())));
+    return all;
+  }
+
+  public List<Expression> conjuncts(RexNode condition, List<SqlType> types) {
+    return Disjunctions.factored(
+        ExpressionTree.conjuncts(ConstantFolder.fold(rex.translate(condition, types))));
+  }
+
+  // ---- project
+
+  private Piece project(
+      Project project,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      @Nullable FirstRows first) {
+    if (WindowTranslator.isNeeded(project.getProjects())) {
+      return filtered(windowProject(project), conditions);
+    }
+    List<SqlType> inputTypes = types(project.getInput());
+    List<@Nullable Expression> projections = new ArrayList<>();
+    SortedSet<Integer> wanted = withColumns(needed, conditions);
+    if (first != null) {
+      wanted.addAll(first.columns());
+    }
+    for (int i = 0; i < project.getProjects().size(); i++) {
+      projections.add(
+          wanted.contains(i)
+              ? ConstantFolder.fold(rex.translate(project.getProjects().get(i), inputTypes))
+              : null);
+    }
+    List<Expression> pushed = new ArrayList<>();
+    List<Expression> kept = new ArrayList<>();
+    for (Expression condition : conditions) {
+      Expression below = below(condition, projections);
+      if (below == null) {
+        kept.add(condition);
+      } else {
+        pushed.addAll(ExpressionTree.conjuncts(ConstantFolder.fold(below)));
+        if (isNeverTrue(below)) {
+          pushed.add(below);
+        }
+      }
+    }
+    if (first != null && !(kept.isEmpty() && maySortBelow(first, needed, projections))) {
+      return first.of(project(project, withColumns(needed, first.values()), conditions, null));
+    }
+    SortedSet<Integer> carried = withColumns(needed, kept);
+    SortedSet<Integer> inputNeeded = new TreeSet<>();
+    for (int column : carried) {
+      inputNeeded.addAll(ExpressionTree.columns(present(projections.get(column))));
+    }
+    Piece input =
+        first == null
+            ? translate(project.getInput(), inputNeeded, pushed)
+            : first(
+                project.getInput(),
+                inputNeeded,
+                pushed,
+                first.map(key -> inlined(key, projections)));
+    return filtered(computed(project, carried, projections, input), kept);
+  }
+
+  /// A key that is shown too is computed twice then, and has to come out the same.
+  private static boolean maySortBelow(
+      FirstRows first, SortedSet<Integer> needed, List<@Nullable Expression> projections) {
+    return first.values().stream().noneMatch(key -> Inlining.bloats(key, projections))
+        && first.columns().stream()
+            .noneMatch(column ->
+                needed.contains(column)
+                    && ExpressionTree.isVolatile(present(projections.get(column))));
+  }
+
+  /// Window functions see all rows, so that no condition goes below them.
+  private Piece windowProject(Project project) {
+    List<SqlType> types = types(project.getInput());
+    Piece input = translate(project.getInput(), new TreeSet<>(all(project.getInput())), List.of());
+    WindowTranslator windows = new WindowTranslator(rex, types, input);
+    Piece extended = windows.translate(project.getProjects());
+    List<SqlType> extendedTypes = new ArrayList<>(types);
+    extendedTypes.addAll(windows.resultTypes());
+    RexShuttle replacement =
+        new RexShuttle() {
+          @Override
+          public RexNode visitOver(RexOver over) {
+            Integer place = windows.results().get(over);
+            if (place == null) {
+              throw new AssertionError("an unknown window function: " + over);
+            }
+            return new RexInputRef(place, over.getType());
+          }
+        };
+    List<@Nullable Expression> projections = new ArrayList<>();
+    for (RexNode node : project.getProjects()) {
+      projections.add(ConstantFolder.fold(rex.translate(node.accept(replacement), extendedTypes)));
+    }
+    return computed(project, new TreeSet<>(all(project)), projections, extended);
+  }
+
+  private static Expression present(@Nullable Expression expression) {
+    if (expression == null) {
+      throw new AssertionError("the projection was not translated");
+    }
+    return expression;
+  }
+
+  /// The condition in terms of the input; null when it must stay above the projection.
+  private static @Nullable Expression below(
+      Expression condition, List<@Nullable Expression> projections) {
+    for (int column : ExpressionTree.columns(condition)) {
+      if (ExpressionTree.isVolatile(present(projections.get(column)))) {
+        return null;
+      }
+    }
+    return Inlining.bloats(condition, projections) ? null : inlined(condition, projections);
+  }
+
+  private static Expression inlined(Expression expression, List<@Nullable Expression> projections) {
+    return ExpressionTree.transform(
+        expression,
+        node -> node instanceof Column column ? present(projections.get(column.index())) : node);
+  }
+
+  private static Piece computed(
+      Project project,
+      SortedSet<Integer> carried,
+      List<@Nullable Expression> projections,
+      Piece input) {
+    int[] positions = new int[projections.size()];
+    Arrays.fill(positions, Piece.ABSENT);
+    boolean plain =
+        carried.stream().allMatch(column -> present(projections.get(column)) instanceof Column);
+    if (plain) {
+      for (int column : carried) {
+        positions[column] = input.position(((Column) present(projections.get(column))).index());
+      }
+      return new Piece(input.plan(), positions, input.rows(), lookup(input, carried, projections));
+    }
+    List<OutputColumn> columns = new ArrayList<>();
+    List<Expression> expressions = new ArrayList<>();
+    for (int column : carried) {
+      Expression expression = input.map(present(projections.get(column)));
+      positions[column] = columns.size();
+      String name = project.getRowType().getFieldNames().get(column);
+      columns.add(new OutputColumn(name, expression.type()));
+      expressions.add(expression);
+    }
+    return new Piece(Computes.create(columns, input.plan(), expressions), positions, input.rows());
+  }
+
+  /// The table read behind plain columns, in terms of the projected columns.
+  private static @Nullable LookupTarget lookup(
+      Piece input, SortedSet<Integer> carried, List<@Nullable Expression> projections) {
+    LookupTarget target = input.lookup();
+    if (target == null) {
+      return null;
+    }
+    Map<Integer, Integer> shown = new TreeMap<>();
+    for (int column : carried) {
+      shown.put(column, ((Column) present(projections.get(column))).index());
+    }
+    return target.projected(shown);
+  }
+
+  /// `ARRAY(SELECT ...)`: all rows in one array, which is empty when there is none.
+  private Piece collect(Collect collect) {
+    RelNode source = collect.getInput();
+    Piece input = complete(source, List.of(), source.getRowType().getFieldNames());
+    SqlType element = input.plan().columns().getFirst().type();
+    ResolvedFunction aggregate = Calls.resolve("array_agg", List.of(element));
+    OutputColumn column =
+        new OutputColumn(collect.getRowType().getFieldNames().getFirst(), aggregate.result());
+    PhysicalPlan all =
+        new PhysicalPlan.Aggregate(
+            List.of(column),
+            input.plan(),
+            List.of(),
+            List.of(List.of()),
+            List.of(
+                new AggregateCall(
+                    aggregate.function(), List.of(0), aggregate.result(), false, -1, List.of())));
+    Expression empty =
+        new Constant(
+            ArrayValue.of(aggregate.result().elementType(), List.of()), aggregate.result());
+    Expression filled =
+        new Expression.Coalesce(
+            List.of(new Column(0, aggregate.result()), empty), aggregate.result());
+    return Piece.identity(new Compute(List.of(column), all, null, List.of(filled)), 1);
+  }
+
+  private Piece recursion(RepeatUnion repeat) {
+    RelOptTable table = repeat.getTransientTable();
+    if (table == null) {
+      throw new AssertionError("a recursion without working table");
+    }
+    List<String> names = repeat.getRowType().getFieldNames();
+    List<Integer> all = all(repeat);
+    List<SqlType> types = types(repeat);
+    Piece seed =
+        translate(repeat.getSeedRel(), new TreeSet<>(all), List.of()).exactly(all, names, types);
+    Piece step =
+        translate(repeat.getIterativeRel(), new TreeSet<>(all), List.of())
+            .exactly(all, names, types);
+    return Piece.identity(
+        new Recursion(
+            seed.plan().columns(),
+            seed.plan(),
+            step.plan(),
+            Leaves.workingTableName(table),
+            repeat.all),
+        seed.rows() * 10);
+  }
+
+  // ---- sort
+
+  private Piece sort(
+      org.apache.calcite.rel.core.Sort sort,
+      SortedSet<Integer> needed,
+      List<Expression> conditions) {
+    boolean limits = sort.fetch != null || sort.offset != null;
+    List<Expression> pushed = limits ? List.of() : conditions;
+    List<Expression> above = limits ? conditions : List.of();
+    SortedSet<Integer> carried = withColumns(needed, above);
+    List<SqlType> types = types(sort);
+    List<FirstRows.Key> keys = new ArrayList<>();
+    for (RelFieldCollation key : sort.getCollation().getFieldCollations()) {
+      boolean descending = key.getDirection().isDescending();
+      boolean nullsFirst =
+          switch (key.nullDirection) {
+            case FIRST -> true;
+            case LAST -> false;
+            case UNSPECIFIED -> descending;
+          };
+      Column column = new Column(key.getFieldIndex(), types.get(key.getFieldIndex()));
+      keys.add(new FirstRows.Key(column, descending, nullsFirst));
+    }
+    Expression offset = sort.offset == null ? null : count(sort.offset);
+    FirstRows first =
+        new FirstRows(keys, sort.fetch == null ? FirstRows.MANY : count(sort.fetch), offset);
+    if (sort.fetch != null) {
+      Piece some = first(sort.getInput(), carried, pushed, first);
+      return filtered(
+          new Piece(exchanges.sorted(some.plan()), some.positions(), some.rows()), above);
+    }
+    Piece input = translate(sort.getInput(), withColumns(carried, first.values()), pushed);
+    PhysicalPlan plan =
+        SortPlans.create(input.plan(), first.map(input::map).sortKeys(), null, offset);
+    return filtered(new Piece(exchanges.sorted(plan), input.positions(), input.rows()), above);
+  }
+
+  private Expression count(RexNode node) {
+    return ConstantFolder.fold(Calls.castKind(rex.translate(node, List.of()), SqlType.INT8));
+  }
+
+  // ---- values and set operations
+
+  private static Piece values(Values values) {
+    List<SqlType> types = types(values);
+    List<OutputColumn> columns = new ArrayList<>();
+    for (int i = 0; i < types.size(); i++) {
+      columns.add(new OutputColumn(values.getRowType().getFieldNames().get(i), types.get(i)));
+    }
+    List<List<Expression>> rows = new ArrayList<>();
+    for (var tuple : values.getTuples()) {
+      List<Expression> row = new ArrayList<>();
+      for (int i = 0; i < tuple.size(); i++) {
+        row.add(
+            ConstantFolder.fold(
+                RexTranslator.castTo(Literals.constant(tuple.get(i)), types.get(i))));
+      }
+      rows.add(row);
+    }
+    return Piece.identity(new PhysicalPlan.Values(columns, rows), Math.max(1, rows.size()));
+  }
+
+  private Piece setOperation(
+      SetOp operation, SortedSet<Integer> needed, List<Expression> conditions) {
+    SetOperation.Kind kind =
+        switch (operation) {
+          case Union _ -> SetOperation.Kind.UNION;
+          case Intersect _ -> SetOperation.Kind.INTERSECT;
+          case Minus _ -> SetOperation.Kind.EXCEPT;
+          default ->
+              throw new SqlException(
+                  SqlState.FEATURE_NOT_SUPPORTED, "set operation " + operation.kind);
+        };
+    boolean narrow = kind == SetOperation.Kind.UNION && operation.all && !needed.isEmpty();
+    List<Integer> carried = narrow ? List.copyOf(needed) : all(operation);
+    List<String> names =
+        carried.stream().map(i -> operation.getRowType().getFieldNames().get(i)).toList();
+    List<SqlType> all = types(operation);
+    List<SqlType> types = carried.stream().map(all::get).toList();
+    List<PhysicalPlan> inputs = new ArrayList<>();
+    double rows = 0;
+    for (RelNode input : operation.getInputs()) {
+      Piece piece =
+          translate(input, new TreeSet<>(carried), conditions).exactly(carried, names, types);
+      inputs.add(piece.plan());
+      rows += piece.rows();
+    }
+    PhysicalPlan plan = inputs.getFirst();
+    List<OutputColumn> columns = inputs.getFirst().columns();
+    if (kind == SetOperation.Kind.UNION) {
+      plan = new SetOperation(columns, kind, operation.all, inputs);
+    } else {
+      for (PhysicalPlan other : inputs.subList(1, inputs.size())) {
+        plan = new SetOperation(columns, kind, operation.all, List.of(plan, other));
+      }
+    }
+    int[] positions = new int[all.size()];
+    Arrays.fill(positions, Piece.ABSENT);
+    for (int i = 0; i < carried.size(); i++) {
+      positions[carried.get(i)] = i;
+    }
+    return new Piece(plan, positions, Math.max(1, rows));
+  }
+}

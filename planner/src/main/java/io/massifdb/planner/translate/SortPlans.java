@@ -1,0 +1,103 @@
+package io.massifdb.planner.translate;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.program.ScanProgram.Source;
+import io.massifdb.planner.access.IndexOrder;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
+import io.massifdb.planner.plan.PhysicalPlan.Limit;
+import io.massifdb.planner.plan.PhysicalPlan.Sort;
+import io.massifdb.planner.plan.PhysicalPlan.TopN;
+import io.massifdb.planner.plan.SortKey;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// ORDER BY, LIMIT and OFFSET in the cheapest form: an index read already in the right order needs
+/// no sort, and a limit without a sort goes into the read.
+public final class SortPlans {
+  private SortPlans() {}
+
+  public static PhysicalPlan create(
+      PhysicalPlan input,
+      List<SortKey> keys,
+      @Nullable Expression limit,
+      @Nullable Expression offset) {
+    PhysicalPlan ordered =
+        input instanceof IndexScan scan
+            ? ordered(scan, keys)
+            : RowOrders.has(input, keys) ? input : null;
+    if (ordered != null || keys.isEmpty()) {
+      return limited(ordered == null ? input : ordered, limit, offset);
+    }
+    if (limit != null) {
+      return new TopN(input, keys, limit, offset);
+    }
+    PhysicalPlan sorted = new Sort(input, keys);
+    return offset == null ? sorted : new Limit(sorted, null, offset);
+  }
+
+  private static PhysicalPlan limited(
+      PhysicalPlan input, @Nullable Expression limit, @Nullable Expression offset) {
+    if (limit == null && offset == null) {
+      return input;
+    }
+    if (offset == null && input instanceof IndexScan scan && scan.limit() == null) {
+      return new IndexScan(
+          scan.columns(),
+          scan.tableName(),
+          scan.index(),
+          scan.sources(),
+          scan.spans(),
+          scan.filter(),
+          scan.projections(),
+          limit,
+          scan.reverse(),
+          scan.locking());
+    }
+    return new Limit(input, limit, offset);
+  }
+
+  /// The scan in the order of the keys, null when the index has another order.
+  static @Nullable IndexScan ordered(IndexScan scan, List<SortKey> keys) {
+    List<SortKey> ofTable =
+        keys.stream()
+            .map(
+                key -> new SortKey(ordinal(scan, key.column()), key.descending(), key.nullsFirst()))
+            .toList();
+    IndexOrder order =
+        IndexOrder.of(scan.index(), scan.spans(), ofTable, _ -> !scan.index().primary());
+    if (order == IndexOrder.OTHER || scan.limit() != null) {
+      return null;
+    }
+    boolean reverse = order == IndexOrder.BACKWARD;
+    return keys.isEmpty() || reverse == scan.reverse()
+        ? scan
+        : new IndexScan(
+            scan.columns(),
+            scan.tableName(),
+            scan.index(),
+            scan.sources(),
+            scan.spans(),
+            scan.filter(),
+            scan.projections(),
+            null,
+            reverse,
+            scan.locking());
+  }
+
+  /// The column of the table that an output column shows; -1 when it is computed.
+  private static int ordinal(IndexScan scan, int output) {
+    int wanted = output;
+    if (!scan.projections().isEmpty()) {
+      if (!(scan.projections().get(output) instanceof Column column)) {
+        return -1;
+      }
+      wanted = column.index();
+    }
+    return switch (scan.sources().get(wanted)) {
+      case Source.KeyPart part -> scan.index().keyOrdinals().get(part.index());
+      case Source.ValuePart part -> scan.index().valueOrdinals().get(part.index());
+    };
+  }
+}

@@ -1,0 +1,5 @@
+/** Translates Calcite's algebra and expressions into plan nodes. Start at {@link RelTranslator}. */
+@NullMarked
+package io.massifdb.planner.translate;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Whether a node can serve SQL, and the log of lost peers, lost quorum and overload. */
-@NullMarked
-package io.massifdb.server.health;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Carries batches to the ranges of this and other nodes, under admission control. A sender waits
- * for as long as its batch makes progress, and cancels the batch when it gives up.
- */
-@NullMarked
-package io.massifdb.server.rangecall;
-
-import org.jspecify.annotations.NullMarked;

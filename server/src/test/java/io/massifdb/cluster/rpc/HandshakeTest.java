@@ -1,0 +1,115 @@
+package io.massifdb.cluster.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.cluster.proto.Envelope;
+import io.massifdb.cluster.proto.Hello;
+import io.massifdb.cluster.version.VersionRange;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.server.seam.SystemClock;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class HandshakeTest {
+  private static final Duration LONG = Duration.ofSeconds(30);
+
+  @AutoClose private final SystemClock clock = new SystemClock();
+
+  private static Handshake node(int number, int oldest, int newest, int active) {
+    Handshake handshake = new Handshake(new VersionRange(oldest, newest));
+    handshake.becomeMember("cluster", number);
+    handshake.followActiveVersion(() -> active);
+    return handshake;
+  }
+
+  @Test
+  void neighbouringReleasesTalkUntilTheNewerVersionIsActive() {
+    Handshake old = node(1, 2, 2, 2);
+    assertThat(old.refusal(node(2, 2, 3, 2).greeting())).isNull();
+    assertThat(node(2, 2, 3, 2).refusal(old.greeting())).isNull();
+
+    String tooOld =
+        "node 1 speaks format version 2, and the cluster's active version is 3: upgrade it";
+    assertThat(old.refusal(node(2, 2, 3, 3).greeting())).isEqualTo(tooOld);
+    assertThat(node(2, 2, 3, 3).refusal(old.greeting())).isEqualTo(tooOld);
+  }
+
+  @Test
+  void nodesWithoutACommonVersionAreRefused() {
+    assertThat(node(1, 2, 2, 2).refusal(node(2, 3, 4, 3).greeting()))
+        .isEqualTo("node 2 speaks format version 3-4 and node 1 speaks 2: upgrade the older one");
+  }
+
+  @Test
+  void theCallerLearnsWhyItIsRefused() {
+    try (NettyTransport server = transport("127.0.0.1:0");
+        NettyTransport client = transport("")) {
+      server.becomeMember("cluster", new NodeId(1));
+      server.followActiveVersion(() -> 99);
+      assertFails(call(client, server.port()), "the cluster's active version is 99");
+    }
+  }
+
+  @Test
+  void aCallerOfVersionOneGetsTheReasonAsTheErrorOfItsCall() throws IOException {
+    try (NettyTransport server = transport("127.0.0.1:0");
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+      server.register(Channel.KV, (_, _, reply) -> reply.ok(new byte[0]));
+      socket.setSoTimeout((int) LONG.toMillis());
+      Hello hello = Hello.newBuilder().setProtocol("massif-rpc/1").setNode(3).build();
+      DataOutputStream out = new DataOutputStream(socket.getOutputStream());
+      Envelope greeting =
+          Envelope.newBuilder()
+              .setKind(Envelope.Kind.HELLO)
+              .setPayload(hello.toByteString())
+              .build();
+      out.writeInt(greeting.getSerializedSize());
+      greeting.writeTo(out);
+      out.write(FrameCodec.encode(new Frame.Call(7, Channel.KV, new byte[0])).array());
+
+      DataInputStream in = new DataInputStream(socket.getInputStream());
+      for (long id : new long[] {Handshake.GREETING_ID, 7}) {
+        Envelope answer = Envelope.parseFrom(in.readNBytes(in.readInt()));
+        assertThat(answer.getId()).isEqualTo(id);
+        assertThat(answer.getError()).startsWith("node 3 speaks format version 1 and");
+      }
+      assertThat(in.read()).isEqualTo(-1);
+    }
+  }
+
+  /** A node of version 1 closes the connection when it reads our greeting. */
+  @Test
+  void silenceAfterTheGreetingIsExplained() throws IOException {
+    try (ServerSocket old = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        NettyTransport client = transport("")) {
+      CompletableFuture<byte[]> answer = call(client, old.getLocalPort());
+      try (Socket accepted = old.accept()) {
+        assertThat(accepted.getInputStream().read()).isNotNegative();
+      }
+      assertFails(answer, "may run format version 1");
+    }
+  }
+
+  private NettyTransport transport(String listen) {
+    return new NettyTransport(
+        new TransportConfiguration(listen, LONG, null, null), clock, _ -> Optional.empty());
+  }
+
+  private static CompletableFuture<byte[]> call(NettyTransport client, int port) {
+    return client.call("127.0.0.1:" + port, Channel.KV, new byte[0], LONG);
+  }
+
+  private static void assertFails(CompletableFuture<byte[]> answer, String message) {
+    assertThat(answer).failsWithin(LONG).withThrowableThat().withMessageContaining(message);
+  }
+}

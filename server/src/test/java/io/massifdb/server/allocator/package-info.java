@@ -1,5 +1,0 @@
-/** Tests of the allocator's decisions. */
-@NullMarked
-package io.massifdb.server.allocator;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.massifdb.server.backend;
-
-import org.jspecify.annotations.NullMarked;

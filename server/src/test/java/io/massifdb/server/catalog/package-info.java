@@ -1,4 +1,0 @@
-@NullMarked
-package io.massifdb.server.catalog;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.massifdb.server.rpc;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.massifdb.server.version;
-
-import org.jspecify.annotations.NullMarked;

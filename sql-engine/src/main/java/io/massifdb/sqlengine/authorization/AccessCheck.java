@@ -1,0 +1,103 @@
+package io.massifdb.sqlengine.authorization;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.validate.Access;
+import java.util.List;
+
+/**
+ * Whether a user may do what a plan does. Plans are shared by all users, so each use of one is
+ * checked, under the catalog of the transaction.
+ */
+public final class AccessCheck {
+  private AccessCheck() {}
+
+  /**
+   * 42501 for the first thing that he may not.
+   *
+   * @param catalog what the statement sees
+   * @param now another one if that is in the past: what was granted then counts only for what is
+   *     gone now
+   */
+  public static void require(
+      List<Access> accesses, CatalogSnapshot catalog, CatalogSnapshot now, Rights user) {
+    for (Access access : accesses) {
+      switch (access) {
+        case Access.OnSchema(long schemaId) ->
+            now.schema(schemaId)
+                .or(() -> catalog.schema(schemaId))
+                .ifPresent(schema -> requireUsage(schema, user));
+        case Access.OnRelation onRelation -> requireOne(onRelation, catalog, now, user);
+      }
+    }
+  }
+
+  /** Refuses a plan that uses a temporary schema other than {@code ownSchema}. */
+  public static void requireOwnTemporary(
+      List<Access> accesses, CatalogSnapshot catalog, String ownSchema, Rights user) {
+    long checked = 0;
+    for (Access access : accesses) {
+      if (access instanceof Access.OnRelation it && it.relationId() != checked) {
+        checked = it.relationId();
+        catalog
+            .relation(checked)
+            .ifPresent(relation -> requireOwnTemporary(relation, catalog, ownSchema, user));
+      }
+    }
+  }
+
+  /** Refuses a relation in a temporary schema other than {@code ownSchema}. */
+  public static void requireOwnTemporary(
+      Relation relation, CatalogSnapshot catalog, String ownSchema, Rights user) {
+    String schema = catalog.schema(relation.schemaId()).map(SchemaDescriptor::name).orElse("");
+    if (CatalogNames.isTemporary(schema) && !schema.equals(ownSchema)) {
+      throw user.isUnrestricted()
+          ? new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED, "cannot access temporary tables of other sessions")
+          : Rights.denied("schema", schema);
+    }
+  }
+
+  private static void requireUsage(SchemaDescriptor schema, Rights user) {
+    if (!user.mayUse(schema)) {
+      throw Rights.denied("schema", schema.name());
+    }
+  }
+
+  private static void requireOne(
+      Access.OnRelation access, CatalogSnapshot catalog, CatalogSnapshot now, Rights user) {
+    String owner = access.owner();
+    if (owner == null && user.isUnrestricted()) {
+      return;
+    }
+    long id = access.relationId();
+    Relation relation = now.relation(id).or(() -> catalog.relation(id)).orElse(null);
+    // Who owns a view without being a role came in where everybody is trusted.
+    Rights rights = owner == null ? user : Rights.of(now, owner, true);
+    if (relation != null && !may(access, relation, rights)) {
+      throw Rights.denied(relation.kindName(), relation.name());
+    }
+  }
+
+  private static boolean may(Access.OnRelation access, Relation relation, Rights rights) {
+    String privilege = access.privilege();
+    return switch (relation) {
+      case TableDescriptor table ->
+          switch (access.columnId()) {
+            case 0 -> rights.may(privilege, table);
+            case Access.ANY_COLUMN -> rights.mayOnAnyColumn(privilege, table);
+            default -> rights.mayOnColumn(privilege, table, access.columnId());
+          };
+      case SequenceDescriptor sequence -> rights.may(privilege, sequence);
+      case TypeDescriptor _ -> true;
+    };
+  }
+}

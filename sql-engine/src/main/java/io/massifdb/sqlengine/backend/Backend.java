@@ -1,0 +1,18 @@
+package io.massifdb.sqlengine.backend;
+
+import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+
+/** A session as others see it. Every method may be called from any thread. */
+public interface Backend {
+  int processId();
+
+  int secretKey();
+
+  SessionActivity activity();
+
+  /** Ends the running statement; nothing happens when none runs. */
+  void cancel();
+
+  /** Ends the session, and what it runs. */
+  void terminate();
+}

@@ -1,0 +1,213 @@
+package io.massifdb.sqlengine.backend;
+
+import io.massifdb.sqlfrontend.system.Progress;
+import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages of channel BACKENDS.
+ *
+ * <pre>
+ * request   1 | 2 process id, flag, secret key | 3 process id, longest wait in ms
+ * answer    to 1: count, sessions; to 2 and 3: one byte, whether there was such a session
+ * </pre>
+ */
+final class BackendCodec {
+  private static final int ACTIVITIES = 1;
+  private static final int CANCEL = 2;
+  private static final int TERMINATE = 3;
+
+  private static final int NO_PROGRESS = 0;
+  private static final int COPY = 1;
+  private static final int INDEX_BUILD = 2;
+
+  private BackendCodec() {}
+
+  private interface Writing {
+    void write(DataOutputStream out) throws IOException;
+  }
+
+  private interface Reading<T> {
+    T read(DataInputStream in) throws IOException;
+  }
+
+  private static byte[] bytes(Writing writing) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try {
+      writing.write(new DataOutputStream(bytes));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  private static <T> T read(byte[] bytes, Reading<T> reading) {
+    try {
+      return reading.read(new DataInputStream(new ByteArrayInputStream(bytes)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static byte[] encode(BackendRequest request) {
+    return bytes(out -> {
+      switch (request) {
+        case BackendRequest.Activities _ -> out.writeByte(ACTIVITIES);
+        case BackendRequest.Cancel(int processId, Integer secretKey) -> {
+          out.writeByte(CANCEL);
+          out.writeInt(processId);
+          out.writeBoolean(secretKey != null);
+          out.writeInt(secretKey == null ? 0 : secretKey);
+        }
+        case BackendRequest.Terminate(int processId, long waitMillis) -> {
+          out.writeByte(TERMINATE);
+          out.writeInt(processId);
+          out.writeLong(waitMillis);
+        }
+      }
+    });
+  }
+
+  static BackendRequest decodeRequest(byte[] bytes) {
+    return read(
+        bytes,
+        in -> {
+          int kind = in.readByte();
+          return switch (kind) {
+            case ACTIVITIES -> new BackendRequest.Activities();
+            case CANCEL -> {
+              int processId = in.readInt();
+              boolean keyed = in.readBoolean();
+              int key = in.readInt();
+              yield new BackendRequest.Cancel(processId, keyed ? (Integer) key : null);
+            }
+            case TERMINATE -> new BackendRequest.Terminate(in.readInt(), in.readLong());
+            default -> throw new IOException("no request of kind " + kind);
+          };
+        });
+  }
+
+  static byte[] encode(boolean done) {
+    return bytes(out -> out.writeBoolean(done));
+  }
+
+  static boolean decodeDone(byte[] bytes) {
+    return read(bytes, DataInputStream::readBoolean);
+  }
+
+  static byte[] encode(List<SessionActivity> sessions) {
+    return bytes(out -> {
+      out.writeInt(sessions.size());
+      for (SessionActivity session : sessions) {
+        write(session, out);
+      }
+    });
+  }
+
+  static List<SessionActivity> decodeActivities(byte[] bytes) {
+    return read(
+        bytes,
+        in -> {
+          int count = in.readInt();
+          List<SessionActivity> sessions = new ArrayList<>();
+          for (int i = 0; i < count; i++) {
+            sessions.add(readActivity(in));
+          }
+          return sessions;
+        });
+  }
+
+  private static void write(SessionActivity session, DataOutputStream out) throws IOException {
+    out.writeInt(session.processId());
+    out.writeLong(session.databaseId());
+    out.writeUTF(session.user());
+    out.writeUTF(session.applicationName());
+    String address = session.clientAddress();
+    out.writeUTF(address == null ? "" : address);
+    out.writeInt(session.clientPort());
+    out.writeLong(session.startedMicros());
+    writeOptional(session.transactionStartedMicros(), out);
+    writeOptional(session.queryStartedMicros(), out);
+    out.writeUTF(session.state());
+    out.writeUTF(session.query());
+    write(session.progress(), out);
+  }
+
+  private static SessionActivity readActivity(DataInputStream in) throws IOException {
+    int processId = in.readInt();
+    long databaseId = in.readLong();
+    String user = in.readUTF();
+    String application = in.readUTF();
+    String address = in.readUTF();
+    return new SessionActivity(
+        processId,
+        databaseId,
+        user,
+        application,
+        address.isEmpty() ? null : address,
+        in.readInt(),
+        in.readLong(),
+        readOptional(in),
+        readOptional(in),
+        in.readUTF(),
+        in.readUTF(),
+        readProgress(in));
+  }
+
+  private static void write(@Nullable Progress progress, DataOutputStream out) throws IOException {
+    switch (progress) {
+      case null -> out.writeByte(NO_PROGRESS);
+      case Progress.Copy copy -> {
+        out.writeByte(COPY);
+        writeOptional(copy.tableId(), out);
+        out.writeBoolean(copy.from());
+        out.writeLong(copy.bytes());
+        out.writeLong(copy.tuples());
+      }
+      case Progress.IndexBuild build -> {
+        out.writeByte(INDEX_BUILD);
+        out.writeLong(build.tableId());
+        out.writeLong(build.indexOid());
+        out.writeUTF(build.command().name());
+        out.writeUTF(build.phase().name());
+        writeOptional(build.tuplesTotal(), out);
+        out.writeLong(build.tuplesDone());
+      }
+    }
+  }
+
+  private static @Nullable Progress readProgress(DataInputStream in) throws IOException {
+    int kind = in.readByte();
+    return switch (kind) {
+      case NO_PROGRESS -> null;
+      case COPY ->
+          new Progress.Copy(readOptional(in), in.readBoolean(), in.readLong(), in.readLong());
+      case INDEX_BUILD ->
+          new Progress.IndexBuild(
+              in.readLong(),
+              in.readLong(),
+              Progress.IndexCommand.valueOf(in.readUTF()),
+              Progress.IndexPhase.valueOf(in.readUTF()),
+              readOptional(in),
+              in.readLong());
+      default -> throw new IOException("no progress of kind " + kind);
+    };
+  }
+
+  private static void writeOptional(@Nullable Long value, DataOutputStream out) throws IOException {
+    out.writeLong(value == null ? Long.MIN_VALUE : value);
+  }
+
+  private static @Nullable Long readOptional(DataInputStream in) throws IOException {
+    long value = in.readLong();
+    return value == Long.MIN_VALUE ? null : (Long) value;
+  }
+}

@@ -1,0 +1,19 @@
+package io.massifdb.sqlengine.backend;
+
+import org.jspecify.annotations.Nullable;
+
+/** What one node asks another about its sessions. */
+sealed interface BackendRequest {
+  /** All of them. */
+  record Activities() implements BackendRequest {}
+
+  /**
+   * @param secretKey null if the right to it was checked otherwise
+   */
+  record Cancel(int processId, @Nullable Integer secretKey) implements BackendRequest {}
+
+  /**
+   * @param waitMillis how long the answer may wait for the end; 0: not at all
+   */
+  record Terminate(int processId, long waitMillis) implements BackendRequest {}
+}

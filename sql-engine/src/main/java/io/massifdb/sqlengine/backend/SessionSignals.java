@@ -1,0 +1,63 @@
+package io.massifdb.sqlengine.backend;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.function.system.Backends;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.authorization.Authorizer;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * {@code pg_cancel_backend} and {@code pg_terminate_backend}: for sessions of one's own and of
+ * roles that one is a member of, on any node; those of superusers are for superusers.
+ */
+public final class SessionSignals implements Backends {
+  private final Session session;
+  private final ClusterBackends backends;
+  private final MessageWriter writer;
+
+  public SessionSignals(Session session, ClusterBackends backends, MessageWriter writer) {
+    this.session = session;
+    this.backends = backends;
+    this.writer = writer;
+  }
+
+  @Override
+  public boolean cancel(int processId) {
+    return mayReach(processId, /* terminate= */ false) && backends.cancel(processId);
+  }
+
+  @Override
+  public boolean terminate(int processId, long waitMillis) {
+    if (waitMillis < 0) {
+      throw new SqlException(
+          SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "\"timeout\" must not be negative");
+    }
+    if (!mayReach(processId, /* terminate= */ true)) {
+      return false;
+    }
+    boolean ended = backends.terminate(processId, Duration.ofMillis(waitMillis));
+    if (!ended && waitMillis > 0) {
+      writer.notice(
+          "WARNING",
+          "01000",
+          "backend with PID %d did not terminate within %d milliseconds"
+              .formatted(processId, waitMillis));
+    }
+    return ended;
+  }
+
+  private boolean mayReach(int processId, boolean terminate) {
+    Optional<SessionActivity> target = backends.find(processId);
+    if (target.isEmpty()) {
+      writer.notice(
+          "WARNING", "01000", "PID " + processId + " is not a PostgreSQL backend process");
+      return false;
+    }
+    Authorizer.checkSignal(session.rights(), target.get().user(), terminate);
+    return true;
+  }
+}

@@ -1,0 +1,88 @@
+package io.massifdb.sqlengine.backend;
+
+import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@code pg_stat_activity} shows of a session. Written by the session's thread, read by any.
+ */
+public final class ShownActivity {
+  /** As {@code track_activity_query_size} has it. */
+  private static final int QUERY_CHARACTERS_MAX = 1024;
+
+  private static final long UNIX_TO_2000_MICROS = 946_684_800_000_000L;
+
+  private final LongSupplier nowMicros;
+  private final long started;
+  private final StatementProgress progress = new StatementProgress();
+  private volatile String application;
+  private volatile Moment moment = new Moment("", 0, 0, "idle");
+
+  /** Times are µs since 1970; 0 for none. */
+  private record Moment(String query, long queryStarted, long transactionStarted, String state) {}
+
+  public ShownActivity(LongSupplier nowMicros, String application) {
+    this.nowMicros = nowMicros;
+    this.started = nowMicros.getAsLong();
+    this.application = application;
+  }
+
+  public void application(String name) {
+    application = name;
+  }
+
+  public StatementProgress progress() {
+    return progress;
+  }
+
+  public void begins(String sql) {
+    long now = nowMicros.getAsLong();
+    Moment before = moment;
+    moment =
+        new Moment(
+            sql, now, before.transactionStarted == 0 ? now : before.transactionStarted, "active");
+  }
+
+  /**
+   * @param status of the transaction, as the protocol has it
+   */
+  public void rests(char status) {
+    progress.end();
+    Moment before = moment;
+    String state =
+        switch (status) {
+          case 'T' -> "idle in transaction";
+          case 'E' -> "idle in transaction (aborted)";
+          default -> "idle";
+        };
+    if (!state.equals(before.state)) {
+      long transaction = status == 'I' ? 0 : before.transactionStarted;
+      moment = new Moment(before.query, before.queryStarted, transaction, state);
+    }
+  }
+
+  public SessionActivity show(
+      int processId, long databaseId, String user, @Nullable String address, int port) {
+    Moment now = moment;
+    return new SessionActivity(
+        processId,
+        databaseId,
+        user,
+        application,
+        address,
+        port,
+        started - UNIX_TO_2000_MICROS,
+        since2000(now.transactionStarted),
+        since2000(now.queryStarted),
+        now.state,
+        now.query.length() > QUERY_CHARACTERS_MAX
+            ? now.query.substring(0, QUERY_CHARACTERS_MAX)
+            : now.query,
+        progress.current());
+  }
+
+  private static @Nullable Long since2000(long micros) {
+    return micros == 0 ? null : (Long) (micros - UNIX_TO_2000_MICROS);
+  }
+}

@@ -1,0 +1,194 @@
+package io.massifdb.sqlengine.constraint;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.Executor;
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.TransactionAccess;
+import io.massifdb.execution.bulk.BulkServices;
+import io.massifdb.execution.check.IndexCheck;
+import io.massifdb.execution.check.Problem;
+import io.massifdb.execution.write.ReferenceEvents;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.Technique;
+import io.massifdb.sqlengine.plancache.PlanCache;
+import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.system.SystemTables;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/**
+ * Runs CHECK TABLE. All its reads belong to one statement of the session's transaction, so they
+ * share a snapshot at every isolation level.
+ */
+public final class CheckTableCommand {
+  public static final List<String> COLUMNS =
+      List.of("table_name", "problem", "object_name", "row_key", "detail");
+
+  /** Not the session's settings, which could make a join quadratic. */
+  private static final PlannerSettings SETTINGS = PlannerSettings.without(Technique.FLOWS);
+
+  private final Session session;
+  private final SqlServices services;
+  private final SessionTransaction transaction;
+  private final StatementRunner statements;
+  private final List<TableDescriptor> tables;
+
+  /** Resolves the names; the user must own all the tables. */
+  public CheckTableCommand(
+      Session session,
+      SqlServices services,
+      SessionTransaction transaction,
+      StatementRunner statements,
+      Statement.CheckTable statement) {
+    this.session = session;
+    this.services = services;
+    this.transaction = transaction;
+    this.statements = statements;
+    this.tables = statement.tables().stream().map(this::ownedTable).distinct().toList();
+  }
+
+  private boolean isSystem(List<String> parts) {
+    List<String> path = session.searchPath().all();
+    if (CatalogNames.relation(parts, transaction.catalog(), session.databaseId(), path)
+        .isPresent()) {
+      return false;
+    }
+    SystemTables system = services.planner().systemTables();
+    String name = parts.getLast();
+    return parts.size() > 1
+        ? system.find(parts.get(parts.size() - 2), name).isPresent()
+        : system.findInPgCatalog(name).isPresent();
+  }
+
+  private TableDescriptor ownedTable(SqlIdentifier name) {
+    if (isSystem(name.names)) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          "\"" + name.names.getLast() + "\" is a system relation",
+          "Its rows are computed, not stored, so there is nothing to check.",
+          null);
+    }
+    TableDescriptor table = session.searchPath().table(name);
+    SchemaDescriptor schema = transaction.catalog().schema(table.schemaId()).orElseThrow();
+    if (!session.rights().mayUse(schema)) {
+      throw Rights.denied("schema", schema.name());
+    }
+    if (table.isView()) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          "\"" + table.name() + "\" is not a table or materialized view");
+    }
+    // In a read of the past, today's owner decides.
+    CatalogSnapshot now =
+        transaction.readsPast() ? services.catalog().latest() : transaction.catalog();
+    if (!session.rights().owns(now.table(table.id()).orElse(table).owner())) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "must be owner of " + table.kindName() + " " + table.name());
+    }
+    return table;
+  }
+
+  /** Passes on the values of {@link #COLUMNS} for each problem. */
+  public void run(Consumer<String[]> rows) {
+    if (session.isAloneInTransaction()) {
+      transaction.readOnlyHint();
+    }
+    Set<Long> read = new TreeSet<>();
+    for (TableDescriptor table : tables) {
+      read.add(table.id());
+      table.foreignKeys().forEach(key -> read.add(key.referencedTableId()));
+    }
+    transaction.noteUse(read);
+    transaction.touch(read, session::checkCancelled);
+    transaction.open().beginStatement();
+    transaction.applyLockTimeout();
+    for (TableDescriptor table : tables) {
+      check(
+          table,
+          it ->
+              rows.accept(
+                  new String[] {
+                    table.name(), it.kind().label(), it.object(), it.row(), it.detail()
+                  }));
+    }
+    if (transaction.inBlock()) {
+      transaction.seen();
+    }
+  }
+
+  private void check(TableDescriptor table, Consumer<Problem> report) {
+    ExecutionContext context = context();
+    BulkServices bulk =
+        new BulkServices(
+            services.transactions(),
+            context.memory(),
+            services.spill(),
+            context.evaluation(),
+            session::checkCancelled);
+    // A query would fail on a row that cannot be decoded.
+    if (new IndexCheck(TableLayout.of(table, ""), context.data(), bulk, report).run()) {
+      new ConstraintCheck(table, transaction.catalog(), this::open, context.evaluation(), report)
+          .run();
+    }
+  }
+
+  private ExecutionContext context() {
+    return new ExecutionContext(
+        new TransactionAccess(transaction.open(), false),
+        statements.evaluation(List.of()),
+        statements.memoryBudget(),
+        services.spill(),
+        services.rowIds(),
+        services.planner().systemTables(),
+        session::systemContext,
+        null,
+        new ReferenceEvents());
+  }
+
+  private ResultCursor open(String sql, CatalogSnapshot catalog) {
+    // The prefix keeps these plans apart from those of users' queries with the same text.
+    PlanCache.Key key =
+        new PlanCache.Key(
+            "CHECK TABLE " + sql,
+            session.databaseId(),
+            session.searchPath().all(),
+            List.of(),
+            SETTINGS);
+    PlannedStatement planned =
+        transaction.hasOwnSchemaChanges()
+            ? plan(sql, catalog)
+            : services.plans().get(key, catalog, () -> plan(sql, catalog));
+    return Executor.execute(planned.plan(), context());
+  }
+
+  private PlannedStatement plan(String sql, CatalogSnapshot catalog) {
+    return services
+        .planner()
+        .plan(
+            SqlParser.parseOne(sql),
+            catalog,
+            session.databaseId(),
+            session.searchPath().all(),
+            List.of(),
+            SETTINGS,
+            null);
+  }
+}

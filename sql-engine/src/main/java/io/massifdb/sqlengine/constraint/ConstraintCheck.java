@@ -1,0 +1,151 @@
+package io.massifdb.sqlengine.constraint;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.ddl.Names;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.check.Problem;
+import io.massifdb.execution.check.Problem.Kind;
+import io.massifdb.execution.check.RowText;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.vector.Batch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the rows of a table that violate NOT NULL, CHECK or a foreign key, or that hold an outdated
+ * value of an index expression. Each constraint is one query.
+ */
+public final class ConstraintCheck {
+  private final TableDescriptor table;
+  private final CatalogSnapshot catalog;
+  private final Queries queries;
+  private final RowText text;
+  private final Consumer<Problem> report;
+
+  /** Runs queries, all at the same snapshot. */
+  public interface Queries {
+    ResultCursor open(String sql, CatalogSnapshot catalog);
+  }
+
+  public ConstraintCheck(
+      TableDescriptor table,
+      CatalogSnapshot catalog,
+      Queries queries,
+      EvaluationContext evaluation,
+      Consumer<Problem> report) {
+    this.table = table;
+    this.queries = queries;
+    this.text = new RowText(TableLayout.of(table, ""), evaluation);
+    this.report = report;
+    CatalogSnapshot bare = catalog.with(bare(table));
+    for (ForeignKey key : table.foreignKeys()) {
+      bare = bare.with(bare(catalog.table(key.referencedTableId()).orElseThrow()));
+    }
+    this.catalog = bare;
+  }
+
+  /** The planner must neither read the indexes nor rely on the constraints that are in doubt. */
+  private static TableDescriptor bare(TableDescriptor table) {
+    List<Integer> key = table.primary().columnIds();
+    return table
+        .asTable()
+        .withIndexes(List.of())
+        .withChecks(List.of())
+        .withForeignKeys(List.of())
+        .withColumns(
+            table.columns().stream()
+                .map(it -> it.withNullable(!key.contains(it.id())))
+                .map(it -> it.state().isPublic() ? it.withHidden(false) : it)
+                .toList());
+  }
+
+  public void run() {
+    for (ColumnDescriptor column : table.publicColumns()) {
+      if (!column.nullable() && !table.primary().columnIds().contains(column.id())) {
+        String condition = name(table, column.id()) + " IS NULL";
+        find(Kind.NOT_NULL_VIOLATION, column.name(), condition, List.of(column.id()));
+      }
+      if (column.hidden() && column.isGenerated()) {
+        findOutdated(column);
+      }
+    }
+    for (CheckConstraint check : table.checks()) {
+      if (check.validated()) {
+        String condition = "NOT (" + check.expressionSql() + ")";
+        find(Kind.CHECK_VIOLATION, check.name(), condition, check.columnIds());
+      }
+    }
+    for (ForeignKey key : table.foreignKeys()) {
+      if (key.validated()) {
+        find(Kind.FOREIGN_KEY_VIOLATION, key.name(), lacksParent(key), key.columnIds());
+      }
+    }
+  }
+
+  /** A hidden column holds the value of an index expression, or of a partial index's predicate. */
+  private void findOutdated(ColumnDescriptor column) {
+    String condition =
+        "%s IS DISTINCT FROM (%s)".formatted(name(table, column.id()), column.defaultSql());
+    for (IndexDescriptor index : table.publicIndexes()) {
+      if (index.uses(column.id())) {
+        find(Kind.WRONG_ENTRY, index.name(), condition, List.of(column.id()));
+      }
+    }
+  }
+
+  private String lacksParent(ForeignKey key) {
+    TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
+    List<String> given = new ArrayList<>();
+    List<String> equal = new ArrayList<>();
+    for (int i = 0; i < key.columnIds().size(); i++) {
+      String child = SchemaChange.ROW + "." + name(table, key.columnIds().get(i));
+      given.add(child + " IS NOT NULL");
+      equal.add("parent_row." + name(parent, key.referencedColumnIds().get(i)) + " = " + child);
+    }
+    return "(%s) AND NOT EXISTS (SELECT 1 FROM %s AS parent_row WHERE %s)"
+        .formatted(
+            String.join(key.matchFull() ? " OR " : " AND ", given),
+            Names.qualified(parent, catalog),
+            String.join(" AND ", equal));
+  }
+
+  private void find(Kind kind, String object, String condition, List<Integer> shown) {
+    List<Integer> ids =
+        Stream.concat(table.primary().columnIds().stream(), shown.stream()).distinct().toList();
+    String sql =
+        "SELECT %s FROM %s AS %s WHERE %s"
+            .formatted(
+                ids.stream().map(id -> name(table, id)).collect(Collectors.joining(", ")),
+                Names.qualified(table, catalog),
+                SchemaChange.ROW,
+                condition);
+    List<Integer> ordinals = shown.stream().map(table::ordinal).toList();
+    @Nullable Object[] row = new @Nullable Object[table.columns().size()];
+    try (ResultCursor cursor = queries.open(sql, catalog)) {
+      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+        for (int i = 0; i < batch.size(); i++) {
+          for (int column = 0; column < ids.size(); column++) {
+            row[table.ordinal(ids.get(column))] = batch.get(i, column);
+          }
+          String detail = "The row holds " + text.columns(ordinals, row) + ".";
+          report.accept(new Problem(kind, object, text.key(row), detail));
+        }
+      }
+    }
+  }
+
+  private static String name(TableDescriptor table, int columnId) {
+    return Names.quoted(table.column(columnId).name());
+  }
+}

@@ -1,0 +1,305 @@
+package io.massifdb.sqlengine.constraint;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.Names;
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.write.KeyEvents;
+import io.massifdb.execution.write.ReferenceEvents;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.sqlengine.session.OwnStatements;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What foreign keys ask for after a statement: rows that refer to keys that went are looked for,
+ * changed or removed, by statements of our own in the same transaction, which may have such
+ * consequences themselves. What they read is validated at commit at every isolation level, so that
+ * no reference can appear meanwhile.
+ */
+public final class ReferentialActions {
+  private final OwnStatements statements;
+  private final SessionTransaction transaction;
+
+  /** The events of each statement whose actions are still to run, oldest first. */
+  private final Deque<ReferenceEvents> queue = new ArrayDeque<>();
+
+  /** The keys to check when all actions have run. */
+  private final ReferenceEvents unchecked = new ReferenceEvents();
+
+  /** Only then can one action remove a key to which another has just moved references. */
+  private boolean hasParts;
+
+  public ReferentialActions(OwnStatements statements, SessionTransaction transaction) {
+    this.statements = statements;
+    this.transaction = transaction;
+  }
+
+  /** A foreign key with both of its tables. */
+  private record Reference(ForeignKey key, TableDescriptor child, TableDescriptor parent) {
+    List<String> childColumns() {
+      return quoted(child, key.columnIds());
+    }
+
+    List<String> parentColumns() {
+      return quoted(parent, key.referencedColumnIds());
+    }
+  }
+
+  private static List<String> quoted(TableDescriptor table, List<Integer> columnIds) {
+    return columnIds.stream().map(id -> Names.quoted(table.column(id).name())).toList();
+  }
+
+  /** Does what the events of a finished statement ask for, to the end, and uses them up. */
+  public void run(ReferenceEvents events) {
+    queue.addAll(events.takeParts());
+    hasParts = !queue.isEmpty();
+    queue.add(events); // what the actions cause comes after all parts
+    try (unchecked) {
+      while (!queue.isEmpty()) {
+        try (ReferenceEvents next = queue.removeFirst()) {
+          next.groups().forEach(keys -> act(keys, next));
+        }
+      }
+      unchecked.groups().forEach(this::check);
+    } finally {
+      queue.forEach(ReferenceEvents::close);
+    }
+  }
+
+  private void act(KeyEvents keys, ReferenceEvents holder) {
+    if (keys.kind() == KeyEvents.Kind.WRITTEN
+        && queue.stream().noneMatch(later -> later.removesKeysOf(keys.keyOid()))) {
+      return;
+    }
+    Reference reference = find(keys.keyOid());
+    if (reference == null) {
+      return;
+    }
+    ForeignKey.Action action =
+        switch (keys.kind()) {
+          case MISSING, WRITTEN -> ForeignKey.Action.NO_ACTION;
+          case DELETED -> reference.key().onDelete();
+          case UPDATED -> reference.key().onUpdate();
+        };
+    switch (action) {
+      case NO_ACTION -> {
+        DeferredReferences deferred = transaction.deferredReferences();
+        boolean isDeferred = deferred.isDeferred(reference.key());
+        if (keys.kind() != KeyEvents.Kind.WRITTEN) {
+          holder.remove(keys);
+          (isDeferred ? deferred.keys() : unchecked).add(keys);
+        } else if (!isDeferred) {
+          // Now, or the action of a later part would delete or change the new row unnoticed.
+          requirePresent(reference, keys);
+        }
+      }
+      case RESTRICT -> {
+        List<Object> key = referenced(reference, keys, false);
+        if (key != null) {
+          throw stillReferenced(reference, key);
+        }
+      }
+      case CASCADE -> cascade(reference, keys);
+      case SET_NULL -> assign(reference, "NULL", keys);
+      case SET_DEFAULT -> {
+        assign(reference, "DEFAULT", keys);
+        // The default must be a key too, which the assignment has checked; a row that keeps the
+        // removed key because it is the default is found here.
+        holder.remove(keys);
+        unchecked.add(keys);
+      }
+    }
+  }
+
+  private void cascade(Reference reference, KeyEvents keys) {
+    List<String> columns = reference.childColumns();
+    if (keys.kind() == KeyEvents.Kind.DELETED) {
+      KeyMatch match = KeyMatch.ofOldKeys(keys, columns);
+      change(
+          reference,
+          "DELETE FROM " + child(reference) + " AS child_row" + match.clauses(" USING "),
+          match);
+      return;
+    }
+    // In one statement: a key may become one that another row leaves.
+    List<String> set = new ArrayList<>();
+    for (int i = 0; i < columns.size(); i++) {
+      set.add(columns.get(i) + " = " + KeyMatch.column(columns.size() + i));
+    }
+    update(reference, set, KeyMatch.joining(keys, columns));
+  }
+
+  private void assign(Reference reference, String value, KeyEvents keys) {
+    ForeignKey key = reference.key();
+    boolean some = keys.kind() == KeyEvents.Kind.DELETED && !key.setOnDelete().isEmpty();
+    List<String> columns = quoted(reference.child(), some ? key.setOnDelete() : key.columnIds());
+    update(
+        reference,
+        columns.stream().map(column -> column + " = " + value).toList(),
+        KeyMatch.ofOldKeys(keys, reference.childColumns()));
+  }
+
+  private void update(Reference reference, List<String> set, KeyMatch match) {
+    change(
+        reference,
+        "UPDATE %s AS child_row SET %s%s"
+            .formatted(child(reference), String.join(", ", set), match.clauses(" FROM ")),
+        match);
+  }
+
+  private void change(Reference reference, String sql, KeyMatch match) {
+    try (ResultCursor cursor = statements.openGuarding(sql, match)) {
+      if (hasParts && reference.key().onUpdate() == ForeignKey.Action.CASCADE) {
+        // As in PostgreSQL, the new references are checked after the actions that are queued now.
+        cursor.references().noteWritten();
+        cursor.references().checkAtEnd(reference.parent().id());
+      }
+      cursor.drain();
+      ReferenceEvents caused = cursor.references();
+      // Deletions share a statement. Key changes do not: one may go on from where another ended.
+      if (queue.isEmpty()
+          || caused.has(KeyEvents.Kind.UPDATED)
+          || caused.has(KeyEvents.Kind.WRITTEN)
+          || queue.getLast().has(KeyEvents.Kind.WRITTEN)) {
+        queue.add(new ReferenceEvents());
+      }
+      queue.getLast().takeFrom(caused);
+    }
+  }
+
+  /** Fails if a row refers to one of the keys and no row has it. */
+  void check(KeyEvents keys) {
+    Reference reference = find(keys.keyOid());
+    if (reference == null) {
+      return;
+    }
+    if (keys.kind() == KeyEvents.Kind.MISSING) {
+      requirePresent(reference, keys);
+    } else if (referenced(reference, keys, false) != null) {
+      List<Object> key = referenced(reference, keys, true);
+      if (key != null) {
+        throw stillReferenced(reference, key);
+      }
+    }
+  }
+
+  private void requirePresent(Reference reference, KeyEvents keys) {
+    List<Object> key = referenced(reference, keys, true);
+    if (key != null) {
+      throw absent(reference, key);
+    }
+  }
+
+  /**
+   * One of the keys that a row refers to, in the types of that row; null when there is none.
+   *
+   * @param missing only a key that no row of the referenced table has
+   */
+  private @Nullable List<Object> referenced(Reference reference, KeyEvents keys, boolean missing) {
+    List<String> columns = reference.childColumns();
+    List<String> own = columns.stream().map(column -> "child_row." + column).toList();
+    KeyMatch match = KeyMatch.ofOldKeys(keys, columns);
+    String absent = "";
+    if (missing) {
+      List<String> same = new ArrayList<>();
+      for (int i = 0; i < own.size(); i++) {
+        same.add("parent_row." + reference.parentColumns().get(i) + " = " + own.get(i));
+      }
+      absent =
+          " AND NOT EXISTS (SELECT 1 FROM %s AS parent_row WHERE %s)"
+              .formatted(qualified(reference.parent()), String.join(" AND ", same));
+    }
+    String sql =
+        "SELECT %s FROM %s AS child_row%s%s LIMIT 1"
+            .formatted(String.join(", ", own), child(reference), match.clauses(", "), absent);
+    try (ResultCursor cursor = statements.openGuarding(sql, match)) {
+      Batch found = cursor.next();
+      return found == null
+          ? null
+          : IntStream.range(0, own.size())
+              .mapToObj(i -> Objects.requireNonNull(found.get(0, i)))
+              .toList();
+    }
+  }
+
+  private String child(Reference reference) {
+    return qualified(reference.child());
+  }
+
+  private String qualified(TableDescriptor table) {
+    return Names.qualified(table, transaction.catalog());
+  }
+
+  private @Nullable Reference find(long keyOid) {
+    CatalogSnapshot catalog = transaction.catalog();
+    for (var relation : catalog.relations()) {
+      if (relation instanceof TableDescriptor child) {
+        for (ForeignKey key : child.foreignKeys()) {
+          if (key.oid() == keyOid) {
+            TableDescriptor parent = catalog.table(key.referencedTableId()).orElse(null);
+            return parent == null ? null : new Reference(key, child, parent);
+          }
+        }
+      }
+    }
+    return null;
+  }
+
+  private SqlException absent(Reference reference, List<Object> values) {
+    return violation(
+        "insert or update on table \"%s\" violates foreign key constraint \"%s\""
+            .formatted(reference.child().name(), reference.key().name()),
+        "Key (%s)=(%s) is not present in table \"%s\"."
+            .formatted(
+                names(reference.child(), reference.key().columnIds()),
+                texts(reference, values),
+                reference.parent().name()),
+        reference);
+  }
+
+  private SqlException stillReferenced(Reference reference, List<Object> values) {
+    return violation(
+        "update or delete on table \"%s\" violates foreign key constraint \"%s\" on table \"%s\""
+            .formatted(reference.parent().name(), reference.key().name(), reference.child().name()),
+        "Key (%s)=(%s) is still referenced from table \"%s\"."
+            .formatted(
+                names(reference.parent(), reference.key().referencedColumnIds()),
+                texts(reference, values),
+                reference.child().name()),
+        reference);
+  }
+
+  private SqlException violation(String message, String detail, Reference reference) {
+    String schema = transaction.catalog().schema(reference.child().schemaId()).orElseThrow().name();
+    return new SqlException(SqlState.FOREIGN_KEY_VIOLATION, message)
+        .withDetail(detail)
+        .withSubject(
+            new SqlException.Subject(
+                schema, reference.child().name(), null, reference.key().name()));
+  }
+
+  private static String names(TableDescriptor table, List<Integer> columnIds) {
+    return String.join(", ", columnIds.stream().map(id -> table.column(id).name()).toList());
+  }
+
+  private String texts(Reference reference, List<Object> values) {
+    List<String> texts = new ArrayList<>();
+    for (int i = 0; i < values.size(); i++) {
+      SqlType type = reference.child().column(reference.key().columnIds().get(i)).type();
+      texts.add(TextFormat.format(values.get(i), type, statements.evaluation()));
+    }
+    return String.join(", ", texts);
+  }
+}

@@ -1,0 +1,109 @@
+package io.massifdb.sqlengine.copy;
+
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.ddl.job.PendingLoads;
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.TransactionAccess;
+import io.massifdb.execution.bulk.BulkLoad;
+import io.massifdb.execution.bulk.BulkServices;
+import io.massifdb.execution.bulk.IndexBuild;
+import io.massifdb.execution.bulk.PrivateSpans;
+import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.planner.plan.Locking;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlengine.schemachange.IndexProgress;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.List;
+import java.util.Objects;
+
+/** Ingestion into tables and indexes that the session's transaction has created (ADR 0043). */
+public final class BulkLoads implements PrivateSpans {
+  private final Session session;
+  private final SqlServices services;
+  private final SessionTransaction transaction;
+  private final PendingLoads pending;
+
+  public BulkLoads(Session session, SqlServices services, SessionTransaction transaction) {
+    this.session = session;
+    this.services = services;
+    this.transaction = transaction;
+    this.pending = new PendingLoads(services.catalog().entries(), services.transactions());
+  }
+
+  /** Whether the INSERT fills a table that is private and empty, and never reads what it wrote. */
+  public boolean mayIngest(PhysicalPlan.Insert insert) {
+    long table = insert.table().tableId();
+    return transaction.isPrivateAndUnused(insert.table())
+        && insert.conflict() == null
+        && insert.returning() == null
+        && insert.references().stream().noneMatch(it -> it.parent().tableId() == table);
+  }
+
+  public BulkLoad load(
+      PhysicalPlan.Insert insert,
+      DataAccess data,
+      MemoryBudget memory,
+      EvaluationContext evaluation) {
+    return new BulkLoad(data, insert.table(), this, services(memory, evaluation));
+  }
+
+  /** Whether the table holds enough for ingestion to pay. Reads no more than that much. */
+  public boolean isLarge(TableDescriptor table) {
+    transaction.open().beginStatement();
+    DataAccess data = new TransactionAccess(transaction.open(), false, true, null);
+    KeySpans rows = KeySpans.of(TableLayout.of(table, "").primary().span());
+    long bytes = 0;
+    try (DataAccess.Chunks chunks = data.scan(rows, false, null, 0, Locking.NONE)) {
+      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+        for (KeyValue row : chunk.pairs()) {
+          bytes += row.key().length() + Objects.requireNonNull(row.value()).length;
+        }
+        if (bytes >= services.transactions().ingestBytesMin()) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Builds an index that the running statement has created. False if the table is too small. */
+  public boolean buildIndex(
+      TableDescriptor table,
+      IndexDescriptor index,
+      MemoryBudget memory,
+      EvaluationContext evaluation) {
+    IndexProgress progress = new IndexProgress(session.progress(), table, index);
+    try (IndexBuild build = new IndexBuild(table, index, services(memory, evaluation), progress)) {
+      boolean large = build.scan(new TransactionAccess(transaction.open(), false, true, null));
+      if (large) {
+        build.load(this);
+      }
+      return large;
+    }
+  }
+
+  private BulkServices services(MemoryBudget memory, EvaluationContext evaluation) {
+    return new BulkServices(
+        services.transactions(), memory, services.spill(), evaluation, session::checkCancelled);
+  }
+
+  @Override
+  public Timestamp beginIngestion(List<IndexLayout> indexes) {
+    indexes.forEach(index -> pending.begin(transaction.open(), index.tableId(), index.indexId()));
+    return transaction.open().id().begin();
+  }
+
+  @Override
+  public void endIngestion() {
+    pending.end();
+  }
+}

@@ -1,0 +1,130 @@
+package io.massifdb.sqlengine.copy;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.backend.ShownActivity;
+import io.massifdb.sqlengine.session.Interruption;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.StatementLifecycle;
+import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.transaction.Attempts;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The messages of a COPY FROM STDIN, from its statement to CopyDone or CopyFail. */
+public final class CopySubprotocol {
+  private final Session session;
+  private final MessageWriter writer;
+  private final SessionTransaction transaction;
+  private final StatementRunner runner;
+  private final StatementLifecycle lifecycle;
+  private final Interruption interruption;
+  private final Attempts attempts;
+  private final ShownActivity activity;
+  private @Nullable CopyIn copy;
+  private Clock.Timer copyTimeout = () -> {};
+
+  /** The copy is part of an extended query, whose Sync commits. */
+  private boolean copyOfPortal;
+
+  public CopySubprotocol(
+      Session session,
+      MessageWriter writer,
+      SessionTransaction transaction,
+      StatementRunner runner,
+      StatementLifecycle lifecycle,
+      Interruption interruption,
+      Attempts attempts,
+      ShownActivity activity) {
+    this.session = session;
+    this.writer = writer;
+    this.transaction = transaction;
+    this.runner = runner;
+    this.lifecycle = lifecycle;
+    this.interruption = interruption;
+    this.attempts = attempts;
+    this.activity = activity;
+  }
+
+  /**
+   * @param ofPortal the copy is part of an extended query
+   */
+  public void begin(ParsedStatement statement, Statement.Copy from, boolean ofPortal) {
+    lifecycle.begin(statement.sql());
+    copyTimeout = lifecycle.startTimeout();
+    try {
+      lifecycle.admit(statement.statement());
+      copy = runner.copyIn(from);
+    } catch (RuntimeException e) {
+      throw attempts.translated(e);
+    }
+    copyOfPortal = ofPortal;
+  }
+
+  public boolean isCopying() {
+    return copy != null;
+  }
+
+  public void copyData(byte[] content) {
+    copying(open -> open.data(content));
+  }
+
+  public void copyDone(boolean lastBeforeSync) {
+    copying(open -> {
+      long rows = open.finish();
+      if (!copyOfPortal || lastBeforeSync) {
+        session.finishImplicit();
+      }
+      writer.commandComplete("COPY " + rows);
+    });
+    endCopy();
+    if (transaction.inBlock()) {
+      transaction.seen();
+    }
+  }
+
+  public void copyFail(String message) {
+    copying(_ -> {
+      throw new SqlException(SqlState.QUERY_CANCELED, "COPY from stdin failed: " + message);
+    });
+  }
+
+  private void copying(Consumer<CopyIn> body) {
+    CopyIn open = copy;
+    if (open == null) {
+      throw notCopying();
+    }
+    try {
+      interruption.check();
+      body.accept(open);
+    } catch (RuntimeException e) {
+      RuntimeException error = attempts.translated(e);
+      throw error instanceof SqlException sql && sql.state().equals(SqlState.UNIQUE_VIOLATION)
+          ? open.locateDuplicate(sql)
+          : error;
+    }
+  }
+
+  public void closeCopy() {
+    if (copy != null) {
+      copy.close();
+      copy = null;
+    }
+  }
+
+  public void endCopy() {
+    copyTimeout.cancel();
+    closeCopy();
+    interruption.end();
+    activity.rests(transaction.protocolStatus());
+  }
+
+  private static SqlException notCopying() {
+    return new SqlException(SqlState.PROTOCOL_VIOLATION, "no COPY is in progress");
+  }
+}

@@ -1,0 +1,97 @@
+package io.massifdb.sqlengine.copy;
+
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.bulk.BatchInserter;
+import io.massifdb.execution.bulk.BulkLoad;
+import io.massifdb.execution.bulk.RejectedRows;
+import io.massifdb.execution.write.ReferenceEvents;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlengine.session.StatementRunner;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Inserts batches of rows that come from outside of a plan, as those of COPY do: by ingestion where
+ * the table allows it, else each batch as a statement.
+ */
+public final class TableLoad implements AutoCloseable {
+  private final StatementRunner statements;
+  private final BatchInserter inserter;
+  private final Set<Long> tables = new TreeSet<>();
+  private final @Nullable ExecutionContext ingesting;
+
+  /** References that the batches left open: a row may refer to one of a later batch. */
+  private final ReferenceEvents unchecked = new ReferenceEvents();
+
+  private long rows;
+
+  /**
+   * @param plan of {@code INSERT INTO table (columns) VALUES ($1, $2 ...)}
+   */
+  public TableLoad(StatementRunner statements, PhysicalPlan.Insert plan) {
+    this.statements = statements;
+    this.inserter = new BatchInserter(plan);
+    tables.add(plan.table().tableId());
+    plan.references().forEach(reference -> tables.add(reference.parent().tableId()));
+    ingesting = statements.bulk().mayIngest(plan) ? statements.beginInsert(plan, tables) : null;
+  }
+
+  /** The columns of the batch are the plan's parameters. */
+  public void add(Batch batch) {
+    add(batch, null);
+  }
+
+  /**
+   * @param locate adds the origin of a rejected row to its error
+   */
+  void add(
+      Batch batch, @Nullable BiFunction<SqlException, RejectedRows.Place, SqlException> locate) {
+    ExecutionContext context =
+        ingesting == null ? statements.beginInsert(inserter.plan(), tables) : ingesting;
+    try (ReferenceEvents events = context.references()) {
+      events.checkAtEnd(inserter.plan().table().tableId());
+      inserter.insert(batch, context);
+      unchecked.takeFrom(events);
+    } catch (SqlException e) {
+      if (locate == null || !isAboutData(e)) {
+        throw e;
+      }
+      RejectedRows.Place place = inserter.rejected(batch, e, context);
+      throw place == null ? e : locate.apply(e, place);
+    }
+    rows += batch.size();
+  }
+
+  /** Data exceptions and constraint violations. */
+  private static boolean isAboutData(SqlException error) {
+    String code = error.state().code();
+    return code.startsWith("22") || code.startsWith("23");
+  }
+
+  TableLayout table() {
+    return inserter.plan().table();
+  }
+
+  /** Returns the number of rows. */
+  public long finish() {
+    if (ingesting != null && ingesting.data() instanceof BulkLoad load) {
+      load.finish();
+    }
+    statements.consequences(unchecked);
+    statements.noteChanges(inserter.plan().table().tableId(), rows);
+    return rows;
+  }
+
+  @Override
+  public void close() {
+    unchecked.close();
+    if (ingesting != null && ingesting.data() instanceof BulkLoad load) {
+      load.close();
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package io.massifdb.sqlengine.cursor;
+
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.sqlengine.prepared.PreparedStatement;
+import io.massifdb.sqlengine.session.ResultEncoder;
+import io.massifdb.txnlayer.StatementView;
+import io.massifdb.txnlayer.Transaction;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A bound statement, perhaps in the middle of its rows. Confined to the session's thread. */
+public final class Portal {
+  private final PreparedStatement statement;
+  private final List<@Nullable Object> parameters;
+  private final short[] resultFormats;
+  private @Nullable ResultCursor cursor;
+  private @Nullable StatementView view;
+  private @Nullable Batch batch;
+  private int nextRow;
+  private boolean finished;
+  private @Nullable CursorRows rows;
+  private @Nullable List<Column> heldColumns;
+  private boolean scrolls = true;
+  private boolean holds;
+  private long createdMicros;
+
+  public Portal(
+      PreparedStatement statement, List<@Nullable Object> parameters, short[] resultFormats) {
+    this.statement = statement;
+    this.parameters = parameters;
+    this.resultFormats = resultFormats;
+  }
+
+  /** As DECLARE said. */
+  public Portal declared(boolean toScroll, boolean toHold) {
+    scrolls = toScroll;
+    holds = toHold;
+    return this;
+  }
+
+  public Portal createdAt(long micros) {
+    createdMicros = micros;
+    return this;
+  }
+
+  public long createdMicros() {
+    return createdMicros;
+  }
+
+  public boolean scrolls() {
+    return scrolls;
+  }
+
+  public boolean holds() {
+    return holds;
+  }
+
+  public @Nullable CursorRows rows() {
+    return rows;
+  }
+
+  public void keep(CursorRows opened) {
+    rows = opened;
+  }
+
+  /** The description of a cursor that outlives its transaction. */
+  public @Nullable List<Column> heldColumns() {
+    return heldColumns;
+  }
+
+  public void holdColumns(List<Column> columns) {
+    heldColumns = columns;
+  }
+
+  public PreparedStatement statement() {
+    return statement;
+  }
+
+  public List<@Nullable Object> parameters() {
+    return parameters;
+  }
+
+  public short[] resultFormats() {
+    return resultFormats;
+  }
+
+  public @Nullable ResultCursor cursor() {
+    return cursor;
+  }
+
+  public void open(ResultCursor opened) {
+    cursor = opened;
+  }
+
+  /** Other statements may run before the next rows are fetched. */
+  public void suspend(Transaction transaction, boolean locks) {
+    if (view == null) {
+      view = transaction.suspendStatement(locks);
+    }
+  }
+
+  public boolean isFinished() {
+    return finished;
+  }
+
+  public void finish() {
+    finished = true;
+    close();
+  }
+
+  /**
+   * Hands rows to the encoder.
+   *
+   * @param maxRows 0 means all
+   * @return false when the rows ended, true when there may be more
+   */
+  public boolean fetch(ResultCursor from, long maxRows, ResultEncoder encoder) {
+    long wanted = maxRows == 0 ? Long.MAX_VALUE : maxRows;
+    while (wanted > 0) {
+      Batch current = batch;
+      if (current == null || nextRow == current.size()) {
+        current = view == null ? from.next() : view.<@Nullable Batch>read(from::next);
+        if (current == null) {
+          return false;
+        }
+        batch = current;
+        nextRow = 0;
+      }
+      int count = (int) Math.min(wanted, current.size() - nextRow);
+      encoder.rows(current, nextRow, nextRow + count);
+      nextRow += count;
+      wanted -= count;
+    }
+    return true;
+  }
+
+  /** As if it had never run: its statement was undone and is run again. */
+  void rewind() {
+    close();
+    finished = false;
+  }
+
+  public void close() {
+    CursorRows kept = rows;
+    if (kept != null) {
+      kept.close();
+    }
+    if (view != null) {
+      view.close();
+      view = null;
+    }
+    ResultCursor open = cursor;
+    cursor = null;
+    batch = null;
+    if (open != null) {
+      open.close();
+    }
+  }
+}

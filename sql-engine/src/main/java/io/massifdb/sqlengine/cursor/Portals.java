@@ -1,0 +1,68 @@
+package io.massifdb.sqlengine.cursor;
+
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The portals of a session by name; cursors are portals too. They live as long as their
+ * transaction, those WITH HOLD that it committed longer. Confined to the session's thread.
+ */
+public final class Portals {
+  private final Map<String, Portal> open = new LinkedHashMap<>();
+
+  /** A view for whoever shows them. */
+  public Map<String, Portal> all() {
+    return Collections.unmodifiableMap(open);
+  }
+
+  public @Nullable Portal find(String name) {
+    return open.get(name);
+  }
+
+  /** In place of one of the same name, if there is one. */
+  public void put(String name, Portal portal) {
+    close(name);
+    open.put(name, portal);
+  }
+
+  public void close(String name) {
+    Portal portal = open.remove(name);
+    if (portal != null) {
+      portal.close();
+    }
+  }
+
+  /** At the end of the transaction. */
+  public void closeUnheld() {
+    for (Iterator<Portal> all = open.values().iterator(); all.hasNext(); ) {
+      Portal portal = all.next();
+      if (portal.heldColumns() == null) {
+        all.remove();
+        portal.close();
+      }
+    }
+  }
+
+  public void closeAll() {
+    open.values().forEach(Portal::close);
+    open.clear();
+  }
+
+  /** As if none had run: their statement was undone and is run again. */
+  public void rewind() {
+    open.values().stream().filter(portal -> portal.heldColumns() == null).forEach(Portal::rewind);
+  }
+
+  /** Those WITH HOLD whose rows were not read yet, before their transaction commits. */
+  public void forEachToHold(Consumer<Portal> reader) {
+    for (Portal portal : open.values()) {
+      if (portal.holds() && portal.heldColumns() == null) {
+        reader.accept(portal);
+      }
+    }
+  }
+}

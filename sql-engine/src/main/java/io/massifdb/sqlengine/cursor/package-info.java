@@ -1,0 +1,5 @@
+/** Portals and declared cursors. */
+@NullMarked
+package io.massifdb.sqlengine.cursor;
+
+import org.jspecify.annotations.NullMarked;

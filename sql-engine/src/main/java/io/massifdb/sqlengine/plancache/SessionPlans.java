@@ -1,0 +1,178 @@
+package io.massifdb.sqlengine.plancache;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.Technique;
+import io.massifdb.sqlengine.prepared.PreparedStatement;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.fingerprint.Fingerprint;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.validate.StoredRows;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a text means in one session: the plan under its transaction's catalog, its search path and
+ * its settings, from the node's {@link PlanCache} if that has it.
+ */
+public final class SessionPlans {
+  private final Session session;
+  private final SqlServices services;
+  private final SessionTransaction transaction;
+  private PlannerSettings limits = PlannerSettings.DEFAULT;
+  private long limitsVersion = -1;
+
+  public SessionPlans(Session session, SqlServices services, SessionTransaction transaction) {
+    this.session = session;
+    this.services = services;
+    this.transaction = transaction;
+  }
+
+  /**
+   * @param given types of parameters; null where the statement is to say which it is
+   */
+  public PlannedStatement of(ParsedStatement parsed, List<@Nullable SqlType> given) {
+    CatalogSnapshot catalog = transaction.catalog();
+    PlanCache.Key key = key(parsed.sql(), given);
+    return cached(key, catalog, () -> plan(parsed, catalog, key));
+  }
+
+  /** Of a statement that runs once: its tree is used up, which spares parsing the text again. */
+  public PlannedStatement usingUp(ParsedStatement parsed) {
+    CatalogSnapshot catalog = transaction.catalog();
+    PlanCache.Key key = key(parsed.sql(), List.of());
+    return cached(key, catalog, () -> planTree(parsed, key, catalog));
+  }
+
+  private PlannedStatement cached(
+      PlanCache.Key key, CatalogSnapshot catalog, Supplier<PlannedStatement> planner) {
+    return transaction.hasOwnSchemaChanges()
+        ? planner.get()
+        : services.plans().get(key, catalog, planner);
+  }
+
+  /** Of a prepared statement, whose result must be what it was when it was prepared. */
+  public PlannedStatement of(PreparedStatement statement, ParsedStatement parsed) {
+    PlannedStatement plan = of(parsed, statement.given());
+    statement.requireSameResult(plan.columns());
+    return plan;
+  }
+
+  /** Of a statement of our own with parameters of these types. */
+  public PlannedStatement of(String sql, List<@Nullable SqlType> types) {
+    return of(
+        new ParsedStatement(SqlParser.parseOne(sql).statement(), sql, 0, types.size(), List.of()),
+        types);
+  }
+
+  /** Of a statement of our own that reads the rows; such plans are not kept. */
+  public PlannedStatement over(StoredRows rows, String sql) {
+    return planTree(SqlParser.parseOne(sql), key(sql, List.of()), transaction.catalog(), rows);
+  }
+
+  /** Under a catalog that need not be the transaction's; such plans are not kept. */
+  public PlannedStatement under(CatalogSnapshot catalog, String sql) {
+    return under(catalog, sql, List.of());
+  }
+
+  public PlannedStatement under(
+      CatalogSnapshot catalog, String sql, List<@Nullable SqlType> types) {
+    return plan(key(sql, types), catalog);
+  }
+
+  /** Null when no text of the shape was planned yet. */
+  public @Nullable PlannedStatement ofShape(Fingerprint shape) {
+    return services.plans().ofShape(key(shape), transaction.catalog());
+  }
+
+  /**
+   * @param plan of the text from which the shape was taken
+   */
+  public void learn(Fingerprint shape, PlannedStatement plan) {
+    CatalogSnapshot catalog = transaction.catalog();
+    PlanCache.Key key = key(shape);
+    services
+        .plans()
+        .learnShape(
+            key,
+            shape.literals().stream().map(Fingerprint.Literal::text).toList().hashCode(),
+            plan,
+            () -> plan(key, catalog));
+  }
+
+  private PlanCache.Key key(Fingerprint shape) {
+    return key(shape.text(), shape.types());
+  }
+
+  private PlanCache.Key key(String sql, List<@Nullable SqlType> given) {
+    return new PlanCache.Key(
+        sql, session.databaseId(), session.searchPath().all(), given, limits());
+  }
+
+  private PlannerSettings limits() {
+    SessionSettings settings = session.settings();
+    if (limitsVersion != settings.version()) {
+      limits = limitsOf(settings);
+      limitsVersion = settings.version();
+    }
+    return limits;
+  }
+
+  private static PlannerSettings limitsOf(SessionSettings settings) {
+    Set<Technique> forbidden = EnumSet.noneOf(Technique.class);
+    for (Technique technique : Technique.values()) {
+      if (!settings.get(technique.setting()).equals("on")) {
+        forbidden.add(technique);
+      }
+    }
+    return new PlannerSettings(
+        Integer.parseInt(settings.get("join_reorder_limit")),
+        Integer.parseInt(settings.get("flow_min_rows")),
+        forbidden);
+  }
+
+  private PlannedStatement plan(
+      ParsedStatement parsed, CatalogSnapshot catalog, PlanCache.Key key) {
+    try {
+      return plan(key, catalog);
+    } catch (SqlException e) {
+      // Positions count from the beginning of the whole text that the client sent.
+      throw e.position() > 0 ? e.withPosition(e.position() + parsed.offset()) : e;
+    }
+  }
+
+  private PlannedStatement plan(PlanCache.Key key, CatalogSnapshot catalog) {
+    return planTree(SqlParser.parseOne(key.sql()), key, catalog);
+  }
+
+  private PlannedStatement planTree(
+      ParsedStatement parsed, PlanCache.Key key, CatalogSnapshot catalog) {
+    return planTree(parsed, key, catalog, null);
+  }
+
+  private PlannedStatement planTree(
+      ParsedStatement parsed,
+      PlanCache.Key key,
+      CatalogSnapshot catalog,
+      @Nullable StoredRows given) {
+    return services
+        .planner()
+        .plan(
+            parsed,
+            catalog,
+            key.databaseId(),
+            key.searchPath(),
+            key.parameterTypes(),
+            key.settings(),
+            given);
+  }
+}

@@ -1,0 +1,211 @@
+package io.massifdb.sqlengine.prepared;
+
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.pgwire.FrontendMessage;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.copy.CopySubprotocol;
+import io.massifdb.sqlengine.cursor.Portal;
+import io.massifdb.sqlengine.cursor.Portals;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.StatementLifecycle;
+import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.transaction.RoundUndo;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The extended query protocol: Parse, Bind, Describe and Execute on statements and portals. */
+public final class ExtendedQueries {
+  private final Session session;
+  private final SqlServices services;
+  private final MessageWriter writer;
+  private final SessionTransaction transaction;
+  private final StatementRunner runner;
+  private final StatementLifecycle lifecycle;
+  private final CopySubprotocol copy;
+  private final RoundUndo round;
+  private final Map<String, PreparedStatement> statements;
+  private final Portals portals;
+
+  public ExtendedQueries(
+      Session session,
+      SqlServices services,
+      MessageWriter writer,
+      SessionTransaction transaction,
+      StatementRunner runner,
+      StatementLifecycle lifecycle,
+      CopySubprotocol copy,
+      RoundUndo round) {
+    this.session = session;
+    this.services = services;
+    this.writer = writer;
+    this.transaction = transaction;
+    this.runner = runner;
+    this.lifecycle = lifecycle;
+    this.copy = copy;
+    this.round = round;
+    this.statements = session.statements();
+    this.portals = session.portals();
+  }
+
+  public void parse(FrontendMessage.Parse message) {
+    if (!message.name().isEmpty() && statements.containsKey(message.name())) {
+      throw new SqlException(
+          SqlState.DUPLICATE_PREPARED_STATEMENT,
+          "prepared statement \"" + message.name() + "\" already exists");
+    }
+    round.aboutToReplace(message.name());
+    statements.put(
+        message.name(),
+        lifecycle.stoppable(message.sql(), () -> prepare(message.sql(), message.parameterOids())));
+    session.notePrepared(message.name(), message.sql(), false);
+  }
+
+  /** Null when there is none: then the statement says which type it is. */
+  private @Nullable SqlType type(int oid) {
+    SqlType type = SqlType.fromOid(oid, -1);
+    return type == null
+        ? CatalogTypes.byOid(oid, services.catalog().latest(), session.databaseId())
+        : type;
+  }
+
+  public PreparedStatement prepare(String sql, int[] oids) {
+    List<@Nullable SqlType> given = new ArrayList<>();
+    for (int oid : oids) {
+      given.add(oid == 0 || oid == SqlType.UNKNOWN.oid() ? null : type(oid));
+    }
+    List<ParsedStatement> parsed = SqlParser.parse(sql);
+    if (parsed.isEmpty()) {
+      return new PreparedStatement(sql, null, given, List.of());
+    }
+    if (parsed.size() > 1) {
+      throw new SqlException(
+          SqlState.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");
+    }
+    ParsedStatement statement = parsed.getFirst();
+    lifecycle.admit(statement.statement());
+    lifecycle.parsedNotices(statement);
+    return runner.prepare(statement, given);
+  }
+
+  public void bind(FrontendMessage.Bind message) {
+    PreparedStatement statement = statement(message.statement());
+    List<SqlType> types = statement.parameterTypes();
+    if (message.parameters().size() != types.size()) {
+      throw new SqlException(
+          SqlState.PROTOCOL_VIOLATION,
+          "bind message supplies %d parameters, but prepared statement \"%s\" requires %d"
+              .formatted(message.parameters().size(), message.statement(), types.size()));
+    }
+    if (!message.portal().isEmpty() && portals.find(message.portal()) != null) {
+      throw new SqlException(
+          SqlState.DUPLICATE_CURSOR, "cursor \"" + message.portal() + "\" already exists");
+    }
+    portals.close(message.portal());
+    EvaluationContext evaluation = runner.evaluation(List.of());
+    List<@Nullable Object> values =
+        ParameterDecoder.decoded(
+            message.parameters(), message.parameterFormats(), types, writer.encoding(), evaluation);
+    portals.put(
+        message.portal(),
+        new Portal(statement, values, message.resultFormats()).createdAt(session.nowMicros()));
+  }
+
+  private PreparedStatement statement(String name) {
+    PreparedStatement statement = statements.get(name);
+    if (statement == null) {
+      throw new SqlException(
+          SqlState.INVALID_SQL_STATEMENT_NAME,
+          name.isEmpty()
+              ? "unnamed prepared statement does not exist"
+              : "prepared statement \"" + name + "\" does not exist");
+    }
+    return statement;
+  }
+
+  private Portal portal(String name) {
+    Portal portal = portals.find(name);
+    if (portal == null) {
+      throw new SqlException(
+          SqlState.INVALID_CURSOR_NAME, "portal \"" + name + "\" does not exist");
+    }
+    return portal;
+  }
+
+  public void describeStatement(String name) {
+    PreparedStatement statement = statement(name);
+    writer.parameterDescription(
+        statement.parameterTypes().stream().mapToInt(SqlType::oid).toArray());
+    describe(statement, new short[0]);
+  }
+
+  public void describePortal(String name) {
+    Portal portal = portal(name);
+    describe(portal.statement(), portal.resultFormats());
+  }
+
+  private void describe(PreparedStatement statement, short[] formats) {
+    var _ =
+        lifecycle.stoppable(
+            statement.sql(),
+            () -> {
+              runner.describe(statement, formats);
+              return statement;
+            });
+  }
+
+  public void execute(FrontendMessage.Execute message, boolean lastBeforeSync) {
+    Portal portal = portal(message.portal());
+    ParsedStatement parsed = portal.statement().parsed();
+    if (parsed == null) {
+      writer.emptyQueryResponse();
+      return;
+    }
+    if (portal.heldColumns() != null) {
+      round.giveUp();
+    }
+    int maxRows = givesRows(parsed.statement()) ? message.maxRows() : 0;
+    boolean alone =
+        lastBeforeSync
+            && maxRows == 0
+            && portal.cursor() == null
+            && transaction.status() == SessionTransaction.Status.IDLE;
+    lifecycle.admit(parsed.statement());
+    if (parsed.statement() instanceof Statement.Copy from && from.from()) {
+      copy.begin(parsed, from, true);
+      portal.finish();
+      return;
+    }
+    lifecycle.attempt(
+        parsed.sql(),
+        alone,
+        again -> {
+          ParsedStatement fresh = again ? SqlParser.parseOne(parsed.sql()) : parsed;
+          parsed.ignored().forEach(writer::ignored);
+          runner.runPortal(portal, fresh, maxRows);
+        });
+  }
+
+  /**
+   * A change without RETURNING runs to its end whatever the limit of rows, as in PostgreSQL; PgJDBC
+   * sends a limit of one with every executeUpdate.
+   */
+  private static boolean givesRows(Statement statement) {
+    return !(statement instanceof Statement.Change change && change.returning().isEmpty());
+  }
+
+  public void closeStatement(String name) {
+    round.aboutToReplace(name);
+    statements.remove(name);
+  }
+}

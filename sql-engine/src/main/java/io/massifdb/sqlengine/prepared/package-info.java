@@ -1,0 +1,5 @@
+/** Prepared statements and the extended query protocol. */
+@NullMarked
+package io.massifdb.sqlengine.prepared;
+
+import org.jspecify.annotations.NullMarked;

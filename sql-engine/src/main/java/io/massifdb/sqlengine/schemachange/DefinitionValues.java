@@ -1,0 +1,58 @@
+package io.massifdb.sqlengine.schemachange;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.Names;
+import io.massifdb.ddl.SchemaContext;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
+import io.massifdb.sqlengine.session.OwnStatements;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import org.jspecify.annotations.Nullable;
+
+/** What definitions ask of the planner, under the catalog and the search path of a session. */
+record DefinitionValues(
+    Session session,
+    SessionTransaction transaction,
+    StatementPlanner planner,
+    OwnStatements ownStatements)
+    implements SchemaContext.ValueReader {
+  @Override
+  public @Nullable String text(String sql, SqlType type) {
+
+    Object value =
+        ownStatements.value(
+            "SELECT CAST((" + sql + ") AS " + type.sqlName() + ")", transaction.catalog());
+    return value == null ? null : TextFormat.format(value, type, EvaluationContext.NONE);
+  }
+
+  @Override
+  public SqlType type(String sql, TableDescriptor table) {
+    // The table may be one that this very statement makes.
+    CatalogSnapshot catalog = transaction.catalog().with(table);
+    String query = "SELECT (" + sql + ") FROM " + Names.qualified(table, catalog);
+    return SchemaRunner.storable(ownStatements.types(query, catalog)).getFirst().withoutModifiers();
+  }
+
+  @Override
+  public Expression condition(String sql, SqlType type) {
+    return planner.condition(
+        sql, type, transaction.catalog(), session.databaseId(), session.searchPath().all());
+  }
+
+  @Override
+  public String withoutStars(String query) {
+    return planner.withoutStars(
+        query, transaction.catalog(), session.databaseId(), session.searchPath().all());
+  }
+
+  @Override
+  public @Nullable String renamed(
+      String query, TableDescriptor table, int columnId, CatalogSnapshot after) {
+    return planner.renamed(query, table, columnId, after, session.searchPath().all());
+  }
+}

@@ -1,0 +1,86 @@
+package io.massifdb.sqlengine.schemachange;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.Names;
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlengine.copy.TableLoad;
+import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.sql.SqlLiteral;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies a table's rows from one primary index to another. Both descriptors have one table id, so
+ * no statement can name both: a query under one catalog feeds an INSERT under another.
+ */
+final class RowCopy {
+  private final StatementRunner statements;
+  private final List<String> names = new ArrayList<>();
+  private final List<String> selected = new ArrayList<>();
+  private final List<String> inserted = new ArrayList<>();
+
+  RowCopy(StatementRunner statements) {
+    this.statements = statements;
+  }
+
+  /**
+   * Says where a target column gets its values. Columns that are not named get their defaults.
+   *
+   * @param value SQL expression over the source row
+   */
+  void set(String column, String value) {
+    names.add(Names.quoted(column));
+    if (SqlParser.parseExpression(value).node() instanceof SqlLiteral) {
+      // A literal takes its type from the target column; the query would make it text.
+      inserted.add(value);
+    } else {
+      selected.add("(" + value + ")");
+      inserted.add("$" + selected.size());
+    }
+  }
+
+  /** The caller validates checks and foreign keys, since old rows may break NOT VALID ones. */
+  void run(
+      CatalogSnapshot sourceCatalog,
+      TableDescriptor source,
+      CatalogSnapshot targetCatalog,
+      TableDescriptor target) {
+    PlannedStatement query =
+        statements
+            .plans()
+            .under(
+                sourceCatalog.with(source),
+                "SELECT %s FROM %s"
+                    .formatted(
+                        selected.isEmpty() ? "1" : String.join(", ", selected),
+                        Names.qualified(source, sourceCatalog)));
+    List<@Nullable SqlType> types = new ArrayList<>();
+    SchemaRunner.storable(query.types()).stream()
+        .limit(selected.size())
+        .forEach(type -> types.add(type.withoutModifiers()));
+    String sql =
+        "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE VALUES (%s)"
+            .formatted(
+                Names.qualified(target, targetCatalog),
+                String.join(", ", names),
+                String.join(", ", inserted));
+    CatalogSnapshot unchecked =
+        targetCatalog.with(target.withChecks(List.of()).withForeignKeys(List.of()));
+    PhysicalPlan insert = statements.plans().under(unchecked, sql, types).plan();
+    try (TableLoad load = new TableLoad(statements, (PhysicalPlan.Insert) insert);
+        ResultCursor rows =
+            statements.open(query, statements.evaluation(List.of()), /* guards= */ true)) {
+      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+        load.add(batch);
+      }
+      var _ = load.finish();
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package io.massifdb.sqlengine.schemachange;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.ColumnDescriptor.Filling;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.Names;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlengine.session.StatementRunner;
+import java.util.List;
+
+/** Writes the rows of a table whose key changes, inside the transaction of the change. */
+record RowRewrite(StatementRunner statements, SchemaChange.Rewrite rewrite) {
+  /** What else computes rows would read columns that the rewritten ones no longer have. */
+  static void requireAlone(SchemaChange change) {
+    boolean others =
+        change.rewrites().size() > 1
+            || !change.newValues().isEmpty()
+            || !change.newDefaults().isEmpty()
+            || !change.newIndexes().isEmpty();
+    if (!change.rewrites().isEmpty() && others) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a change of the primary key must be in a statement of its own");
+    }
+  }
+
+  void run(CatalogSnapshot before, CatalogSnapshot after) {
+    TableDescriptor old = rewrite.old();
+    TableDescriptor table = after.table(old.id()).orElseThrow();
+    RowCopy copy = new RowCopy(statements);
+    for (ColumnDescriptor column : written(table, old)) {
+      String oldName = Names.quoted(old.column(column.id()).name());
+      copy.set(column.name(), rewrite.values().getOrDefault(column.id(), oldName));
+    }
+    copy.run(before, old, after, table);
+  }
+
+  /** The columns that both have and that are not computed. */
+  private static List<ColumnDescriptor> written(TableDescriptor to, TableDescriptor from) {
+    return to.visibleColumns().stream()
+        .filter(column -> column.filling() != Filling.GENERATED)
+        .filter(column -> from.findColumn(column.id()).isPresent())
+        .toList();
+  }
+}

@@ -1,0 +1,25 @@
+package io.massifdb.sqlengine.schemachange;
+
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.SequencePosition;
+import io.massifdb.ddl.SchemaChange;
+
+/** What a committed definition still asks for: it runs before the statement is acknowledged. */
+public sealed interface SchemaWork {
+  /** Bring a new index from DELETE_ONLY to PUBLIC. */
+  record FillIndex(SchemaChange.NewIndex index, String statement) implements SchemaWork {}
+
+  /** Take a dropped index from WRITE_ONLY to nothing. */
+  record RetireIndex(SchemaChange.NewIndex index, String statement) implements SchemaWork {}
+
+  /** Store the position of a restarted sequence, which only its transaction has used so far. */
+  final class Restart implements SchemaWork {
+    public final SequenceDescriptor sequence;
+    public SequencePosition position;
+
+    Restart(SchemaChange.Restart restart) {
+      this.sequence = restart.sequence();
+      this.position = new SequencePosition(restart.value(), false);
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.massifdb.sqlengine.schemachange;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.Names;
+import io.massifdb.sqlengine.session.OwnStatements;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.settings.SearchPath;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The end of a session's temporary tables. They are tables like any other, in a schema of their own
+ * that {@link SearchPath} puts in front.
+ */
+public final class TemporaryTables {
+  private final Session session;
+  private final SqlServices services;
+  private final SessionTransaction transaction;
+  private final OwnStatements statements;
+
+  public TemporaryTables(
+      Session session,
+      SqlServices services,
+      SessionTransaction transaction,
+      OwnStatements statements) {
+    this.session = session;
+    this.services = services;
+    this.transaction = transaction;
+    this.statements = statements;
+  }
+
+  /** Before COMMIT: what ON COMMIT says. */
+  public void beforeCommit() {
+    // SET and SHOW must not need the catalog, which a node without a quorum cannot read.
+    if (session.searchPath().temporarySchema().isEmpty()) {
+      return;
+    }
+    CatalogSnapshot catalog = transaction.catalog();
+    SchemaDescriptor schema = schema(catalog).orElse(null);
+    if (schema == null) {
+      return;
+    }
+    for (TableDescriptor table : catalog.tables(session.databaseId())) {
+      if (table.schemaId() == schema.id()) {
+        switch (table.properties().onCommit()) {
+          case KEEP -> {}
+          case DELETE_ROWS ->
+              statements.runUnwatched("DELETE FROM " + Names.qualified(table, catalog), catalog);
+          case DROP -> {
+            CatalogSnapshot before = transaction.catalogForChange();
+            transaction.open().beginStatement();
+            transaction.change(before, before.withoutRelation(table.id()), List.of());
+          }
+        }
+      }
+    }
+  }
+
+  /** DISCARD TEMP, or the end of the session. */
+  public void drop() {
+    if (session.searchPath().temporarySchema().isEmpty()) {
+      return;
+    }
+    IndexSteps.Change change =
+        new IndexSteps(services, statements.evaluation(), session::checkCancelled)
+            .inOwnTransaction(this::without);
+    if (change != null) {
+      services.catalog().publish(change.before(), change.after(), Set.of(), List.of(), () -> {});
+    }
+  }
+
+  private Optional<SchemaDescriptor> schema(CatalogSnapshot catalog) {
+    String name = session.searchPath().temporarySchema();
+    return name.isEmpty() ? Optional.empty() : catalog.schema(session.databaseId(), name);
+  }
+
+  private CatalogSnapshot without(CatalogSnapshot catalog) {
+    SchemaDescriptor schema = schema(catalog).orElse(null);
+    if (schema == null) {
+      return catalog;
+    }
+    CatalogSnapshot rest = catalog;
+    for (Relation relation : catalog.relations()) {
+      if (relation.schemaId() == schema.id()) {
+        rest = rest.withoutRelation(relation.id());
+      }
+    }
+    return rest.withoutSchema(schema.id());
+  }
+}

@@ -1,0 +1,108 @@
+package io.massifdb.sqlengine.session;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.sqlengine.constraint.KeyMatch;
+import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.plancache.SessionPlans;
+import io.massifdb.sqlengine.prepared.Arguments;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.validate.StoredRows;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Statements that the server runs for itself inside the session's transaction: without output, and
+ * without asking what the user may do.
+ */
+public final class OwnStatements {
+  private final StatementRunner statements;
+  private final SessionPlans plans;
+  private final SessionTransaction transaction;
+
+  OwnStatements(StatementRunner statements, SessionPlans plans, SessionTransaction transaction) {
+    this.statements = statements;
+    this.plans = plans;
+    this.transaction = transaction;
+  }
+
+  public EvaluationContext evaluation() {
+    return statements.evaluation(List.of());
+  }
+
+  /**
+   * Runs a statement that serves a definition: what it reads must hold at the commit. Returns the
+   * rows.
+   */
+  public long define(String sql) {
+    transaction.ensure();
+    return define(sql, transaction.catalog());
+  }
+
+  /** Under a catalog that is not the transaction's: that of a change which is half done. */
+  public long define(String sql, CatalogSnapshot catalog) {
+    transaction.ensure();
+    try (ResultCursor cursor =
+        statements.open(plans.under(catalog, sql), evaluation(), /* guards= */ true)) {
+      cursor.drain();
+      statements.consequences(cursor.references());
+      return cursor.rowCount();
+    }
+  }
+
+  /**
+   * Runs a statement whose foreign keys somebody else has thought of, under a catalog that shows
+   * more than the transaction's; the rows written.
+   */
+  public long runUnwatched(String sql, CatalogSnapshot catalog) {
+    return runUnwatched(sql, Arguments.NONE, catalog);
+  }
+
+  public long runUnwatched(String sql, Arguments arguments, CatalogSnapshot catalog) {
+    transaction.ensure();
+    try (ResultCursor cursor =
+        statements.open(
+            plans.under(catalog, sql, arguments.types()),
+            statements.evaluation(arguments.values()),
+            /* guards= */ false)) {
+      cursor.drain();
+      return cursor.rowCount();
+    }
+  }
+
+  /** The types of a query's columns. */
+  public List<SqlType> types(String sql, CatalogSnapshot catalog) {
+    return plans.under(catalog, sql).types();
+  }
+
+  /** The one value of a query that holds an expression of the user's, so privileges apply. */
+  public @Nullable Object value(String sql, CatalogSnapshot catalog) {
+    transaction.ensure();
+    PlannedStatement plan = plans.under(catalog, sql);
+    statements.requireRights(plan);
+    try (ResultCursor cursor = statements.open(plan, evaluation(), /* guards= */ false)) {
+      Batch batch = cursor.next();
+      return batch == null ? null : batch.get(0, 0);
+    }
+  }
+
+  /** A statement that keeps a constraint: what it reads is validated at commit in any case. */
+  public ResultCursor openGuarding(String sql, KeyMatch match) {
+    StoredRows stored = match.stored();
+    if (stored != null) {
+      return statements.openOver(plans.over(stored, sql), stored.name(), match.keys());
+    }
+    return statements.open(
+        plans.of(sql, match.parameterTypes()),
+        statements.evaluation(match.parameters()),
+        /* guards= */ true);
+  }
+
+  /** For the errors that a statement would meet before it runs. */
+  public void planOnly(String sql) {
+    var _ = plans.under(transaction.catalog(), sql);
+  }
+}

@@ -1,0 +1,164 @@
+package io.massifdb.sqlengine.session;
+
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.SequencePosition;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.ignored.IgnoredNotice;
+import io.massifdb.sqlengine.cursor.Portal;
+import io.massifdb.sqlengine.prepared.PreparedStatement;
+import io.massifdb.sqlengine.sequence.SessionSequences;
+import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlengine.settings.ShownSettings;
+import io.massifdb.sqlfrontend.system.SystemState;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What system tables show: the node's state, and of the asking session its named statements and
+ * cursors. Confined to the session's thread.
+ */
+final class SessionState implements SystemState {
+  private final SystemState node;
+  private final LongSupplier nowMicros;
+  private final SessionSequences sequences;
+  private final SessionSettings settings;
+  private final Consumer<IgnoredNotice> notices;
+  private final Map<String, PreparedStatement> statements;
+  private final Map<String, Portal> portals;
+  private final Supplier<List<LargeObject>> largeObjects;
+
+  /** When and how the named statements came. */
+  private final Map<String, Origin> origins = new LinkedHashMap<>();
+
+  private record Origin(String text, long micros, boolean fromSql) {}
+
+  SessionState(
+      SystemState node,
+      LongSupplier nowMicros,
+      Map<String, PreparedStatement> statements,
+      Map<String, Portal> portals,
+      Supplier<List<LargeObject>> largeObjects,
+      SessionSequences sequences,
+      SessionSettings settings,
+      Consumer<IgnoredNotice> notices) {
+    this.settings = settings;
+    this.notices = notices;
+    this.sequences = sequences;
+    this.node = node;
+    this.nowMicros = nowMicros;
+    this.statements = statements;
+    this.portals = portals;
+    this.largeObjects = largeObjects;
+  }
+
+  /** A statement was prepared; {@code fromSql}: by PREPARE. */
+  void prepared(String name, String text, boolean fromSql) {
+    if (!name.isEmpty()) {
+      origins.put(name, new Origin(text, nowMicros.getAsLong(), fromSql));
+      origins.keySet().retainAll(statements.keySet());
+    }
+  }
+
+  @Override
+  public List<Prepared> preparedStatements() {
+    List<Prepared> found = new ArrayList<>();
+    statements.forEach((name, statement) -> {
+      Origin origin = origins.get(name);
+      if (origin != null) {
+        found.add(
+            new Prepared(
+                name,
+                origin.text(),
+                origin.micros(),
+                statement.parameterTypes(),
+                origin.fromSql()));
+      }
+    });
+    return found;
+  }
+
+  @Override
+  public List<OpenCursor> cursors() {
+    List<OpenCursor> found = new ArrayList<>();
+    portals.forEach((name, portal) -> {
+      if (!name.isEmpty()) {
+        found.add(
+            new OpenCursor(
+                name,
+                portal.statement().sql(),
+                portal.holds(),
+                portal.resultFormats().length == 1 && portal.resultFormats()[0] == 1,
+                portal.scrolls(),
+                portal.createdMicros()));
+      }
+    });
+    return found;
+  }
+
+  @Override
+  public List<LargeObject> largeObjects() {
+    return largeObjects.get();
+  }
+
+  @Override
+  public List<Setting> settings() {
+    return ShownSettings.of(settings);
+  }
+
+  @Override
+  public void report(IgnoredNotice notice) {
+    notices.accept(notice);
+  }
+
+  @Override
+  public List<SessionActivity> sessions() {
+    return node.sessions();
+  }
+
+  @Override
+  public long estimatedRows(long tableId) {
+    return node.estimatedRows(tableId);
+  }
+
+  @Override
+  public @Nullable Long lastSequenceValue(long sequenceId) {
+    return sequences.lastValue(sequenceId);
+  }
+
+  @Override
+  public SequencePosition sequencePosition(SequenceDescriptor sequence) {
+    return sequences.position(sequence);
+  }
+
+  @Override
+  public Long nowMicros() {
+    return nowMicros.getAsLong();
+  }
+
+  @Override
+  public @Nullable Long startedMicros() {
+    return node.startedMicros();
+  }
+
+  @Override
+  public List<NodeStatus> nodes() {
+    return node.nodes();
+  }
+
+  @Override
+  public List<RangeStatus> ranges() {
+    return node.ranges();
+  }
+
+  @Override
+  public long sizeBytes(TableDescriptor table, IndexDescriptor index) {
+    return node.sizeBytes(table, index);
+  }
+}

@@ -1,0 +1,136 @@
+package io.massifdb.sqlengine.session;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlengine.authorization.Authorizer;
+import io.massifdb.sqlengine.settings.SessionSettings;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * In whose name a session acts: who logged in, SET SESSION AUTHORIZATION in his place, SET ROLE in
+ * that one's. The last two are settings, which follow the transaction.
+ *
+ * <p>Where any user is trusted, somebody for whom there is no role may do everything under the name
+ * that he came with, for as long as his session lasts. Confined to the session's thread.
+ */
+public final class SessionUser {
+  static final String ROLE = "role";
+  static final String SESSION = "session_authorization";
+  static final String NONE = "none";
+
+  private final String login;
+  private final Login identity;
+  private final SessionSettings settings;
+  private final Supplier<CatalogSnapshot> catalog;
+  private @Nullable Rights rights;
+  private @Nullable CatalogSnapshot rightsCatalog;
+
+  SessionUser(Login identity, SessionSettings settings, Supplier<CatalogSnapshot> catalog) {
+    this.login = identity.name();
+    this.identity = identity;
+    this.settings = settings;
+    this.catalog = catalog;
+    settings.fix(SESSION, login);
+  }
+
+  /** {@code session_user}. */
+  String session() {
+    return settings.get(SESSION);
+  }
+
+  /** {@code current_user}. */
+  public String current() {
+    String role = settings.get(ROLE);
+    return role.equals(NONE) ? session() : role;
+  }
+
+  /** Whether this user may do everything though there is no role of his name. */
+  public boolean isTrusted() {
+    return isTrusted(current());
+  }
+
+  private boolean isTrusted(String user) {
+    return identity.trusted() && user.equals(login);
+  }
+
+  /** What the current user may do. */
+  @SuppressWarnings("ReferenceEquality") // the same snapshot, not an equal one
+  public Rights rights() {
+    CatalogSnapshot now = catalog.get();
+    Rights known = rights;
+    if (known == null || rightsCatalog != now || !known.user().equals(current())) {
+      identity.requireNoNamesake(now);
+      known = Rights.of(now, current(), isTrusted());
+      rights = known;
+      rightsCatalog = now;
+    }
+    return known;
+  }
+
+  private Rights rightsOf(String user) {
+    CatalogSnapshot now = catalog.get();
+    identity.requireNoNamesake(now);
+    return Rights.of(now, user, isTrusted(user));
+  }
+
+  /**
+   * Refuses DDL by a session whose role was dropped: it would create objects whose owner has no
+   * role, and a view of such an owner may read every table.
+   */
+  public void requireRole(CatalogSnapshot changed) {
+    identity.requireNoNamesake(changed);
+    if (!isTrusted() && changed.role(current()).isEmpty()) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: role \"" + current() + "\" no longer exists");
+    }
+  }
+
+  /** SET ROLE; null for its default. */
+  void setRole(@Nullable String value, boolean local) {
+    String role = value == null ? NONE : value;
+    if (!role.equals(NONE) && !role.equals(session())) {
+      Authorizer.checkSetRole(rightsOf(session()), existing(role));
+    }
+    settings.set(ROLE, role, local);
+    settings.fix("is_superuser", rights().isUnrestricted() ? "on" : "off");
+  }
+
+  /** SET SESSION AUTHORIZATION; null for who logged in. */
+  void setSession(@Nullable String value, boolean local) {
+    String user = value == null ? login : value;
+    if (!user.equals(login)) {
+      var _ = existing(user);
+      Authorizer.checkSetSessionAuthorization(rightsOf(login));
+    }
+    settings.set(ROLE, NONE, local);
+    settings.set(SESSION, user, local);
+    settings.fix("is_superuser", rights().isUnrestricted() ? "on" : "off");
+  }
+
+  private RoleDescriptor existing(String name) {
+    return catalog
+        .get()
+        .role(name)
+        .orElseThrow(() ->
+            new SqlException(
+                SqlState.INVALID_PARAMETER_VALUE, "role \"" + name + "\" does not exist"));
+  }
+
+  /** Whether a setting is one of those that say who the user is. */
+  public static boolean isSetting(String name) {
+    return name.equalsIgnoreCase(ROLE) || name.equalsIgnoreCase(SESSION);
+  }
+
+  public void set(String name, @Nullable String value, boolean local) {
+    if (name.equalsIgnoreCase(ROLE)) {
+      setRole(value, local);
+    } else {
+      setSession(value, local);
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package io.massifdb.sqlengine.session;
+
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.execution.flow.Flows;
+import io.massifdb.execution.memory.MemoryPool;
+import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.execution.write.RowIdSource;
+import io.massifdb.kvapi.admission.Admission;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.sqlengine.backend.ClusterBackends;
+import io.massifdb.sqlengine.metrics.Metrics;
+import io.massifdb.sqlengine.notification.NotificationHub;
+import io.massifdb.sqlengine.plancache.PlanCache;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
+import io.massifdb.sqlengine.sequence.SequenceStore;
+import io.massifdb.sqlengine.statistics.StatisticsStore;
+import io.massifdb.sqlengine.statistics.TableSampler;
+import io.massifdb.sqlfrontend.system.SystemState;
+import io.massifdb.txnlayer.TransactionCoordinator;
+
+/** What all sessions of a node share. Immutable. */
+public record SqlServices(
+    TransactionCoordinator transactions,
+    CatalogStore catalog,
+    StatementPlanner planner,
+    PlanCache plans,
+    StatisticsStore statistics,
+    TableSampler sampler,
+    RowIdSource rowIds,
+    SequenceStore sequences,
+    NotificationHub notifications,
+    ClusterBackends backends,
+    RangeAdministration ranges,
+    SystemState system,
+    Metrics metrics,
+    MemoryPool memory,
+    SpillSpace spill,
+    Flows flows,
+    Admission admission,
+    Clock clock,
+    RandomSource random) {}

@@ -1,0 +1,137 @@
+package io.massifdb.sqlengine.session;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.backend.ShownActivity;
+import io.massifdb.sqlengine.settings.Timeouts;
+import io.massifdb.sqlengine.transaction.Attempts;
+import io.massifdb.sqlengine.transaction.RoundUndo;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.TransactionTokens;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What surrounds every statement: timeouts, cancellation, retries, metrics and shown activity. */
+public final class StatementLifecycle {
+  private final Session session;
+  private final SqlServices services;
+  private final MessageWriter writer;
+  private final SessionTransaction transaction;
+  private final Interruption interruption;
+  private final Attempts attempts;
+  private final ShownActivity activity;
+  private final Timeouts timeouts;
+  private final TransactionTokens tokens;
+  private final RoundUndo round;
+
+  StatementLifecycle(
+      Session session,
+      SqlServices services,
+      MessageWriter writer,
+      SessionTransaction transaction,
+      Interruption interruption,
+      Attempts attempts,
+      ShownActivity activity,
+      Timeouts timeouts,
+      TransactionTokens tokens,
+      RoundUndo round) {
+    this.session = session;
+    this.services = services;
+    this.writer = writer;
+    this.transaction = transaction;
+    this.interruption = interruption;
+    this.attempts = attempts;
+    this.activity = activity;
+    this.timeouts = timeouts;
+    this.tokens = tokens;
+    this.round = round;
+  }
+
+  /** Refuses a statement that a failed transaction does not allow. */
+  public void admit(Statement statement) {
+    round.aboutToRun(statement);
+    if (transaction.status() != SessionTransaction.Status.FAILED) {
+      return;
+    }
+    switch (statement) {
+      case Statement.Rollback _, Statement.Commit _, Statement.RollbackTo _ -> {}
+      default ->
+          throw new SqlException(
+              SqlState.IN_FAILED_SQL_TRANSACTION,
+              "current transaction is aborted, commands ignored until end of transaction block");
+    }
+  }
+
+  public void parsedNotices(ParsedStatement statement) {
+    statement.notices().forEach(text -> writer.notice("NOTICE", "42622", text));
+  }
+
+  /**
+   * Runs a statement, again and again while that can be hidden from the client.
+   *
+   * @param alone the implicit transaction consists of this statement: it is committed here
+   */
+  public void attempt(String sql, boolean alone, Attempts.Body body) {
+    begin(sql);
+    Clock.Timer timeout = startTimeout();
+    long started = services.clock().monotonicNanos();
+    boolean failed = true;
+    try {
+      attempts.run(alone, body);
+      failed = false;
+      transaction.audit().statementSucceeded();
+      tokens.report();
+      if (transaction.inBlock()) {
+        var _ = transaction.beganMicros(session.nowMicros());
+      }
+    } finally {
+      timeout.cancel();
+      session.sequences().statementEnded();
+      services.metrics().statement(failed, services.clock().monotonicNanos() - started);
+      interruption.end();
+      activity.rests(transaction.protocolStatus());
+      if (transaction.status() == SessionTransaction.Status.IDLE) {
+        timeouts.transactionEnded();
+      }
+    }
+  }
+
+  /** Parsing and planning outside of a running statement obey cancel requests and timeouts too. */
+  public <T extends @Nullable Object> T stoppable(String sql, Supplier<T> step) {
+    transaction.audit().statementBegins(sql);
+    transaction.clearCancel();
+    interruption.begin(sql);
+    Clock.Timer timeout = startTimeout();
+    try {
+      return step.get();
+    } catch (RuntimeException e) {
+      SqlException reason = interruption.reason();
+      throw reason == null
+          ? StatementErrors.sql(e, services.catalog().latest(), EvaluationContext.NONE)
+          : reason;
+    } finally {
+      timeout.cancel();
+      interruption.end();
+    }
+  }
+
+  public void begin(String sql) {
+    transaction.audit().statementBegins(sql);
+    transaction.clearCancel();
+    interruption.begin(sql);
+    activity.begins(sql);
+    if (transaction.status() == SessionTransaction.Status.IDLE) {
+      timeouts.transactionBegins(services.clock().monotonicNanos());
+    }
+  }
+
+  /** Stops the running statement at its timeout, unless the caller cancels the timer. */
+  public Clock.Timer startTimeout() {
+    return interruption.stopAfter(timeouts.statement(services.clock().monotonicNanos()));
+  }
+}

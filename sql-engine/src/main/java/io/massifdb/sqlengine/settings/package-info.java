@@ -1,0 +1,5 @@
+/** Run-time settings with PostgreSQL's rules, the search path, and timeouts. */
+@NullMarked
+package io.massifdb.sqlengine.settings;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,77 @@
+package io.massifdb.sqlengine.statistics;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.authorization.Authorizer;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/** ANALYZE: looks at tables now, of all when none is named. */
+public final class AnalyzeCommand {
+  private final Session session;
+  private final SqlServices services;
+  private final SessionTransaction transaction;
+  private final CatalogSnapshot catalog;
+
+  public AnalyzeCommand(Session session, SqlServices services, SessionTransaction transaction) {
+    this.session = session;
+    this.services = services;
+    this.transaction = transaction;
+    this.catalog = transaction.catalog();
+  }
+
+  /**
+   * Skips, with a warning, the tables that belong neither to the user nor to the user's database.
+   */
+  public void run(Statement.Analyze analyze, MessageWriter writer) {
+    List<TableDescriptor> tables = new ArrayList<>();
+    for (SqlIdentifier name : analyze.tables()) {
+      if (!isSystemTable(name)) {
+        tables.add(session.searchPath().table(name));
+      }
+    }
+    if (analyze.tables().isEmpty()) {
+      tables.addAll(catalog.tables(session.databaseId()));
+    }
+    tables.removeIf(TableDescriptor::isView);
+    Rights rights = session.rights();
+    for (TableDescriptor table : tables) {
+      if (!Authorizer.mayAnalyze(rights, table)) {
+        writer.notice(
+            "WARNING",
+            "01000",
+            "skipping \"" + table.name() + "\" --- only table or database owner can analyze it");
+        continue;
+      }
+      transaction.touch(Set.of(table.id()), session::checkCancelled);
+      services
+          .statistics()
+          .put(table.id(), services.sampler().sample(table, session::checkCancelled));
+    }
+  }
+
+  /** vacuumdb names these too. They are computed, so there is nothing to sample. */
+  private boolean isSystemTable(SqlIdentifier name) {
+    List<String> parts = name.names;
+    return name.isSimple()
+        ? services
+            .planner()
+            .systemTables()
+            .find(SystemSchemas.PG_CATALOG, name.getSimple())
+            .isPresent()
+        : services
+            .planner()
+            .systemTables()
+            .find(parts.get(parts.size() - 2), parts.getLast())
+            .isPresent();
+  }
+}

@@ -1,0 +1,156 @@
+package io.massifdb.sqlengine.transaction;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.cursor.Portals;
+import io.massifdb.sqlengine.session.Interruption;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.StatementErrors;
+import java.time.Duration;
+import java.util.function.UnaryOperator;
+
+/**
+ * Runs a statement, again and again while that can be hidden from the client. As long as nothing of
+ * a transaction's results reached it, a conflict is not its business: the messages are taken back,
+ * the transaction begins anew and the statement runs again. That covers every statement outside of
+ * a block (its output is held until the commit) and the first one of a block.
+ */
+public final class Attempts {
+  static final int ATTEMPTS_MAX = 100;
+
+  private final SqlServices services;
+  private final MessageWriter writer;
+  private final SessionTransaction transaction;
+  private final Portals portals;
+  private final Interruption interruption;
+  private final Runnable commit;
+  private final UnaryOperator<SqlException> visible;
+  private boolean alone;
+  private boolean conflict;
+  private boolean exhausted;
+
+  /**
+   * @param commit ends what is open outside of a block
+   * @param visible removes from an error what the user may not read
+   */
+  public Attempts(
+      SqlServices services,
+      MessageWriter writer,
+      SessionTransaction transaction,
+      Portals portals,
+      Interruption interruption,
+      Runnable commit,
+      UnaryOperator<SqlException> visible) {
+    this.services = services;
+    this.writer = writer;
+    this.transaction = transaction;
+    this.portals = portals;
+    this.interruption = interruption;
+    this.commit = commit;
+    this.visible = visible;
+  }
+
+  /** What runs. */
+  public interface Body {
+    /**
+     * @param again it ran before and was undone: trees that it used are used up
+     */
+    void run(boolean again);
+  }
+
+  /** The running statement is the whole of its transaction. */
+  public boolean isAlone() {
+    return alone;
+  }
+
+  /**
+   * @param single the implicit transaction, if there is no block, consists of this statement: it is
+   *     committed here
+   */
+  public void run(boolean single, Body body) {
+    for (int attempt = 1; ; attempt++) {
+      boolean inBlock = transaction.inBlock();
+      boolean first = inBlock && transaction.canRestart();
+      boolean mayRepeat = (single && !inBlock) || first;
+      exhausted = attempt == ATTEMPTS_MAX;
+      if (tryOnce(attempt > 1, single, mayRepeat && !exhausted, body)) {
+        return;
+      }
+      pause(attempt);
+    }
+  }
+
+  /** False when it met a conflict, was undone and is to be run again. */
+  private boolean tryOnce(boolean again, boolean single, boolean mayRepeat, Body body) {
+    long mark = writer.mark();
+    boolean implicit = !transaction.inBlock();
+    alone = single && implicit;
+    if (mayRepeat) {
+      writer.hold();
+    }
+    try {
+      body.run(again);
+      if (alone && !transaction.inBlock()) {
+        commit.run();
+      }
+      return true;
+    } catch (RuntimeException e) {
+      if (mayRepeat
+          && StatementErrors.isRetryable(e)
+          && interruption.reason() == null
+          && writer.rewind(mark)) {
+        undo(implicit);
+        return false;
+      }
+      if (alone) {
+        // A commit that failed takes the statement's success back, if the client has not seen it.
+        var _ = writer.rewind(mark);
+      }
+      throw translated(e);
+    } finally {
+      writer.release();
+    }
+  }
+
+  private void undo(boolean implicit) {
+    portals.rewind();
+    if (implicit) {
+      transaction.rollback();
+    } else {
+      transaction.restart();
+    }
+  }
+
+  /** The error that the client is told. */
+  public RuntimeException translated(RuntimeException failure) {
+    SqlException reason = interruption.reason();
+    conflict = reason == null && !exhausted && StatementErrors.isRetryable(failure);
+    if (reason != null) {
+      return reason;
+    }
+    return visible.apply(
+        StatementErrors.sql(failure, services.catalog().latest(), EvaluationContext.NONE));
+  }
+
+  /** Whether the last error was a conflict that another attempt may get over; told once. */
+  public boolean takeConflict() {
+    boolean met = conflict;
+    conflict = false;
+    return met;
+  }
+
+  public void pause(int attempt) {
+    services.metrics().restart();
+    long millis = Math.min(1L << Math.min(attempt, 6), 50);
+    try {
+      services.clock().sleep(Duration.ofMillis(services.random().nextInt((int) millis) + 1));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new SqlException(
+          SqlState.ADMIN_SHUTDOWN, "terminating connection due to administrator command");
+    }
+    interruption.check();
+  }
+}

@@ -1,0 +1,603 @@
+package io.massifdb.sqlengine.transaction;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.ddl.lease.CatalogLease;
+import io.massifdb.ddl.lease.TableFence;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.StopSignal;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlengine.audit.SessionAudit;
+import io.massifdb.sqlengine.constraint.DeferredReferences;
+import io.massifdb.sqlengine.notification.NotificationRequests;
+import io.massifdb.sqlengine.schemachange.SchemaWork;
+import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlfrontend.tree.AsOf;
+import io.massifdb.sqlfrontend.tree.Statement.TransactionModes;
+import io.massifdb.txnlayer.CommitAmbiguousException;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Savepoint;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.TransactionToken;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transaction of a session as SQL sees it:
+ *
+ * <pre>
+ * IDLE --statement--> IMPLICIT --Sync or end of the query text--> IDLE
+ * IDLE, IMPLICIT --BEGIN--> BLOCK --error--> FAILED --ROLLBACK, COMMIT, ROLLBACK TO--> IDLE or BLOCK
+ * </pre>
+ *
+ * <p>The transaction below begins with the first statement that needs it, and with it the catalog
+ * lease. Confined to the session's thread, except {@link #cancel}.
+ */
+public final class SessionTransaction {
+  private final TransactionCoordinator coordinator;
+  private final CatalogStore catalogStore;
+  private final SessionSettings settings;
+  private final List<NamedSavepoint> savepoints = new ArrayList<>();
+  private final SessionAudit audit = new SessionAudit();
+  private Status status = Status.IDLE;
+  private volatile @Nullable Transaction transaction;
+  private @Nullable CatalogLease lease;
+  private @Nullable CatalogSnapshot changedCatalog;
+
+  /** What the first definition of the transaction found. */
+  private @Nullable CatalogSnapshot catalogBefore;
+
+  /** Around tables that it changes. */
+  private List<TableFence> fences = new ArrayList<>();
+
+  /** Tables that statements have used since the first DDL, each with its primary index's id. */
+  private final Set<List<Long>> usedTables = new HashSet<>();
+
+  private List<SchemaWork> schemaWork = new ArrayList<>();
+  private IsolationLevel isolation = IsolationLevel.SERIALIZABLE;
+  private boolean readOnly;
+  private boolean clientHasSeen;
+  private long beganMicros;
+  private final DeferredReferences deferredReferences = new DeferredReferences();
+
+  private final NotificationRequests notifications = new NotificationRequests();
+
+  /** Makes the millisecond at which everything is read from the oracle's present; null: B. */
+  private @Nullable LongUnaryOperator past;
+
+  private @Nullable AsOf pastClause;
+  private @Nullable CatalogSnapshot pastCatalog;
+
+  public enum Status {
+    IDLE,
+    IMPLICIT,
+    BLOCK,
+    FAILED
+  }
+
+  private record NamedSavepoint(
+      String name,
+      Savepoint at,
+      @Nullable CatalogSnapshot catalog,
+      int schemaWork,
+      int notifications,
+      int audited,
+      Runnable settings) {}
+
+  public SessionTransaction(
+      TransactionCoordinator coordinator, CatalogStore catalogStore, SessionSettings settings) {
+    this.coordinator = coordinator;
+    this.catalogStore = catalogStore;
+    this.settings = settings;
+  }
+
+  public Status status() {
+    return status;
+  }
+
+  public boolean inBlock() {
+    return status == Status.BLOCK || status == Status.FAILED;
+  }
+
+  public char protocolStatus() {
+    return switch (status) {
+      case IDLE, IMPLICIT -> 'I';
+      case BLOCK -> 'T';
+      case FAILED -> 'E';
+    };
+  }
+
+  // ---- beginning
+
+  /** The token of the open transaction, or an empty text while it has not written. */
+  String token() {
+    Transaction open = transaction;
+    if (open == null || !open.hasWrites()) {
+      return "";
+    }
+    var _ = open.id(); // a transaction of blind writes has none before its commit
+    return open.token().map(TransactionToken::encode).orElse("");
+  }
+
+  public void applyLockTimeout() {
+    Transaction open = transaction;
+    if (open != null) {
+      open.setLockTimeout(Duration.ofMillis(Long.parseLong(settings.get("lock_timeout"))));
+    }
+  }
+
+  /** {@code now()}: the time of the first statement that asks, or that leaves a block open. */
+  public long beganMicros(long statementMicros) {
+    if (status == Status.IDLE) {
+      return statementMicros;
+    }
+    if (beganMicros == 0) {
+      beganMicros = statementMicros;
+    }
+    return beganMicros;
+  }
+
+  /** Opens an implicit transaction unless something is open. */
+  public void ensure() {
+    if (status == Status.IDLE) {
+      status = Status.IMPLICIT;
+      adopt(settings.get("default_transaction_isolation"), isOn("default_transaction_read_only"));
+    }
+  }
+
+  /** An implicit transaction that is known to read only takes no part in conflicts. */
+  public void readOnlyHint() {
+    if (status == Status.IMPLICIT && transaction == null) {
+      readOnly = true;
+    }
+  }
+
+  /** BEGIN; statements of the same query text before it become part of the block. */
+  public void beginBlock(TransactionModes modes) {
+    ensure();
+    status = Status.BLOCK;
+    setModes(modes);
+  }
+
+  public void setModes(TransactionModes modes) {
+    String level = modes.isolation();
+    Boolean only = modes.readOnly();
+    if (level != null) {
+      if (transaction != null && isolation != parse(level)) {
+        throw new SqlException(
+            SqlState.ACTIVE_SQL_TRANSACTION,
+            "SET TRANSACTION ISOLATION LEVEL must be called before any query");
+      }
+      adopt(level, readOnly);
+    }
+    if (only != null) {
+      if ((transaction != null || past != null) && readOnly && !only) {
+        throw new SqlException(
+            SqlState.ACTIVE_SQL_TRANSACTION,
+            "transaction read-write mode must be set before any query");
+      }
+      adopt(settings.get("transaction_isolation"), only);
+    }
+  }
+
+  /** For the next transaction of a chain. */
+  public TransactionModes modes() {
+    return new TransactionModes(settings.get("transaction_isolation"), readOnly, null);
+  }
+
+  private void adopt(String level, boolean only) {
+    isolation = parse(level);
+    readOnly = only;
+    show("transaction_isolation", level.toLowerCase(java.util.Locale.ROOT));
+    show("transaction_read_only", only ? "on" : "off");
+  }
+
+  /** Most transactions are as the settings say already. */
+  private void show(String setting, String value) {
+    if (!settings.get(setting).equals(value)) {
+      settings.set(setting, value, true);
+    }
+  }
+
+  private static IsolationLevel parse(String level) {
+    return switch (level.toLowerCase(java.util.Locale.ROOT)) {
+      case "serializable" -> IsolationLevel.SERIALIZABLE;
+      case "repeatable read" -> IsolationLevel.REPEATABLE_READ;
+      case "read committed", "read uncommitted" -> IsolationLevel.READ_COMMITTED;
+      default ->
+          throw new SqlException(
+              SqlState.INVALID_PARAMETER_VALUE, "unknown isolation level \"" + level + "\"");
+    };
+  }
+
+  private boolean isOn(String setting) {
+    return settings.get(setting).equals("on");
+  }
+
+  /**
+   * The whole transaction reads as of a time in the past: rows and catalog. Only as long as it has
+   * read nothing; from then on it is read-only.
+   */
+  public void readPast(AsOf clause, LongUnaryOperator chosen) {
+    if (status == Status.IMPLICIT && clause.equals(pastClause)) {
+      return; // the same statement, described before
+    }
+    if (transaction != null || lease != null || changedCatalog != null) {
+      throw new SqlException(
+          SqlState.READ_ONLY_SQL_TRANSACTION,
+          "AS OF SYSTEM TIME must be set before any query of the transaction",
+          null,
+          "Use BEGIN AS OF SYSTEM TIME.");
+    }
+    past = chosen;
+    pastClause = clause;
+    readOnly = true;
+    settings.set("transaction_read_only", "on", true);
+  }
+
+  /** The transaction below; begins it. */
+  public Transaction open() {
+    Transaction open = transaction;
+    LongUnaryOperator chosen = past;
+    if (open == null && chosen != null) {
+      open = coordinator.beginAsOf(chosen);
+      transaction = open;
+    }
+    if (open == null) {
+      CatalogLease held = heldLease();
+      open = coordinator.begin(isolation, readOnly && changedCatalog == null);
+      open.limitTo(() -> limit(held));
+      transaction = open;
+      applyLockTimeout();
+    }
+    return open;
+  }
+
+  private Timestamp limit(CatalogLease held) {
+    Timestamp limit = held.expiry();
+    for (TableFence fence : fences) {
+      limit = Timestamp.min(limit, fence.deadline());
+    }
+    return limit;
+  }
+
+  /**
+   * Before a statement reads or writes tables.
+   *
+   * @param cancelled asked while it has to wait; throws to give up
+   */
+  public void touch(Set<Long> tables, Runnable cancelled) {
+    if (past == null && !tables.isEmpty()) {
+      catalogStore.touch(heldLease(), tables, cancelled);
+    }
+  }
+
+  /**
+   * Nobody else uses these tables until the end of this transaction.
+   *
+   * @return whether that is new for any of them
+   */
+  public boolean fence(Set<Long> tables, Runnable cancelled) {
+    Set<Long> wanted = new TreeSet<>(tables);
+    fences.forEach(fence -> wanted.removeAll(fence.tables()));
+    return !wanted.isEmpty() && fences.add(catalogStore.fence(wanted, heldLease(), cancelled));
+  }
+
+  /** Nothing was done below yet, nor defined. */
+  public boolean isUntouched() {
+    return transaction == null && changedCatalog == null;
+  }
+
+  private CatalogLease heldLease() {
+    CatalogLease held = lease;
+    if (held == null) {
+      held = catalogStore.acquire();
+      lease = held;
+    }
+    return held;
+  }
+
+  // ---- what statements see
+
+  /** The catalog with this transaction's own changes. */
+  public CatalogSnapshot catalog() {
+    CatalogSnapshot own = changedCatalog;
+    if (past != null) {
+      own = pastCatalog;
+      if (own == null) {
+        own = catalogStore.read(open());
+        pastCatalog = own;
+      }
+    }
+    return own == null ? heldLease().snapshot() : own;
+  }
+
+  public boolean readsPast() {
+    return past != null;
+  }
+
+  public boolean hasOwnSchemaChanges() {
+    return changedCatalog != null;
+  }
+
+  /** The catalog as a basis for a change: its version is read in the transaction. */
+  public CatalogSnapshot catalogForChange() {
+    CatalogSnapshot own = changedCatalog;
+    return own == null ? catalogStore.read(open()) : own;
+  }
+
+  /** The catalog without this transaction's definitions; null when it has none. */
+  public @Nullable CatalogSnapshot catalogBefore() {
+    return catalogBefore;
+  }
+
+  /**
+   * A definition took effect in this transaction; {@code after} is applied to the key space at
+   * once.
+   */
+  public void change(CatalogSnapshot before, CatalogSnapshot after, List<SchemaWork> work) {
+    if (catalogBefore == null) {
+      catalogBefore = before;
+    }
+    changedCatalog = catalogStore.write(open(), before, after);
+    schemaWork.addAll(work);
+  }
+
+  /** This transaction's last restart of a sequence, if there is one. */
+  public SchemaWork.@Nullable Restart restartOf(long sequenceId) {
+    for (int i = schemaWork.size() - 1; i >= 0; i--) {
+      if (schemaWork.get(i) instanceof SchemaWork.Restart restart
+          && restart.sequence.id() == sequenceId) {
+        return restart;
+      }
+    }
+    return null;
+  }
+
+  /** A statement may write these tables, or keep a cursor on them. */
+  public void noteUse(Set<Long> tables) {
+    CatalogSnapshot own = changedCatalog;
+    if (own != null) {
+      for (long id : tables) {
+        own.table(id).ifPresent(table -> usedTables.add(List.of(id, (long) table.primary().id())));
+      }
+    }
+  }
+
+  /**
+   * Whether this transaction created or truncated the table, no statement has used it since, and
+   * whatever undoes the next statement undoes that too.
+   */
+  public boolean isPrivateAndUnused(TableLayout table) {
+    CatalogSnapshot base = savepoints.isEmpty() ? null : savepoints.getLast().catalog();
+    if (base == null) {
+      base = catalogBefore;
+    }
+    int primary = table.primary().indexId();
+    return base != null
+        && base.table(table.tableId()).flatMap(it -> it.findIndex(primary)).isEmpty()
+        && table.indexes().stream().allMatch(index -> index.state().isPublic())
+        && !usedTables.contains(List.of(table.tableId(), (long) primary));
+  }
+
+  public DeferredReferences deferredReferences() {
+    return deferredReferences;
+  }
+
+  public SessionAudit audit() {
+    return audit;
+  }
+
+  public NotificationRequests notifications() {
+    return notifications;
+  }
+
+  public boolean isReadOnly() {
+    return readOnly;
+  }
+
+  IsolationLevel isolation() {
+    return isolation;
+  }
+
+  /**
+   * Something of this transaction's results may have reached the client: it cannot be run again
+   * silently.
+   */
+  public void seen() {
+    clientHasSeen = true;
+  }
+
+  boolean canRestart() {
+    return !clientHasSeen && changedCatalog == null;
+  }
+
+  // ---- savepoints
+
+  public void savepoint(String name) {
+    savepoints.add(
+        new NamedSavepoint(
+            name,
+            open().savepoint(),
+            changedCatalog,
+            schemaWork.size(),
+            notifications.mark(),
+            audit.mark(),
+            settings.restorer()));
+    seen();
+  }
+
+  public void release(String name) {
+    int at = find(name);
+    open().release(savepoints.get(at).at());
+    savepoints.subList(at, savepoints.size()).clear();
+  }
+
+  public void rollbackTo(String name) {
+    int at = find(name);
+    NamedSavepoint savepoint = savepoints.get(at);
+    open().clearCancel();
+    open().rollbackTo(savepoint.at());
+    changedCatalog = savepoint.catalog();
+    if (changedCatalog == null) {
+      catalogBefore = null;
+    }
+    schemaWork = new ArrayList<>(schemaWork.subList(0, savepoint.schemaWork()));
+    notifications.rollbackTo(savepoint.notifications());
+    audit.rolledBackTo(savepoint.audited());
+    savepoint.settings().run();
+    readOnly = isOn("transaction_read_only");
+    savepoints.subList(at + 1, savepoints.size()).clear();
+    status = Status.BLOCK;
+  }
+
+  private int find(String name) {
+    for (int i = savepoints.size() - 1; i >= 0; i--) {
+      if (savepoints.get(i).name().equals(name)) {
+        return i;
+      }
+    }
+    throw new SqlException(
+        SqlState.INVALID_SAVEPOINT_SPECIFICATION, "savepoint \"" + name + "\" does not exist");
+  }
+
+  public boolean hasSavepoints() {
+    return !savepoints.isEmpty();
+  }
+
+  // ---- ending
+
+  /** Commits; afterwards IDLE in any case. Returns what remains to be done for definitions. */
+  public Committed commit() {
+    Transaction open = transaction;
+    try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
+      if (open != null) {
+        open.commit();
+      }
+      Committed committed =
+          new Committed(catalogBefore, changedCatalog, List.copyOf(schemaWork), fences);
+      if (changedCatalog != null) {
+        fences = new ArrayList<>(); // they stand until the change is published
+      }
+      end(true);
+      return committed;
+    } catch (CommitAmbiguousException e) {
+      fateIsUnknown();
+      throw e;
+    } finally {
+      if (status != Status.IDLE) {
+        rollback();
+      }
+    }
+  }
+
+  /** It may yet commit: what it holds is held until it cannot any more. */
+  private void fateIsUnknown() {
+    audit.commitIsAmbiguous();
+    CatalogLease held = lease;
+    if (held != null) {
+      held.abandon();
+    }
+    fences.forEach(catalogStore::forsake);
+    fences = new ArrayList<>();
+  }
+
+  /** What was defined by a committed transaction; null and empty when nothing was. */
+  public record Committed(
+      @Nullable CatalogSnapshot before,
+      @Nullable CatalogSnapshot catalog,
+      List<SchemaWork> work,
+      List<TableFence> fences) {}
+
+  public void rollback() {
+    Transaction open = transaction;
+    if (open != null) {
+      open.rollback();
+    }
+    end(false);
+  }
+
+  /**
+   * Drops the attempt and stands as before the first statement: the same block, a new begin
+   * timestamp.
+   */
+  void restart() {
+    Transaction open = transaction;
+    if (open != null) {
+      open.rollback();
+    }
+    audit.transactionEnded(false);
+    forget();
+  }
+
+  private void end(boolean committed) {
+    audit.transactionEnded(committed);
+    forget();
+    status = Status.IDLE;
+    beganMicros = 0;
+    readOnly = false;
+    past = null;
+    pastClause = null;
+    settings.transactionEnded(committed);
+  }
+
+  private void forget() {
+    transaction = null;
+    fences.forEach(catalogStore::release);
+    fences = new ArrayList<>();
+    CatalogLease held = lease;
+    lease = null;
+    if (held != null) {
+      held.close();
+    }
+    changedCatalog = null;
+    catalogBefore = null;
+    pastCatalog = null;
+    schemaWork.clear();
+    usedTables.clear();
+    savepoints.clear();
+    deferredReferences.clear();
+    notifications.clear();
+    clientHasSeen = false;
+  }
+
+  /** A statement of a block failed. */
+  public void fail() {
+    switch (status) {
+      case IMPLICIT -> rollback();
+      case BLOCK -> {
+        status = Status.FAILED;
+        Transaction open = transaction;
+        if (open != null && savepoints.isEmpty()) {
+          open.rollback(); // nothing can save it: others need not wait for its client to say so
+        }
+      }
+      case IDLE, FAILED -> {}
+    }
+  }
+
+  /** From any thread: ends what the transaction waits for. */
+  public void cancel() {
+    Transaction open = transaction;
+    if (open != null) {
+      open.cancel();
+    }
+  }
+
+  public void clearCancel() {
+    Transaction open = transaction;
+    if (open != null) {
+      open.clearCancel();
+    }
+  }
+}

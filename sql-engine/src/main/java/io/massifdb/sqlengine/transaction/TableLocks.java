@@ -1,0 +1,69 @@
+package io.massifdb.sqlengine.transaction;
+
+import io.massifdb.ddl.Names;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.validate.Access;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/**
+ * LOCK TABLE, by the means of schema changes. The modes that keep writers away fence the table,
+ * which keeps readers away too; the weaker ones use it, which keeps fences away.
+ */
+public record TableLocks(
+    Session session, Clock clock, SessionTransaction transaction, StatementRunner statements) {
+  public void take(Statement.LockTable lock) {
+    boolean excludes = excludesWriters(lock.mode());
+    Set<Long> tables = new TreeSet<>();
+    for (SqlIdentifier name : lock.tables()) {
+      // This query finds the tables below views. Authorizer has checked the named relation.
+      String table = name.names.stream().map(Names::quoted).collect(Collectors.joining("."));
+      PlannedStatement read =
+          statements
+              .plans()
+              .of("SELECT 1 FROM " + table + (excludes ? " FOR UPDATE" : ""), List.of());
+      statements.requireRights(
+          read.accesses().stream()
+              .filter(it -> !(it instanceof Access.OnRelation on && on.owner() == null))
+              .toList());
+      tables.addAll(read.tables());
+    }
+    Runnable patience = patience(lock.nowait());
+    if (!excludes) {
+      transaction.touch(tables, patience);
+    } else if (transaction.fence(tables, patience)) {
+      transaction.seen(); // a silent new attempt would go on without the fence
+    }
+  }
+
+  private static boolean excludesWriters(String mode) {
+    return switch (mode) {
+      case "access share", "row share", "row exclusive", "share update exclusive" -> false;
+      case "share", "share row exclusive", "exclusive", "access exclusive" -> true;
+      default ->
+          throw new SqlException(SqlState.SYNTAX_ERROR, "unrecognized lock mode \"" + mode + "\"");
+    };
+  }
+
+  private Runnable patience(boolean nowait) {
+    long limit =
+        Duration.ofMillis(Long.parseLong(session.settings().get("lock_timeout"))).toNanos();
+    long begun = clock.monotonicNanos();
+    return () -> {
+      session.checkCancelled();
+      if (nowait || (limit > 0 && clock.monotonicNanos() - begun > limit)) {
+        throw new SqlException(SqlState.LOCK_NOT_AVAILABLE, "could not obtain lock on relation");
+      }
+    };
+  }
+}

@@ -1,0 +1,5 @@
+/** A session's transaction as SQL sees it: its states, retries, and table and advisory locks. */
+@NullMarked
+package io.massifdb.sqlengine.transaction;
+
+import org.jspecify.annotations.NullMarked;

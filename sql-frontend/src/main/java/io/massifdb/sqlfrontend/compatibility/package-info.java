@@ -1,6 +1,0 @@
-/// What MassifDB accepts for the sake of PostgreSQL's clients although it has no effect, and the
-/// notices that say so.
-@NullMarked
-package io.massifdb.sqlfrontend.compatibility;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,323 @@
+package io.massifdb.sqlfrontend.system.function;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.function.system.CatalogFunctions;
+import io.massifdb.expression.text.TextEncoding;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.expression.value.RecordValue;
+import io.massifdb.sqlfrontend.system.AclItems;
+import io.massifdb.sqlfrontend.system.ConstraintView;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.DomainConstraint;
+import io.massifdb.sqlfrontend.system.FunctionCatalog;
+import io.massifdb.sqlfrontend.system.RelationView;
+import io.massifdb.sqlfrontend.system.SyntheticOids;
+import io.massifdb.sqlfrontend.system.SystemContext;
+import io.massifdb.sqlfrontend.system.TableIndex;
+import io.massifdb.sqlfrontend.system.TypeCatalog;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgClass;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgDescription;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgSequences;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The functions about the catalog, for one statement of one session: `reg*` names, definitions as
+/// SQL text, visibility, privileges, sizes.
+///
+/// Functions about the session itself (`pg_backend_pid`, `inet_client_addr`, advisory locks ...)
+/// are not here: the session answers them before it asks this class. Confined to one statement.
+public final class CatalogFunctionLibrary implements CatalogFunctions {
+
+  private final DatabaseView database;
+  private final ObjectDefinitions definitions;
+  private final RegisteredNames names;
+  private final PrivilegeFunctions privileges;
+  private final SizeFunctions sizes;
+
+  public CatalogFunctionLibrary(SystemContext context) {
+    this.database = new DatabaseView(context);
+    this.definitions = new ObjectDefinitions(database);
+    this.names = new RegisteredNames(database);
+    this.privileges = new PrivilegeFunctions(database, names);
+    this.sizes = new SizeFunctions(database, privileges);
+  }
+
+  @Override
+  public @Nullable Long lookUp(TypeKind kind, String name) {
+    return names.lookUp(kind, name);
+  }
+
+  @Override
+  public @Nullable String display(TypeKind kind, long oid) {
+    return names.display(kind, oid);
+  }
+
+  @Override
+  public @Nullable Object call(String function, List<@Nullable Object> arguments) {
+    return function.startsWith("has_") || function.equals("pg_has_role")
+        ? (Object) privileges.call(function, arguments)
+        : function.endsWith("_is_visible")
+            ? isVisible(function, oid(arguments, 0))
+            : function.startsWith("pg_get_")
+                ? definition(function, arguments)
+                : other(function, arguments);
+  }
+
+  @Override
+  public List<RecordValue> rows(String function, List<@Nullable Object> arguments) {
+    return switch (function) {
+      case "pg_get_keywords" -> CatalogSets.keywords();
+      case "pg_options_to_table" ->
+          CatalogSets.options((ArrayValue) requireNonNull(arguments.getFirst()));
+      case "aclexplode" ->
+          AclItems.explode((ArrayValue) requireNonNull(arguments.getFirst()), database);
+      default -> throw new AssertionError("no function of the catalog: " + function);
+    };
+  }
+
+  private @Nullable Object definition(String function, List<@Nullable Object> arguments) {
+    return switch (function) {
+      case "pg_get_expr" -> text(arguments, 0);
+      case "pg_get_indexdef" -> indexDefinition(arguments);
+      case "pg_get_constraintdef" -> constraintDefinition(oid(arguments, 0), flag(arguments, 1));
+      case "pg_get_viewdef" -> viewDefinition(arguments);
+      case "pg_get_userbyid" ->
+          database
+              .catalog()
+              .role(oid(arguments, 0))
+              .map(RoleDescriptor::name)
+              .orElse("unknown (OID=" + oid(arguments, 0) + ")");
+      case "pg_get_serial_sequence" -> serialSequence(text(arguments, 0), text(arguments, 1));
+      case "pg_get_function_arguments", "pg_get_function_identity_arguments" ->
+          function(arguments).map(FunctionTexts::arguments).orElse(null);
+      case "pg_get_function_result" -> function(arguments).map(FunctionTexts::result).orElse(null);
+      case "pg_get_ruledef" -> rule(oid(arguments, 0));
+      // Their objects do not exist here, so that every oid is an unknown one.
+      case "pg_get_triggerdef",
+          "pg_get_functiondef",
+          "pg_get_function_sqlbody",
+          "pg_get_partkeydef",
+          "pg_get_partition_constraintdef",
+          "pg_get_statisticsobjdef_columns" ->
+          null;
+      default -> throw unsupported(function);
+    };
+  }
+
+  private @Nullable Object other(String function, List<@Nullable Object> arguments) {
+    return switch (function) {
+      case "obj_description" ->
+          description(oid(arguments, 0), 0, arguments.size() > 1 ? text(arguments, 1) : "");
+      case "col_description" -> description(oid(arguments, 0), (int) oid(arguments, 1), "pg_class");
+      case "shobj_description" -> null;
+      case "acldefault" -> AclItems.defaults(text(arguments, 0), oid(arguments, 1), database);
+      case "pg_relation_size" ->
+          sizes.fork(oid(arguments, 0), arguments.size() > 1 ? text(arguments, 1) : "main");
+      case "pg_table_size" -> sizes.relation(oid(arguments, 0));
+      case "pg_indexes_size" -> sizes.indexes(oid(arguments, 0));
+      case "pg_total_relation_size" -> sizes.total(oid(arguments, 0));
+      case "pg_database_size" ->
+          arguments.getFirst() instanceof String name
+              ? sizes.database(name)
+              : sizes.database(oid(arguments, 0));
+      case "pg_indexam_has_property" -> IndexProperties.ofMethod(text(arguments, 1));
+      case "pg_index_has_property" ->
+          database
+              .index(oid(arguments, 0))
+              .map(_ -> IndexProperties.ofIndex(text(arguments, 1)))
+              .orElse(null);
+      case "pg_index_column_has_property" ->
+          database
+              .index(oid(arguments, 0))
+              .map(
+                  it -> IndexProperties.ofColumn(it.index(), oid(arguments, 1), text(arguments, 2)))
+              .orElse(null);
+      case "pg_tablespace_size" -> sizes.tablespace(oid(arguments, 0));
+      case "pg_relation_filenode" ->
+          database.relation(oid(arguments, 0)).map(RelationView::oid).orElse(null);
+      case "pg_relation_is_publishable" ->
+          database.table(oid(arguments, 0)).map(table -> !table.isView()).orElse(false);
+      case "pg_encoding_to_char" ->
+          Optional.ofNullable(TextEncoding.ofNumber(oid(arguments, 0))).map(Enum::name).orElse("");
+      case "pg_char_to_encoding" ->
+          Optional.ofNullable(TextEncoding.find(text(arguments, 0)))
+              .map(it -> (long) it.number())
+              .orElse(-1L);
+      case "getdatabaseencoding" -> TextEncoding.UTF8.name();
+      case "pg_is_in_recovery", "pg_is_other_temp_schema", "row_security_active" -> false;
+      case "pg_my_temp_schema" ->
+          database
+              .schema(CatalogNames.schema("pg_temp", database.searchPath()))
+              .map(DatabaseView.SchemaView::oid)
+              .orElse(0L);
+      // As over a local socket: addresses are not kept.
+      case "inet_server_addr", "inet_server_port", "inet_client_addr", "inet_client_port" -> null;
+      case "pg_postmaster_start_time", "pg_conf_load_time" -> database.state().startedMicros();
+      case "pg_tablespace_location" -> "";
+      case "pg_stat_get_numscans" -> null;
+      case "pg_stat_get_live_tuples" -> {
+        long estimate = database.state().estimatedRows(oid(arguments, 0));
+        yield estimate < 0 ? null : (Object) estimate;
+      }
+      case "pg_sequence_last_value" -> PgSequences.lastValue(oid(arguments, 0), database);
+      default -> throw unsupported(function);
+    };
+  }
+
+  private @Nullable String description(long object, int column, String catalog) {
+    return PgDescription.all(database).stream()
+        .filter(it -> it.object() == object && it.column() == column)
+        .filter(it ->
+            catalog.isEmpty()
+                || catalog.equals(it.catalog() == PgClass.OID ? "pg_class" : "pg_constraint"))
+        .map(PgDescription.Description::text)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static SqlException unsupported(String function) {
+    return new SqlException(
+        SqlState.FEATURE_NOT_SUPPORTED, "function " + function + " is not supported");
+  }
+
+  private @Nullable Object isVisible(String function, long oid) {
+    return switch (function) {
+      case "pg_table_is_visible" ->
+          database
+              .relation(oid)
+              .map(relation ->
+                  database.visible(relation.name()).filter(relation::equals).isPresent())
+              .orElse(null);
+      case "pg_type_is_visible" -> typeIsVisible(oid);
+      case "pg_function_is_visible" -> FunctionCatalog.function(oid) == null ? null : (Object) true;
+      // There are no such objects.
+      case "pg_conversion_is_visible",
+          "pg_statistics_obj_is_visible",
+          "pg_ts_config_is_visible",
+          "pg_ts_dict_is_visible",
+          "pg_ts_parser_is_visible",
+          "pg_ts_template_is_visible" ->
+          null;
+      // Everything else lives in pg_catalog, which is always searched.
+      default -> true;
+    };
+  }
+
+  /// Null for what is no type; false where another type of this name comes first in the path.
+  private @Nullable Boolean typeIsVisible(long oid) {
+    if (TypeCatalog.byOid(oid) != null) {
+      return true;
+    }
+    return database.types().stream()
+        .filter(type -> type.id() == oid || type.arrayOid() == oid)
+        .findFirst()
+        .map(type -> database.visibleType(type.name()).filter(type::equals).isPresent())
+        .orElse(null);
+  }
+
+  private @Nullable String indexDefinition(List<@Nullable Object> arguments) {
+    TableIndex index = database.index(oid(arguments, 0)).orElse(null);
+    if (index == null) {
+      return null;
+    }
+    int column = arguments.size() > 1 ? (int) oid(arguments, 1) : 0;
+    return column == 0
+        ? definitions.index(index, flag(arguments, 2))
+        : ObjectDefinitions.indexColumn(index, column);
+  }
+
+  private @Nullable String constraintDefinition(long oid, boolean pretty) {
+    return constraint(oid)
+        .map(found -> definitions.constraint(found, pretty))
+        .or(() ->
+            DomainConstraint.of(database).stream()
+                .filter(found -> found.oid() == oid)
+                .map(found -> ObjectDefinitions.check(found.check().sql(), pretty))
+                .findFirst())
+        .orElse(null);
+  }
+
+  private Optional<ConstraintView> constraint(long oid) {
+    for (TableDescriptor table : database.tables()) {
+      for (ConstraintView constraint : ConstraintView.of(table)) {
+        if (constraint.oid() == oid) {
+          return Optional.of(constraint);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private @Nullable String viewDefinition(List<@Nullable Object> arguments) {
+    long oid =
+        arguments.getFirst() instanceof String name
+            ? names.existingRelation(name)
+            : oid(arguments, 0);
+    return database
+        .table(oid)
+        .filter(found -> found.viewSql() != null)
+        .map(definitions::view)
+        .orElse(null);
+  }
+
+  private @Nullable String rule(long oid) {
+    for (TableDescriptor view : database.tables()) {
+      if (view.viewSql() != null && SyntheticOids.of(view.id(), 0) == oid) {
+        String name =
+            ObjectDefinitions.qualified(database.schemaName(view.schemaId()), view.name());
+        return "CREATE RULE \"_RETURN\" AS\n    ON SELECT TO "
+            + name
+            + " DO INSTEAD "
+            + definitions.view(view);
+      }
+    }
+    return null;
+  }
+
+  /// The sequence of a serial column, qualified; null if the column has none.
+  private @Nullable String serialSequence(String table, String column) {
+    long oid = names.existingRelation(table);
+    TableDescriptor found = database.table(oid).orElse(null);
+    if (found == null || found.column(column).isEmpty()) {
+      throw new SqlException(
+          SqlState.UNDEFINED_COLUMN,
+          "column \"" + column + "\" of relation \"" + table + "\" does not exist");
+    }
+    long sequenceId = found.column(column).orElseThrow().ownedSequenceId();
+    return database
+        .relation(sequenceId)
+        .map(sequence -> ObjectDefinitions.qualified(sequence.schema(), sequence.name()))
+        .orElse(null);
+  }
+
+  private static Optional<FunctionCatalog.Entry> function(List<@Nullable Object> arguments) {
+    return Optional.ofNullable(FunctionCatalog.function(oid(arguments, 0)));
+  }
+
+  private static long number(@Nullable Object value) {
+    if (value instanceof Number number) {
+      return number.longValue();
+    }
+    throw new AssertionError("not a number: " + value);
+  }
+
+  static long oid(List<@Nullable Object> arguments, int index) {
+    return number(arguments.get(index));
+  }
+
+  static String text(List<@Nullable Object> arguments, int index) {
+    return String.valueOf(arguments.get(index));
+  }
+
+  private static boolean flag(List<@Nullable Object> arguments, int index) {
+    return index < arguments.size() && Boolean.TRUE.equals(arguments.get(index));
+  }
+}

@@ -1,0 +1,290 @@
+package io.massifdb.sqlfrontend.system.function;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.FixedTable;
+import io.massifdb.sqlfrontend.system.FunctionCatalog;
+import io.massifdb.sqlfrontend.system.RelationView;
+import io.massifdb.sqlfrontend.system.TypeCatalog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Names and oids of the `reg*` types, by the search path of the session.
+final class RegisteredNames {
+  private static final Pattern TYPE_NAME =
+      Pattern.compile(
+          "(?<name>.*?)\\s*(\\([0-9, ]*\\))?(?<rest>[^()\\[]*)(?<array>(\\s*\\[[0-9]*\\])*)");
+
+  private static final FixedTable COLLATIONS = new FixedTable("pg_collation");
+
+  private final DatabaseView database;
+  private final ObjectDefinitions definitions;
+
+  RegisteredNames(DatabaseView database) {
+    this.database = database;
+    this.definitions = new ObjectDefinitions(database);
+  }
+
+  @Nullable Long lookUp(TypeKind kind, String name) {
+    return switch (kind) {
+      case REGCLASS -> relation(parts(name));
+      case REGTYPE -> type(name);
+      case REGNAMESPACE -> {
+        List<String> parts = parts(name);
+        yield parts.size() == 1
+            ? database.schema(parts.getFirst()).map(DatabaseView.SchemaView::oid).orElse(null)
+            : null;
+      }
+      case REGROLE -> {
+        List<String> parts = parts(name);
+        yield parts.size() == 1
+            ? database.catalog().role(parts.getFirst()).map(RoleDescriptor::id).orElse(null)
+            : null;
+      }
+      case REGPROC -> function(name);
+      case REGPROCEDURE -> procedure(name);
+      case REGOPER -> operator(name, null);
+      case REGOPERATOR -> {
+        List<@Nullable Long> operands = arguments(name);
+        yield operator(name.substring(0, name.indexOf('(')), operands);
+      }
+      case REGCOLLATION -> collation(parts(name));
+      default -> throw new AssertionError(kind + " has no names");
+    };
+  }
+
+  @Nullable String display(TypeKind kind, long oid) {
+    return switch (kind) {
+      case REGCLASS ->
+          database
+              .relation(oid)
+              .map(relation -> definitions.visibleName(relation.schema(), relation.name()))
+              .orElse(null);
+      case REGTYPE -> typeName(oid);
+      case REGNAMESPACE ->
+          database.schemas().stream()
+              .filter(schema -> schema.oid() == oid)
+              .map(schema -> Quoting.identifier(schema.name()))
+              .findFirst()
+              .orElse(null);
+      case REGROLE ->
+          database.catalog().role(oid).map(role -> Quoting.identifier(role.name())).orElse(null);
+      case REGPROC -> functionName(oid);
+      case REGPROCEDURE -> procedureName(oid);
+      case REGOPER, REGOPERATOR ->
+          FunctionCatalog.operators().stream()
+              .filter(operator -> operator.oid() == oid)
+              .map(operator -> operatorName(operator, kind == TypeKind.REGOPERATOR))
+              .findFirst()
+              .orElse(null);
+      case REGCOLLATION ->
+          COLLATIONS.content().stream()
+              .filter(row -> Long.valueOf(oid).equals(row.getFirst()))
+              .map(row -> Quoting.identifier(String.valueOf(row.get(1))))
+              .findFirst()
+              .orElse(null);
+      default -> throw new AssertionError(kind + " has no names");
+    };
+  }
+
+  private static List<String> parts(String name) {
+    try {
+      return Quoting.parseIdentifier(name);
+    } catch (SqlException _) {
+      throw new SqlException(SqlState.INVALID_NAME, "invalid name syntax");
+    }
+  }
+
+  /// The oid of a relation, with or without schema; null if there is none.
+  @Nullable Long relation(List<String> name) {
+    List<String> parts =
+        CatalogNames.withoutDatabase(name, database.catalog(), database.context().databaseId());
+    return (parts.size() == 1
+            ? database.visible(parts.getFirst())
+            : database.relation(
+                CatalogNames.schema(parts.get(0), database.searchPath()), parts.get(1)))
+        .map(RelationView::oid)
+        .orElse(null);
+  }
+
+  /// The oid of a relation; 42P01 if there is none.
+  long existingRelation(String name) {
+    Long oid = relation(parts(name));
+    if (oid == null) {
+      throw new SqlException(SqlState.UNDEFINED_TABLE, "relation \"" + name + "\" does not exist");
+    }
+    return oid;
+  }
+
+  private @Nullable SqlType userType(String name) {
+    try {
+      return CatalogTypes.resolve(
+          SqlType.named(parts(name)),
+          database.catalog(),
+          database.context().databaseId(),
+          database.searchPath());
+    } catch (SqlException _) {
+      return null;
+    }
+  }
+
+  private @Nullable Long type(String text) {
+    Matcher matcher = TYPE_NAME.matcher(text.strip());
+    if (!matcher.matches()) {
+      return null;
+    }
+    String name = matcher.group("name") + matcher.group("rest");
+    SqlType type = SqlType.fromName(name.strip());
+    if (type == null && (name.contains(".") || name.contains("\""))) {
+      type = qualifiedType(name);
+    }
+    if (type == null) {
+      type = userType(name.strip());
+    }
+    if (type == null) {
+      return null;
+    }
+    if (matcher.group("array").isBlank()) {
+      return (long) type.catalogOid();
+    }
+    DomainType domain = type.domain();
+    long array = domain == null ? type.arrayOid() : domain.arrayOid();
+    return array == 0 ? null : (Long) array;
+  }
+
+  private static @Nullable SqlType qualifiedType(String name) {
+    List<String> parts = parts(name);
+    if (parts.size() > 2
+        || (parts.size() == 2 && !parts.getFirst().equals(SystemSchemas.PG_CATALOG))) {
+      return null;
+    }
+    TypeCatalog.PgType found = TypeCatalog.byName(parts.getLast());
+    return found == null ? null : SqlType.fromOid((int) found.oid(), -1);
+  }
+
+  private @Nullable String typeName(long oid) {
+    SqlType type = SqlType.fromOid((int) oid, -1);
+    if (type == null) {
+      type = CatalogTypes.byOid((int) oid, database.catalog(), database.context().databaseId());
+    }
+    return type == null ? null : definitions.typeName(type);
+  }
+
+  private static @Nullable Long function(String name) {
+    List<String> parts = parts(name);
+    if (!isSystem(parts)) {
+      return null;
+    }
+    List<Long> oids =
+        FunctionCatalog.named(parts.getLast()).stream()
+            .map(FunctionCatalog.Entry::oid)
+            .distinct()
+            .toList();
+    if (oids.size() > 1) {
+      throw new SqlException(
+          SqlState.AMBIGUOUS_FUNCTION, "more than one function named \"" + name + "\"");
+    }
+    return oids.isEmpty() ? null : oids.getFirst();
+  }
+
+  private @Nullable Long procedure(String signature) {
+    List<@Nullable Long> arguments = arguments(signature);
+    List<String> name = parts(signature.substring(0, signature.indexOf('(')));
+    return FunctionCatalog.named(name.getLast()).stream()
+        .filter(entry -> isSystem(name) && entry.arguments().equals(arguments))
+        .map(FunctionCatalog.Entry::oid)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static boolean isSystem(List<String> name) {
+    return name.size() == 1 || name.getFirst().equals(SystemSchemas.PG_CATALOG);
+  }
+
+  /// @param operands null for any
+  private static @Nullable Long operator(String name, @Nullable List<@Nullable Long> operands) {
+    String symbol = name.strip().replace(SystemSchemas.PG_CATALOG + ".", "");
+    List<Long> oids =
+        FunctionCatalog.operators().stream()
+            .filter(it -> it.name().equals(symbol))
+            .filter(it -> operands == null || operands.equals(List.of(it.left(), it.right())))
+            .map(FunctionCatalog.OperatorEntry::oid)
+            .toList();
+    if (oids.size() > 1) {
+      throw new SqlException(SqlState.AMBIGUOUS_FUNCTION, "more than one operator named " + name);
+    }
+    return oids.isEmpty() ? null : oids.getFirst();
+  }
+
+  private String operatorName(FunctionCatalog.OperatorEntry operator, boolean withOperands) {
+    if (withOperands) {
+      String left = operator.left() == 0 ? "NONE" : typeName(operator.left());
+      return operator.name() + "(" + left + "," + typeName(operator.right()) + ")";
+    }
+    long namesakes =
+        FunctionCatalog.operators().stream()
+            .filter(it -> it.name().equals(operator.name()))
+            .count();
+    return (namesakes > 1 ? SystemSchemas.PG_CATALOG + "." : "") + operator.name();
+  }
+
+  private static @Nullable Long collation(List<String> name) {
+    for (List<@Nullable Object> row : COLLATIONS.content()) {
+      if (isSystem(name) && name.getLast().equals(row.get(1))) {
+        return (Long) row.getFirst();
+      }
+    }
+    return null;
+  }
+
+  /// The types between the parentheses of a signature; 0 for NONE.
+  private List<@Nullable Long> arguments(String signature) {
+    int open = signature.indexOf('(');
+    int close = signature.lastIndexOf(')');
+    if (open < 0) {
+      throw new SqlException(SqlState.INVALID_TEXT_REPRESENTATION, "expected a left parenthesis");
+    }
+    if (close < open) {
+      throw new SqlException(SqlState.INVALID_TEXT_REPRESENTATION, "expected a right parenthesis");
+    }
+    String list = signature.substring(open + 1, close);
+    List<@Nullable Long> types = new ArrayList<>();
+    for (String part : list.isBlank() ? new String[0] : list.split(",", -1)) {
+      types.add(part.strip().equalsIgnoreCase("none") ? (Long) 0L : type(part));
+    }
+    return types;
+  }
+
+  private static @Nullable String functionName(long oid) {
+    FunctionCatalog.Entry entry = FunctionCatalog.function(oid);
+    if (entry == null) {
+      return null;
+    }
+    String name = Quoting.identifier(entry.name());
+    return FunctionCatalog.isOverloaded(entry.name())
+        ? SystemSchemas.PG_CATALOG + "." + name
+        : name;
+  }
+
+  private static @Nullable String procedureName(long oid) {
+    FunctionCatalog.Entry entry = FunctionCatalog.function(oid);
+    return entry == null
+        ? null
+        : Quoting.identifier(entry.name())
+            + "("
+            + FunctionTexts.types(entry).replace(", ", ",")
+            + ")";
+  }
+}

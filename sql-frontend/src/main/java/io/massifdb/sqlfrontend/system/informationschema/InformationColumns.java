@@ -1,0 +1,116 @@
+package io.massifdb.sqlfrontend.system.informationschema;
+
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.type.TypeMeasures;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RelationView;
+import io.massifdb.sqlfrontend.system.RelationView.Attribute;
+import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.TypeCatalog;
+import io.massifdb.sqlfrontend.system.function.ObjectDefinitions;
+
+/// `information_schema.columns`: the columns of tables and views, in the standard's form.
+public final class InformationColumns extends ListedTable {
+  public InformationColumns() {
+    super(SystemSchemas.INFORMATION_SCHEMA, "columns");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    for (RelationView relation : database.tablesAndViews()) {
+      for (Attribute attribute : relation.attributes()) {
+        RowSet.Row row = rows.add();
+        add(row, database, relation, attribute);
+        type(row, attribute.type());
+        names(row, attribute.type(), database);
+        if (attribute.filling().isIdentity()) {
+          identity(row, attribute, database);
+        }
+      }
+    }
+  }
+
+  private static void add(
+      RowSet.Row row, DatabaseView database, RelationView relation, Attribute attribute) {
+    SqlType type = attribute.type();
+    String text = new ObjectDefinitions(database).defaultText(attribute);
+    row.set("table_catalog", database.name())
+        .set("table_schema", relation.schema())
+        .set("table_name", relation.name())
+        .set("column_name", attribute.name())
+        .set("ordinal_position", attribute.number())
+        .set("column_default", attribute.isGenerated() ? null : text)
+        .set("is_nullable", attribute.required() || refusesNull(type) ? "NO" : "YES")
+        .set("dtd_identifier", Integer.toString(attribute.number()))
+        .set("is_self_referencing", "NO")
+        .set("is_identity", attribute.filling().isIdentity() ? "YES" : "NO")
+        .set("identity_cycle", "NO")
+        .set("is_generated", attribute.isGenerated() ? "ALWAYS" : "NEVER")
+        .set("generation_expression", attribute.isGenerated() ? text : null)
+        .set("is_updatable", relation.kind() == RelationView.Kind.TABLE ? "YES" : "NO");
+  }
+
+  private static boolean refusesNull(SqlType type) {
+    DomainType domain = type.domain();
+    return domain != null && domain.notNull();
+  }
+
+  /// The columns about a type, which several views have.
+  static void type(RowSet.Row row, SqlType type) {
+    row.set("data_type", dataType(type))
+        .set("character_maximum_length", TypeMeasures.characterLength(type))
+        .set("character_octet_length", TypeMeasures.octetLength(type))
+        .set("numeric_precision", TypeMeasures.numericPrecision(type))
+        .set("numeric_precision_radix", TypeMeasures.numericRadix(type))
+        .set("numeric_scale", TypeMeasures.numericScale(type))
+        .set("datetime_precision", TypeMeasures.datetimePrecision(type));
+  }
+
+  private static String dataType(SqlType type) {
+    if (type.isArray()) {
+      return "ARRAY";
+    }
+    return type.kind() == TypeKind.ENUM ? "USER-DEFINED" : type.kind().sqlName();
+  }
+
+  /// The type itself (below a domain), and the domain.
+  private static void names(RowSet.Row row, SqlType type, DatabaseView database) {
+    row.set("udt_catalog", database.name())
+        .set("udt_schema", schema(type.base(), database))
+        .set("udt_name", TypeCatalog.of(type.base()).name());
+    if (type.domain() != null) {
+      row.set("domain_catalog", database.name())
+          .set("domain_schema", schema(type, database))
+          .set("domain_name", TypeCatalog.of(type).name());
+    }
+  }
+
+  private static String schema(SqlType type, DatabaseView database) {
+    int oid = (type.element() == null ? type : type.element()).catalogOid();
+    return database.types().stream()
+        .filter(user -> user.id() == oid)
+        .findFirst()
+        .map(user -> database.schemaName(user.schemaId()))
+        .orElse(SystemSchemas.PG_CATALOG);
+  }
+
+  private static void identity(RowSet.Row row, Attribute attribute, DatabaseView database) {
+    boolean always = attribute.filling() == ColumnDescriptor.Filling.IDENTITY_ALWAYS;
+    row.set("identity_generation", always ? "ALWAYS" : "BY DEFAULT");
+    for (SequenceDescriptor sequence : database.sequences()) {
+      if (sequence.id() == attribute.sequenceId()) {
+        row.set("identity_start", Long.toString(sequence.start()))
+            .set("identity_increment", Long.toString(sequence.increment()))
+            .set("identity_maximum", Long.toString(sequence.maximum()))
+            .set("identity_minimum", Long.toString(sequence.minimum()))
+            .set("identity_cycle", sequence.cycle() ? "YES" : "NO");
+      }
+    }
+  }
+}

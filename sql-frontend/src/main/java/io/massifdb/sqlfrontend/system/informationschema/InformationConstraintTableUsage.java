@@ -1,0 +1,47 @@
+package io.massifdb.sqlfrontend.system.informationschema;
+
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.sqlfrontend.system.ConstraintView;
+import io.massifdb.sqlfrontend.system.ConstraintView.Check;
+import io.massifdb.sqlfrontend.system.ConstraintView.KeyConstraint;
+import io.massifdb.sqlfrontend.system.ConstraintView.Reference;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+
+/// `information_schema.constraint_table_usage`: what a constraint is about; for a reference that is
+/// the referenced table.
+public final class InformationConstraintTableUsage extends ListedTable {
+  public InformationConstraintTableUsage() {
+    super(SystemSchemas.INFORMATION_SCHEMA, "constraint_table_usage");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+
+    for (TableDescriptor table : database.tables()) {
+      for (ConstraintView constraint : ConstraintView.of(table)) {
+        switch (constraint) {
+          case Reference reference ->
+              database
+                  .table(reference.foreignKey().referencedTableId())
+                  .ifPresent(target -> add(rows, database, constraint, target));
+          case KeyConstraint _ -> add(rows, database, constraint, table);
+          case Check _ -> {}
+        }
+      }
+    }
+  }
+
+  private static void add(
+      RowSet rows, DatabaseView database, ConstraintView constraint, TableDescriptor target) {
+    rows.add()
+        .set("table_catalog", database.name())
+        .set("table_schema", database.schemaName(target.schemaId()))
+        .set("table_name", target.name())
+        .set("constraint_catalog", database.name())
+        .set("constraint_schema", database.schemaName(constraint.table().schemaId()))
+        .set("constraint_name", constraint.name());
+  }
+}

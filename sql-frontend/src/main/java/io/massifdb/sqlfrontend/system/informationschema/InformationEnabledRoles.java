@@ -1,0 +1,29 @@
+package io.massifdb.sqlfrontend.system.informationschema;
+
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+
+/// `information_schema.enabled_roles`: the current user and the roles whose rights it has; all
+/// roles for a superuser.
+public final class InformationEnabledRoles extends ListedTable {
+  public InformationEnabledRoles() {
+    super(SystemSchemas.INFORMATION_SCHEMA, "enabled_roles");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+
+    RoleDescriptor user = database.catalog().role(database.context().currentUser()).orElse(null);
+    for (RoleDescriptor role : database.catalog().roles()) {
+      if (user != null
+          && (user.superuser()
+              || user.id() == role.id()
+              || database.context().rights().has(role.id()))) {
+        rows.add().set("role_name", role.name());
+      }
+    }
+  }
+}

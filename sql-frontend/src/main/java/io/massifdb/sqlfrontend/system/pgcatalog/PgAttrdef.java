@@ -1,0 +1,34 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RelationView;
+import io.massifdb.sqlfrontend.system.RelationView.Attribute;
+import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SyntheticOids;
+import io.massifdb.sqlfrontend.system.function.ObjectDefinitions;
+
+/// `pg_catalog.pg_attrdef`: the defaults of columns, as SQL text where PostgreSQL has a tree.
+public final class PgAttrdef extends ListedTable {
+  static final long OID = 2604;
+
+  public PgAttrdef() {
+    super("pg_attrdef");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    for (RelationView relation : database.relations()) {
+      for (Attribute attribute : relation.attributes()) {
+        String text = new ObjectDefinitions(database).defaultText(attribute);
+        if (text != null) {
+          rows.add()
+              .set("oid", SyntheticOids.of(relation.oid(), attribute.number()))
+              .set("adrelid", relation.oid())
+              .set("adnum", attribute.number())
+              .set("adbin", text);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+
+/// `pg_catalog.pg_authid`: the roles with their password verifiers. As in PostgreSQL only a
+/// superuser sees them.
+public final class PgAuthid extends ListedTable {
+  public PgAuthid() {
+    super("pg_authid");
+  }
+
+  static void requireSuperuser(String table, DatabaseView database) {
+    boolean allowed =
+        database
+            .catalog()
+            .role(database.context().currentUser())
+            .map(RoleDescriptor::superuser)
+            .orElse(false);
+    if (!allowed) {
+      throw Rights.denied("table", table);
+    }
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    requireSuperuser(name(), database);
+    for (RoleDescriptor role : database.catalog().roles()) {
+      rows.add()
+          .set("oid", role.id())
+          .set("rolname", role.name())
+          .set("rolsuper", role.superuser())
+          .set("rolinherit", role.inherit())
+          .set("rolcreaterole", role.createRole())
+          .set("rolcreatedb", role.createDatabase())
+          .set("rolcanlogin", role.login())
+          .set("rolreplication", role.isBootstrap())
+          .set("rolbypassrls", role.isBootstrap())
+          .set("rolconnlimit", role.connectionLimit())
+          .set("rolvaliduntil", role.validUntil())
+          .set("rolpassword", role.scramVerifier());
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.expression.type.Casts.Context;
+import io.massifdb.expression.type.UserCasts.UserCast;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.FixedTable;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+import java.util.List;
+
+/// `pg_catalog.pg_cast`: the conversions that are built in, and those of CREATE CAST.
+public final class PgCast extends ListedTable {
+  private static final FixedTable BUILT_IN = new FixedTable("pg_cast");
+
+  public PgCast() {
+    super("pg_cast");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    rows.addAll(BUILT_IN.content());
+    List<UserCast> casts =
+        database
+            .descriptor()
+            .map(DatabaseDescriptor::casts)
+            .map(it -> it.casts())
+            .orElse(List.of());
+    for (UserCast cast : casts) {
+      rows.add()
+          .set("oid", cast.id())
+          .set("castsource", cast.source())
+          .set("casttarget", cast.target())
+          .set("castfunc", 0)
+          .set("castcontext", letter(cast.context()))
+          .set("castmethod", "i");
+    }
+  }
+
+  private static String letter(Context context) {
+    return switch (context) {
+      case IMPLICIT -> "i";
+      case ASSIGNMENT -> "a";
+      case EXPLICIT -> "e";
+    };
+  }
+}

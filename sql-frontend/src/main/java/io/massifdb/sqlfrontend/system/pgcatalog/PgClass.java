@@ -1,0 +1,146 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.sqlfrontend.system.AclItems;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RelationView;
+import io.massifdb.sqlfrontend.system.RelationView.Kind;
+import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.TypeCatalog;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// `pg_catalog.pg_class`: every relation.
+public final class PgClass extends ListedTable {
+  public static final long OID = 1259;
+  private static final long HEAP = 2;
+  private static final long BTREE = 403;
+  private static final int PAGE_BYTES = 8192;
+
+  /// What PostgreSQL's planner assumes for a value of variable length.
+  private static final int VARIABLE_BYTES = 32;
+
+  public PgClass() {
+    super("pg_class");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    for (RelationView relation : database.relations()) {
+      double tuples = rowCount(relation, database);
+      RowSet.Row row =
+          rows.add()
+              .set("oid", relation.oid())
+              .set("relname", relation.name())
+              .set("reltype", relation.kind() == Kind.COMPOSITE_TYPE ? relation.oid() : 0)
+              .set("relnamespace", relation.schemaId())
+              .set("relowner", database.roleOid(relation.owner()))
+              .set("relam", accessMethod(relation.kind()))
+              .set("relfilenode", relation.kind() == Kind.VIEW ? 0 : relation.oid())
+              .set("reltuples", tuples)
+              .set("relpages", pageCount(relation, tuples))
+              .set("relpersistence", CatalogNames.isTemporary(relation.schema()) ? "t" : "p")
+              .set("relkind", relation.kind().letter())
+              .set("relnatts", PgAttribute.count(relation))
+              .set("relhasrules", relation.kind() == Kind.VIEW)
+              .set("relispopulated", isPopulated(relation))
+              .set(
+                  "relreplident",
+                  relation.kind() == Kind.TABLE || relation.kind() == Kind.MATERIALIZED_VIEW
+                      ? "d"
+                      : "n");
+      row.set("relacl", acl(relation, database));
+      TableDescriptor table = relation.table();
+      if (table != null) {
+        TableProperties.CheckOption option = table.properties().checkOption();
+        if (option != TableProperties.CheckOption.NONE) {
+          String text = "check_option=" + option.name().toLowerCase(Locale.ROOT);
+          row.set("reloptions", ArrayValue.of(SqlType.TEXT, List.of(text)));
+        }
+        row.set("relhasindex", !DatabaseView.indexes(table).isEmpty())
+            .set("relchecks", table.checks().size())
+            .set("relhastriggers", takesPartInForeignKey(table, database));
+      }
+    }
+  }
+
+  private static @Nullable ArrayValue acl(RelationView relation, DatabaseView database) {
+    if (relation.index() != null) {
+      return null;
+    }
+    return switch (relation.descriptor()) {
+      case TableDescriptor table ->
+          AclItems.of("r", table.owner(), whole(table), List.of(), database);
+      case SequenceDescriptor sequence ->
+          AclItems.of("s", sequence.owner(), sequence.privileges(), List.of(), database);
+      case null, default -> null;
+    };
+  }
+
+  private static List<Privilege> whole(TableDescriptor table) {
+    return table.properties().privileges().stream().filter(it -> it.columnId() == 0).toList();
+  }
+
+  private static boolean isPopulated(RelationView relation) {
+    TableDescriptor table = relation.table();
+    return table == null || table.properties().populated();
+  }
+
+  private static long accessMethod(Kind kind) {
+    return switch (kind) {
+      case TABLE -> HEAP;
+      case INDEX -> BTREE;
+      case MATERIALIZED_VIEW -> HEAP;
+      case VIEW, SEQUENCE, COMPOSITE_TYPE -> 0;
+    };
+  }
+
+  /// PostgreSQL checks foreign keys by triggers, and psql asks for references only of tables that
+  /// have some.
+  static boolean takesPartInForeignKey(TableDescriptor table, DatabaseView database) {
+    if (!table.foreignKeys().isEmpty()) {
+      return true;
+    }
+    return database.tables().stream()
+        .flatMap(other -> other.foreignKeys().stream())
+        .mapToLong(ForeignKey::referencedTableId)
+        .anyMatch(id -> id == table.id());
+  }
+
+  private static double rowCount(RelationView relation, DatabaseView database) {
+    return switch (relation.kind()) {
+      case TABLE -> relation.isSystem() ? -1 : database.state().estimatedRows(relation.oid());
+      case MATERIALIZED_VIEW -> database.state().estimatedRows(relation.oid());
+      case SEQUENCE -> 1;
+      case VIEW, COMPOSITE_TYPE -> -1;
+      case INDEX ->
+          relation.descriptor() instanceof TableDescriptor table
+                  && relation.index() != null
+                  && relation.index().predicateSql() == null
+              ? database.state().estimatedRows(table.id())
+              : -1;
+    };
+  }
+
+  /// From the rows and their types: to measure would ask every range at each read of `pg_class`.
+  /// With an unknown number of rows it is 0, as in PostgreSQL.
+  private static long pageCount(RelationView relation, double tuples) {
+    long width =
+        relation.attributes().stream()
+            .mapToLong(it -> TypeCatalog.of(it.type()).length())
+            .map(length -> length > 0 ? length : VARIABLE_BYTES)
+            .sum();
+    return tuples <= 0
+        ? 0
+        : Math.clamp((long) Math.ceil(tuples * width / PAGE_BYTES), 1, Integer.MAX_VALUE);
+  }
+}

@@ -1,0 +1,33 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.type.EnumType;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SyntheticOids;
+
+/// `pg_catalog.pg_enum`: the labels of enums. A label has no oid of its own: what stands in its
+/// place is made of the type's oid and the label's number.
+public final class PgEnum extends ListedTable {
+  public PgEnum() {
+    super("pg_enum");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    for (TypeDescriptor type : database.types()) {
+      EnumType labels = type.isDomain() ? null : type.type().labels();
+      if (labels != null) {
+        for (int i = 0; i < labels.labels().size(); i++) {
+          EnumType.Label label = labels.labels().get(i);
+          rows.add()
+              .set("oid", SyntheticOids.of(type.id(), i))
+              .set("enumtypid", type.id())
+              .set("enumsortorder", label.sortOrder())
+              .set("enumlabel", label.name());
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,21 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemState;
+
+/// `pg_catalog.pg_largeobject_metadata`: the large objects of the database, from which pg_dump
+/// knows them.
+public final class PgLargeobjectMetadata extends ListedTable {
+  public PgLargeobjectMetadata() {
+    super("pg_largeobject_metadata");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    for (SystemState.LargeObject object : database.state().largeObjects()) {
+      rows.add().set("oid", object.oid()).set("lomowner", database.roleOid(object.owner()));
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.sqlfrontend.system.AclItems;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// `pg_catalog.pg_namespace`: the schemas of the current database.
+public final class PgNamespace extends ListedTable {
+  static final long OID = 2615;
+
+  public PgNamespace() {
+    super("pg_namespace");
+  }
+
+  private static @Nullable ArrayValue acl(DatabaseView.SchemaView schema, DatabaseView database) {
+    return database
+        .catalog()
+        .schema(schema.oid())
+        .map(found -> AclItems.of("n", found.owner(), found.privileges(), List.of(), database))
+        .orElse(null);
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    for (DatabaseView.SchemaView schema : database.schemas()) {
+      rows.add()
+          .set("oid", schema.oid())
+          .set("nspname", schema.name())
+          .set("nspowner", database.roleOid(schema.owner()))
+          .set("nspacl", acl(schema, database));
+    }
+  }
+}

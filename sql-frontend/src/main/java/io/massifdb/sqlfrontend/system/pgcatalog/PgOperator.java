@@ -1,0 +1,34 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.FunctionCatalog;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+
+/// `pg_catalog.pg_operator`: the operators of the function library.
+public final class PgOperator extends ListedTable {
+  public PgOperator() {
+    super("pg_operator");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    for (FunctionCatalog.OperatorEntry entry : FunctionCatalog.operators()) {
+      rows.add()
+          .set("oid", entry.oid())
+          .set("oprname", entry.name())
+          .set("oprnamespace", SystemSchemas.PG_CATALOG_OID)
+          .set("oprowner", DatabaseView.BOOTSTRAP_ROLE)
+          .set("oprkind", entry.left() == 0 ? "l" : "b")
+          .set("oprcanmerge", entry.canMerge())
+          .set("oprcanhash", entry.canHash())
+          .set("oprleft", entry.left())
+          .set("oprright", entry.right())
+          .set("oprresult", entry.result())
+          .set("oprcom", entry.commutator())
+          .set("oprnegate", entry.negator())
+          .set("oprcode", entry.function());
+    }
+  }
+}

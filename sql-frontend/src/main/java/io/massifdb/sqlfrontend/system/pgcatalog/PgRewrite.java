@@ -1,0 +1,34 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SyntheticOids;
+
+/// `pg_catalog.pg_rewrite`: the rule that makes a view of a relation, one for each view.
+public final class PgRewrite extends ListedTable {
+  static final long OID = 2618;
+
+  public PgRewrite() {
+    super("pg_rewrite");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+
+    for (TableDescriptor view : database.tables()) {
+      if (view.viewSql() != null) {
+        rows.add()
+            .set("oid", SyntheticOids.of(view.id(), 0))
+            .set("rulename", "_RETURN")
+            .set("ev_class", view.id())
+            .set("ev_type", "1")
+            .set("ev_enabled", "O")
+            .set("is_instead", true)
+            .set("ev_qual", "<>")
+            .set("ev_action", view.viewSql());
+      }
+    }
+  }
+}

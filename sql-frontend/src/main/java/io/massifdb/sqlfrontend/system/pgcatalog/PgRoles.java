@@ -1,0 +1,34 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+
+/// `pg_catalog.pg_roles`: the roles, passwords hidden.
+public final class PgRoles extends ListedTable {
+  public PgRoles() {
+    super("pg_roles");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+
+    for (RoleDescriptor role : database.catalog().roles()) {
+      rows.add()
+          .set("rolname", role.name())
+          .set("rolsuper", role.superuser())
+          .set("rolinherit", role.inherit())
+          .set("rolcreaterole", role.createRole())
+          .set("rolcreatedb", role.createDatabase())
+          .set("rolcanlogin", role.login())
+          .set("rolreplication", role.isBootstrap())
+          .set("rolconnlimit", role.connectionLimit())
+          .set("rolvaliduntil", role.validUntil())
+          .set("rolpassword", "********")
+          .set("rolconfig", PgDbRoleSetting.everywhere(role))
+          .set("rolbypassrls", role.isBootstrap())
+          .set("oid", role.id());
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+
+/// `pg_catalog.pg_sequence`: what sequences were defined with.
+public final class PgSequence extends ListedTable {
+  public PgSequence() {
+    super("pg_sequence");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+
+    for (SequenceDescriptor sequence : database.sequences()) {
+      rows.add()
+          .set("seqrelid", sequence.id())
+          .set("seqtypid", type(sequence).oid())
+          .set("seqstart", sequence.start())
+          .set("seqincrement", sequence.increment())
+          .set("seqmax", sequence.maximum())
+          .set("seqmin", sequence.minimum())
+          .set("seqcache", Math.max(1L, sequence.cache()))
+          .set("seqcycle", sequence.cycle());
+    }
+  }
+
+  /// The type that a sequence was made `AS`. Its limits are all that is left of it, and all that it
+  /// means: one that ends where int4 does behaves as one of int4.
+  public static SqlType type(SequenceDescriptor sequence) {
+    long limit = sequence.increment() > 0 ? sequence.maximum() : -1 - sequence.minimum();
+    return limit == Integer.MAX_VALUE
+        ? SqlType.INT4
+        : limit == Short.MAX_VALUE ? SqlType.INT2 : SqlType.INT8;
+  }
+}

@@ -1,0 +1,53 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+import org.jspecify.annotations.Nullable;
+
+/// `pg_catalog.pg_sequences`: sequences with names and their last value.
+public final class PgSequences extends ListedTable {
+  public PgSequences() {
+    super("pg_sequences");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+
+    for (SequenceDescriptor sequence : database.sequences()) {
+      rows.add()
+          .set("schemaname", database.schemaName(sequence.schemaId()))
+          .set("sequencename", sequence.name())
+          .set("sequenceowner", sequence.owner())
+          .set("data_type", SqlType.INT8.oid())
+          .set("start_value", sequence.start())
+          .set("min_value", sequence.minimum())
+          .set("max_value", sequence.maximum())
+          .set("increment_by", sequence.increment())
+          .set("cycle", sequence.cycle())
+          .set("cache_size", Math.max(1L, sequence.cache()))
+          .set(
+              "last_value",
+              mayRead(sequence, database)
+                  ? database.state().lastSequenceValue(sequence.id())
+                  : null);
+    }
+  }
+
+  /// `pg_sequence_last_value`.
+  public static @Nullable Long lastValue(long oid, DatabaseView database) {
+    if (database.catalog().relation(oid).orElse(null) instanceof SequenceDescriptor sequence
+        && !mayRead(sequence, database)) {
+      throw Rights.denied("sequence", sequence.name());
+    }
+    return database.state().lastSequenceValue(oid);
+  }
+
+  private static boolean mayRead(SequenceDescriptor sequence, DatabaseView database) {
+    Rights rights = database.context().rights();
+    return rights.may("select", sequence) || rights.may("usage", sequence);
+  }
+}

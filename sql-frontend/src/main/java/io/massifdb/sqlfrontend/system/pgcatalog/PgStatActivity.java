@@ -1,0 +1,78 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import org.jspecify.annotations.Nullable;
+
+/// `pg_catalog.pg_stat_activity`: the sessions of all nodes. Addresses are text. Of those of other
+/// roles only superusers see what they do.
+public final class PgStatActivity extends ListedTable {
+  private static final long UNIX_TO_2000_MICROS = 946_684_800_000_000L;
+
+  public PgStatActivity() {
+    super("pg_stat_activity");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    for (SessionActivity session : database.state().sessions()) {
+      RowSet.Row row = addSession(rows, database, session);
+      row.set("usesysid", database.roleOid(session.user()))
+          .set("usename", session.user())
+          .set("application_name", session.applicationName())
+          .set("backend_type", "client backend");
+      if (!isVisible(database, session)) {
+        row.set("query", "<insufficient privilege>");
+        continue;
+      }
+      row.set("client_addr", session.clientAddress())
+          .set("client_port", session.clientPort())
+          .set("backend_start", sinceUnixEpoch(session.startedMicros()))
+          .set("xact_start", sinceUnixEpoch(session.transactionStartedMicros()))
+          .set("query_start", sinceUnixEpoch(session.queryStartedMicros()))
+          // The end of a statement is not recorded.
+          .set(
+              "state_change",
+              session.state().equals("active")
+                  ? sinceUnixEpoch(session.queryStartedMicros())
+                  : null)
+          .set("wait_event_type", session.state().startsWith("idle") ? "Client" : null)
+          .set("wait_event", session.state().startsWith("idle") ? "ClientRead" : null)
+          .set("state", session.state())
+          .set("query", session.query());
+    }
+  }
+
+  /// Starts a row with the columns that every role may see.
+  public static RowSet.Row addSession(RowSet rows, DatabaseView database, SessionActivity session) {
+    String name =
+        database
+            .catalog()
+            .database(session.databaseId())
+            .map(DatabaseDescriptor::name)
+            .orElse(null);
+    return rows.add()
+        .set("pid", session.processId())
+        .set("datid", session.databaseId())
+        .set("datname", name);
+  }
+
+  /// Whether the asking role may see what the session does.
+  public static boolean isVisible(DatabaseView database, SessionActivity session) {
+    Rights rights = database.context().rights();
+    return rights.isUnrestricted()
+        || database
+            .catalog()
+            .role(session.user())
+            .filter(role -> rights.has(role.id()))
+            .isPresent();
+  }
+
+  private static @Nullable Long sinceUnixEpoch(@Nullable Long microsSince2000) {
+    return microsSince2000 == null ? null : microsSince2000 + UNIX_TO_2000_MICROS;
+  }
+}

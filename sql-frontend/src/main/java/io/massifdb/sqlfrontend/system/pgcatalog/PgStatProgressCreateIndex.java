@@ -1,0 +1,21 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.sqlfrontend.system.Progress;
+import io.massifdb.sqlfrontend.system.ProgressView;
+import io.massifdb.sqlfrontend.system.RowSet;
+
+/// `pg_catalog.pg_stat_progress_create_index`. Lockers, blocks and partitions are not counted.
+public final class PgStatProgressCreateIndex extends ProgressView<Progress.IndexBuild> {
+  public PgStatProgressCreateIndex() {
+    super("pg_stat_progress_create_index", Progress.IndexBuild.class);
+  }
+
+  @Override
+  public void fill(RowSet.Row row, Progress.IndexBuild build) {
+    row.set("index_relid", build.indexOid())
+        .set("command", build.command().text())
+        .set("phase", build.phase().text())
+        .set("tuples_total", build.tuplesTotal())
+        .set("tuples_done", build.tuplesDone());
+  }
+}

@@ -1,0 +1,33 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RelationView;
+import io.massifdb.sqlfrontend.system.RowSet;
+
+/// `pg_catalog.pg_tables`: tables with names.
+public final class PgTables extends ListedTable {
+  public PgTables() {
+    super("pg_tables");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+
+    for (RelationView relation : database.tablesAndViews()) {
+      if (relation.kind() != RelationView.Kind.TABLE) {
+        continue;
+      }
+      TableDescriptor table = relation.table();
+      rows.add()
+          .set("schemaname", relation.schema())
+          .set("tablename", relation.name())
+          .set("tableowner", relation.owner())
+          .set("hasindexes", table != null && !DatabaseView.indexes(table).isEmpty())
+          .set("hasrules", false)
+          .set("hastriggers", table != null && PgClass.takesPartInForeignKey(table, database))
+          .set("rowsecurity", false);
+    }
+  }
+}

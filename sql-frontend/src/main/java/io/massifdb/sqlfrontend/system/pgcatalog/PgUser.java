@@ -1,0 +1,32 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+
+/// `pg_catalog.pg_user`: the roles that can log in, passwords hidden.
+public final class PgUser extends ListedTable {
+  public PgUser() {
+    super("pg_user");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+
+    for (RoleDescriptor role : database.catalog().roles()) {
+      if (role.login()) {
+        rows.add()
+            .set("usename", role.name())
+            .set("usesysid", role.id())
+            .set("valuntil", role.validUntil())
+            .set("usecreatedb", role.createDatabase())
+            .set("usesuper", role.superuser())
+            .set("useconfig", PgDbRoleSetting.everywhere(role))
+            .set("userepl", role.isBootstrap())
+            .set("usebypassrls", role.isBootstrap())
+            .set("passwd", "********");
+      }
+    }
+  }
+}

@@ -1,0 +1,16 @@
+package io.massifdb.sqlfrontend.tree;
+
+import io.massifdb.expression.type.SqlType;
+
+/// What ALTER TYPE does to a field of a composite type.
+public sealed interface FieldChange {
+  String field();
+
+  record Add(String field, SqlType type) implements FieldChange {}
+
+  record Drop(String field, boolean ifExists) implements FieldChange {}
+
+  record SetType(String field, SqlType type) implements FieldChange {}
+
+  record Rename(String field, String newName) implements FieldChange {}
+}

@@ -1,0 +1,37 @@
+package io.massifdb.sqlfrontend.tree;
+
+import java.util.Collections;
+import java.util.List;
+
+/// How the rows of a table reference are locked: FOR UPDATE and its kin.
+public record RowLock(Strength strength, Wait waiting) {
+  /// Of the rows that a statement changes.
+  public static final RowLock OF_CHANGE = new RowLock(Strength.UPDATE, Wait.BLOCK);
+
+  /// The weakest first.
+  public enum Strength {
+    KEY_SHARE,
+    SHARE,
+    NO_KEY_UPDATE,
+    UPDATE
+  }
+
+  /// What to do when somebody else has a lock; the most patient first.
+  public enum Wait {
+    BLOCK,
+    SKIP_LOCKED,
+    NOWAIT
+  }
+
+  /// Two clauses on one table, as PostgreSQL has it: the stronger lock, the lesser patience.
+  public RowLock and(RowLock other) {
+    return new RowLock(
+        Collections.max(List.of(strength, other.strength)),
+        Collections.max(List.of(waiting, other.waiting)));
+  }
+
+  /// As messages name it: `FOR NO KEY UPDATE`.
+  public String clause() {
+    return "FOR " + strength.name().replace('_', ' ');
+  }
+}
