@@ -18,10 +18,10 @@ import java.util.Set;
  * for and what belonged to it.
  */
 public final class Cascades {
-  private final SchemaContext context;
+  private final DdlContext context;
   private final List<String> gone = new ArrayList<>();
 
-  private Cascades(SchemaContext context) {
+  private Cascades(DdlContext context) {
     this.context = context;
   }
 
@@ -29,7 +29,7 @@ public final class Cascades {
    * @param asked ids of the relations that the statement names
    * @param context before the change
    */
-  public static SchemaChange told(SchemaChange change, Set<Long> asked, SchemaContext context) {
+  public static SchemaChange told(SchemaChange change, Set<Long> asked, DdlContext context) {
     Cascades cascades = new Cascades(context);
     context.catalog().relations().stream()
         .filter(relation ->

@@ -1,6 +1,6 @@
 package io.massifdb.ddl;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Comments {
   private Comments() {}
 
-  static SchemaChange comment(Statement.Comment statement, SchemaContext context) {
+  static SchemaChange comment(Statement.Comment statement, DdlContext context) {
     SqlIdentifier name = statement.name();
     return switch (statement.objectKind()) {
       case "table", "view", "materialized view" ->
@@ -33,8 +33,8 @@ final class Comments {
         yield store(table, "column", column, statement.text(), context);
       }
       case "index" -> {
-        SchemaContext.FoundIndex found =
-            context.findIndex(name).orElseThrow(() -> SchemaContext.undefinedTable(name));
+        DdlContext.FoundIndex found =
+            context.findIndex(name).orElseThrow(() -> DdlContext.undefinedTable(name));
         context.requireOwner("index", last(name), found.table().owner());
         yield store(found.table(), "index", found.index().name(), statement.text(), context);
       }
@@ -57,9 +57,9 @@ final class Comments {
     };
   }
 
-  private static TableDescriptor relation(SqlIdentifier name, SchemaContext context) {
+  private static TableDescriptor relation(SqlIdentifier name, DdlContext context) {
     Relation found =
-        context.findRelation(name).orElseThrow(() -> SchemaContext.undefinedTable(name));
+        context.findRelation(name).orElseThrow(() -> DdlContext.undefinedTable(name));
     if (found instanceof TableDescriptor table) {
       context.requireOwner(table);
       return table;
@@ -68,7 +68,7 @@ final class Comments {
   }
 
   private static SchemaChange store(
-      TableDescriptor table, String on, String name, @Nullable String text, SchemaContext context) {
+      TableDescriptor table, String on, String name, @Nullable String text, DdlContext context) {
     return TableAlterations.store(
         table.withProperties(table.properties().withComment(on, name, text)), context);
   }

@@ -1,6 +1,6 @@
 package io.massifdb.ddl;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class Databases {
   private Databases() {}
 
-  public static SchemaChange alter(SqlIdentifier name, AlterAction action, SchemaContext context) {
+  public static SchemaChange alter(SqlIdentifier name, AlterAction action, DdlContext context) {
     DatabaseDescriptor database = owned(name, context);
     return switch (action) {
       case AlterAction.RenameTo(var newName) -> {
@@ -52,13 +52,13 @@ public final class Databases {
     };
   }
 
-  private static DatabaseDescriptor owned(SqlIdentifier name, SchemaContext context) {
+  private static DatabaseDescriptor owned(SqlIdentifier name, DdlContext context) {
     DatabaseDescriptor database = existing(name, context);
     context.requireOwner("database", database.name(), database.owner());
     return database;
   }
 
-  private static DatabaseDescriptor existing(SqlIdentifier name, SchemaContext context) {
+  private static DatabaseDescriptor existing(SqlIdentifier name, DdlContext context) {
     return context
         .catalog()
         .database(last(name))
@@ -77,7 +77,7 @@ public final class Databases {
       Statement.AlterSettings statement,
       @Nullable String name,
       @Nullable String value,
-      SchemaContext context) {
+      DdlContext context) {
     SqlIdentifier role = statement.role();
     CatalogSnapshot catalog = context.catalog();
     return SchemaChange.of(
@@ -98,7 +98,7 @@ public final class Databases {
       @Nullable SqlIdentifier database,
       @Nullable String name,
       @Nullable String value,
-      SchemaContext context) {
+      DdlContext context) {
     RoleDescriptor role = context.role(context.roleName(roleName));
     long databaseId = database == null ? 0 : existing(database, context).id();
     return role.withSettings(DefaultSetting.with(role.settings(), databaseId, name, value));

@@ -29,7 +29,7 @@ public final class Dependencies {
   private Dependencies() {}
 
   public static CatalogSnapshot withoutRelation(
-      Relation relation, boolean cascade, SchemaContext context) {
+      Relation relation, boolean cascade, DdlContext context) {
     return withoutRelation(relation, cascade, Set.of(), context);
   }
 
@@ -38,7 +38,7 @@ public final class Dependencies {
    *     obstacle
    */
   static CatalogSnapshot withoutRelation(
-      Relation relation, boolean cascade, Set<Long> leaving, SchemaContext context) {
+      Relation relation, boolean cascade, Set<Long> leaving, DdlContext context) {
     if (relation instanceof TypeDescriptor type) {
       return TypeDrops.withoutType(type, cascade, context).catalog();
     }

@@ -1,6 +1,6 @@
 package io.massifdb.ddl;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 import static java.util.stream.Collectors.toSet;
 
 import io.massifdb.catalog.CatalogSnapshot;
@@ -27,7 +27,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class Drops {
   private Drops() {}
 
-  static SchemaChange drop(Statement.Drop statement, SchemaContext context) {
+  static SchemaChange drop(Statement.Drop statement, DdlContext context) {
     Set<Long> leaving =
         statement.names().stream()
             .flatMap(name -> context.findRelation(name).stream())
@@ -41,7 +41,7 @@ public final class Drops {
   }
 
   private static SchemaChange drop(
-      Statement.Drop statement, SqlIdentifier name, Set<Long> leaving, SchemaContext context) {
+      Statement.Drop statement, SqlIdentifier name, Set<Long> leaving, DdlContext context) {
     return switch (statement.kind()) {
       case TABLE, VIEW, MATERIALIZED_VIEW, SEQUENCE ->
           dropRelation(statement, name, leaving, context);
@@ -66,12 +66,12 @@ public final class Drops {
   }
 
   private static SchemaChange missing(
-      Statement.Drop statement, SchemaContext context, SqlState state, String kind, String name) {
+      Statement.Drop statement, DdlContext context, SqlState state, String kind, String name) {
     return missing(statement, context, state, kind + " \"" + name + "\"");
   }
 
   private static SchemaChange missing(
-      Statement.Drop statement, SchemaContext context, SqlState state, String what) {
+      Statement.Drop statement, DdlContext context, SqlState state, String what) {
     String text = what + " does not exist";
     if (statement.ifExists()) {
       return SchemaChange.nothing(context.catalog(), "00000", text + ", skipping");
@@ -80,7 +80,7 @@ public final class Drops {
   }
 
   private static SchemaChange dropRelation(
-      Statement.Drop statement, SqlIdentifier name, Set<Long> leaving, SchemaContext context) {
+      Statement.Drop statement, SqlIdentifier name, Set<Long> leaving, DdlContext context) {
     String kind = word(statement.kind());
     Optional<Relation> found = context.findRelation(name);
     if (found.isEmpty()) {
@@ -127,8 +127,8 @@ public final class Drops {
   }
 
   private static SchemaChange dropIndex(
-      Statement.Drop statement, SqlIdentifier name, SchemaContext context) {
-    Optional<SchemaContext.FoundIndex> found = context.findIndex(name);
+      Statement.Drop statement, SqlIdentifier name, DdlContext context) {
+    Optional<DdlContext.FoundIndex> found = context.findIndex(name);
     if (found.isEmpty()) {
       return missing(
           statement, context, SqlState.UNDEFINED_OBJECT, "index", String.join(".", name.names));
@@ -152,7 +152,7 @@ public final class Drops {
   }
 
   private static SchemaChange dropSchema(
-      Statement.Drop statement, SqlIdentifier name, SchemaContext context) {
+      Statement.Drop statement, SqlIdentifier name, DdlContext context) {
     Optional<SchemaDescriptor> schema = context.catalog().schema(context.databaseId(), last(name));
     if (schema.isEmpty()) {
       return missing(statement, context, SqlState.INVALID_SCHEMA_NAME, "schema", last(name));
@@ -163,7 +163,7 @@ public final class Drops {
 
   /** Without a schema and, if asked for, what is in it. */
   public static CatalogSnapshot withoutSchema(
-      SchemaDescriptor schema, boolean cascade, SchemaContext context) {
+      SchemaDescriptor schema, boolean cascade, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     List<Relation> members =
         catalog.relations().stream()
@@ -190,7 +190,7 @@ public final class Drops {
   }
 
   private static SchemaChange dropDatabase(
-      Statement.Drop statement, SqlIdentifier name, SchemaContext context) {
+      Statement.Drop statement, SqlIdentifier name, DdlContext context) {
     var database = context.catalog().database(last(name));
     if (database.isEmpty()) {
       return missing(statement, context, SqlState.INVALID_CATALOG_NAME, "database", last(name));
@@ -203,7 +203,7 @@ public final class Drops {
   }
 
   private static SchemaChange dropRole(
-      Statement.Drop statement, SqlIdentifier name, SchemaContext context) {
+      Statement.Drop statement, SqlIdentifier name, DdlContext context) {
     var role = context.catalog().role(last(name));
     if (role.isEmpty()) {
       return missing(statement, context, SqlState.UNDEFINED_OBJECT, "role", last(name));

@@ -27,7 +27,7 @@ public final class MovedRelations {
 
   private final Set<List<String>> all = new HashSet<>();
 
-  private MovedRelations(CatalogSnapshot changed, SchemaContext context) {
+  private MovedRelations(CatalogSnapshot changed, DdlContext context) {
     for (Relation before : context.catalog().relations()) {
       Relation after = changed.relation(before.id()).orElse(null);
       if (after != null && before.databaseId() == context.databaseId()) {
@@ -43,7 +43,7 @@ public final class MovedRelations {
   /**
    * @param context before the change
    */
-  public static SchemaChange followed(SchemaChange change, SchemaContext context) {
+  public static SchemaChange followed(SchemaChange change, DdlContext context) {
     MovedRelations names = new MovedRelations(change.catalog(), context);
     if (names.moved.isEmpty()) {
       return change;

@@ -1,6 +1,6 @@
 package io.massifdb.ddl;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.Relation;
@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 public final class UpkeepTargets {
   private UpkeepTargets() {}
 
-  public static void check(Statement.Upkeep statement, SchemaContext context) {
+  public static void check(Statement.Upkeep statement, DdlContext context) {
     for (SqlIdentifier name : statement.tables()) {
       Relation relation = context.findRelation(name).orElse(null);
       if (relation == null && context.findIndex(name).isEmpty()) {
         if (!SystemSchemas.isSystemName(name.names)) {
-          throw SchemaContext.undefinedTable(name);
+          throw DdlContext.undefinedTable(name);
         }
       } else if (statement.command().equals("CLUSTER")) {
         if (!(relation instanceof TableDescriptor table) || table.isView()) {
@@ -34,7 +34,7 @@ public final class UpkeepTargets {
   }
 
   private static void requireIndex(
-      TableDescriptor table, @Nullable String index, SchemaContext context) {
+      TableDescriptor table, @Nullable String index, DdlContext context) {
     if (index == null || table.index(index).isPresent()) {
       return;
     }

@@ -1,7 +1,7 @@
 /**
  * CREATE, ALTER and DROP, and the catalog's life in the cluster.
  *
- * <p>This package and those named after kinds of objects are pure. {@link SchemaStatements} takes a
+ * <p>This package and those named after kinds of objects are pure. {@link DdlStatements} takes a
  * statement and a catalog snapshot, and returns a {@link SchemaChange}: the next snapshot, and what
  * must follow in the data. The session writes that snapshot in its transaction and does the work.
  *

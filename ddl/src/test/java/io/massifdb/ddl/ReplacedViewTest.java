@@ -32,13 +32,13 @@ class ReplacedViewTest {
 
   private static CatalogSnapshot replaced(CatalogSnapshot catalog, String query) {
     Statement parsed = SqlParser.parseOne("CREATE OR REPLACE VIEW v AS " + query).statement();
-    return SchemaStatements.createView(
+    return DdlStatements.createView(
             (Statement.CreateView) parsed, List.of("a"), List.of(SqlType.INT4), context(catalog))
         .catalog();
   }
 
-  private static SchemaContext context(CatalogSnapshot catalog) {
-    return new SchemaContext(
+  private static DdlContext context(CatalogSnapshot catalog) {
+    return new DdlContext(
         catalog,
         1,
         "postgres",
@@ -51,7 +51,7 @@ class ReplacedViewTest {
   }
 
   /** A view has no values to compute. */
-  private static final class NoValues implements SchemaContext.ValueReader {
+  private static final class NoValues implements DdlContext.ValueReader {
     @Override
     public @Nullable String text(String sql, SqlType type) {
       throw new AssertionError(sql);

@@ -29,9 +29,14 @@ class SeamTest {
           "raft",
           "rangestore",
           "txnlayer",
+          "cluster",
+          "catalog",
+          "pgwire",
           "sqlfrontend",
           "planner",
           "execution",
+          "ddl",
+          "sqlengine",
           "server");
 
   /** The production twins of the seams, and the edges of the process. */

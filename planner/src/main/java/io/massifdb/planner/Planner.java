@@ -5,7 +5,7 @@ import io.massifdb.expression.Expression;
 import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.ValueConditions;
-import io.massifdb.planner.dml.MutationPlanner;
+import io.massifdb.planner.dml.DmlPlanner;
 import io.massifdb.planner.join.JoinOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.rule.LogicalRewrites;
@@ -55,9 +55,9 @@ public final class Planner {
     QueryPlanner queries = new QueryPlanner(catalog, statistics, settings, cluster);
     return switch (statement) {
       case BoundStatement.Select select -> queries.plan(select.query());
-      case BoundStatement.Insert insert -> new MutationPlanner(queries).insert(insert);
-      case BoundStatement.Update update -> new MutationPlanner(queries).update(update);
-      case BoundStatement.Delete delete -> new MutationPlanner(queries).delete(delete);
+      case BoundStatement.Insert insert -> new DmlPlanner(queries).insert(insert);
+      case BoundStatement.Update update -> new DmlPlanner(queries).update(update);
+      case BoundStatement.Delete delete -> new DmlPlanner(queries).delete(delete);
       case BoundStatement.WithSteps _ -> throw new AssertionError("planned above");
     };
   }

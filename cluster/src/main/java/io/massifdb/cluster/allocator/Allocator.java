@@ -3,7 +3,7 @@ package io.massifdb.cluster.allocator;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeStanding;
-import io.massifdb.cluster.meta.LeaderRounds;
+import io.massifdb.cluster.meta.LeaderTask;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -48,7 +48,7 @@ public final class Allocator implements AutoCloseable {
   private final KvSender sender;
   private final Clock clock;
   private final Scheduler scheduler;
-  private final LeaderRounds rounds;
+  private final LeaderTask rounds;
   private final Silences silences;
   private final Supplier<Map<NodeId, NodeStanding>> standings;
   private final Supplier<DrawnTimestamps> drawn;
@@ -85,7 +85,7 @@ public final class Allocator implements AutoCloseable {
     Duration longest =
         quietPause.compareTo(settings.interval()) < 0 ? settings.interval() : quietPause;
     this.silences = new Silences(longest.multipliedBy(LOOKS_LEFT_OUT));
-    this.rounds = new LeaderRounds("allocator", clock, lease, settings.interval(), this::round);
+    this.rounds = new LeaderTask("allocator", clock, lease, settings.interval(), this::round);
   }
 
   public void start() {

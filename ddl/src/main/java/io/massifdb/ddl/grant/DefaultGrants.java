@@ -1,6 +1,6 @@
 package io.massifdb.ddl.grant;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
@@ -14,7 +14,7 @@ import io.massifdb.catalog.privilege.DefaultPrivileges;
 import io.massifdb.catalog.privilege.DefaultPrivileges.Kind;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -32,7 +32,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class DefaultGrants {
   private DefaultGrants() {}
 
-  public static SchemaChange alter(Statement.GrantByDefault statement, SchemaContext context) {
+  public static SchemaChange alter(Statement.GrantByDefault statement, DdlContext context) {
     Kind kind = Kind.valueOf(statement.grant().objectKind().toUpperCase(Locale.ROOT));
     if (kind == Kind.SCHEMA && !statement.schemas().isEmpty()) {
       throw new SqlException(
@@ -75,7 +75,7 @@ public final class DefaultGrants {
       long schemaId,
       Kind kind,
       Statement.Grant grant,
-      SchemaContext context) {
+      DdlContext context) {
     long roleId = context.role(owner).id();
     List<DefaultPrivileges> result = new ArrayList<>(all);
     DefaultPrivileges before =

@@ -1,6 +1,6 @@
 package io.massifdb.ddl.grant;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
@@ -14,7 +14,7 @@ import io.massifdb.ddl.GrantAuthority.Permit;
 import io.massifdb.ddl.GrantAuthority.Target;
 import io.massifdb.ddl.GrantAuthority.Wanted;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -58,17 +58,17 @@ public final class Grants {
           "rule");
 
   private final Statement.Grant statement;
-  private final SchemaContext context;
+  private final DdlContext context;
   private final GrantAuthority authority;
 
-  private Grants(Statement.Grant statement, SchemaContext context, GrantAuthority authority) {
+  private Grants(Statement.Grant statement, DdlContext context, GrantAuthority authority) {
     this.statement = statement;
     this.context = context;
     this.authority = authority;
   }
 
   public static SchemaChange grant(
-      Statement.Grant statement, SchemaContext context, GrantAuthority authority) {
+      Statement.Grant statement, DdlContext context, GrantAuthority authority) {
     return new Grants(statement, context, authority).run();
   }
 
@@ -82,7 +82,7 @@ public final class Grants {
       List<String> known,
       String owner,
       List<Privilege> held,
-      SchemaContext context) {
+      DdlContext context) {
     Grants grants = new Grants(statement, context, (_, wanted) -> Permit.ofOwner(wanted));
     grants.requireRecognized();
     return grants

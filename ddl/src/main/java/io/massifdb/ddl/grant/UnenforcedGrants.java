@@ -1,10 +1,10 @@
 package io.massifdb.ddl.grant;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.system.BuiltInNames;
@@ -21,7 +21,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 final class UnenforcedGrants {
   private UnenforcedGrants() {}
 
-  static SchemaChange apply(Statement.Grant statement, SqlIdentifier name, SchemaContext context) {
+  static SchemaChange apply(Statement.Grant statement, SqlIdentifier name, DdlContext context) {
     statement.grantees().stream().filter(it -> !isPublic(it)).forEach(context::roleName);
     String kind = statement.objectKind();
     return switch (kind) {
@@ -61,7 +61,7 @@ final class UnenforcedGrants {
   }
 
   private static SchemaChange function(
-      Statement.Grant statement, SqlIdentifier name, SchemaContext context) {
+      Statement.Grant statement, SqlIdentifier name, DdlContext context) {
     requirePrivilege(statement, "execute", "function");
     if (BuiltInNames.isFunction(last(name))) {
       return builtInFunctions(statement, context);
@@ -72,7 +72,7 @@ final class UnenforcedGrants {
         "function " + String.join(".", name.names) + " does not exist, skipping");
   }
 
-  private static SchemaChange builtInFunctions(Statement.Grant statement, SchemaContext context) {
+  private static SchemaChange builtInFunctions(Statement.Grant statement, DdlContext context) {
     if (statement.revoke()
         && !statement.optionOnly()
         && statement.grantees().stream().anyMatch(UnenforcedGrants::isPublic)) {
@@ -85,7 +85,7 @@ final class UnenforcedGrants {
     return warning("functions", context);
   }
 
-  static SchemaChange warning(String objects, SchemaContext context) {
+  static SchemaChange warning(String objects, DdlContext context) {
     return SchemaChange.nothing(
         context.catalog(),
         "01000",

@@ -1,6 +1,6 @@
 package io.massifdb.ddl.index;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.HashSharding;
@@ -9,7 +9,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.table.ExpressionColumns;
 import io.massifdb.ddl.table.TableDefinition;
 import io.massifdb.expression.SqlException;
@@ -28,7 +28,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class IndexDefinition {
   private IndexDefinition() {}
 
-  public static SchemaChange create(Statement.CreateIndex statement, SchemaContext context) {
+  public static SchemaChange create(Statement.CreateIndex statement, DdlContext context) {
     TableDescriptor table = context.table(statement.table());
     context.requireOwner(table);
     SchemaChange change = SchemaChange.of(context.catalog());
@@ -120,7 +120,7 @@ public final class IndexDefinition {
   }
 
   public static SchemaChange add(
-      SchemaContext context, TableDescriptor table, IndexDescriptor index) {
+      DdlContext context, TableDescriptor table, IndexDescriptor index) {
     TableDescriptor changed = table.withIndex(index).withVersion(table.version() + 1);
     return SchemaChange.of(context.catalog().with(changed))
         .with(new SchemaChange.NewIndex(table.id(), index.id()));

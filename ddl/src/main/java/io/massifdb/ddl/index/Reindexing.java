@@ -1,6 +1,6 @@
 package io.massifdb.ddl.index;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogNames;
@@ -11,7 +11,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -24,16 +24,16 @@ import org.apache.calcite.sql.SqlIdentifier;
  */
 public final class Reindexing {
   private final Statement.Reindex statement;
-  private final SchemaContext context;
+  private final DdlContext context;
   private SchemaChange change;
 
-  private Reindexing(Statement.Reindex statement, SchemaContext context) {
+  private Reindexing(Statement.Reindex statement, DdlContext context) {
     this.statement = statement;
     this.context = context;
     this.change = SchemaChange.of(context.catalog());
   }
 
-  public static SchemaChange reindex(Statement.Reindex statement, SchemaContext context) {
+  public static SchemaChange reindex(Statement.Reindex statement, DdlContext context) {
     return new Reindexing(statement, context).compute();
   }
 
@@ -71,8 +71,8 @@ public final class Reindexing {
     if (context.findRelation(name).isPresent()) {
       throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + last(name) + "\" is not an index");
     }
-    SchemaContext.FoundIndex found =
-        context.findIndex(name).orElseThrow(() -> SchemaContext.undefinedTable(name));
+    DdlContext.FoundIndex found =
+        context.findIndex(name).orElseThrow(() -> DdlContext.undefinedTable(name));
     IndexDescriptor index = found.index();
     context.requireOwner("index", index.name(), found.table().owner());
     if (index.id() == found.table().primary().id()) {

@@ -1,6 +1,6 @@
 package io.massifdb.ddl.job;
 
-import io.massifdb.cluster.meta.LeaderRounds;
+import io.massifdb.cluster.meta.LeaderTask;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Answer;
@@ -50,7 +50,7 @@ public final class DroppedData implements AutoCloseable {
   private final Duration ttl;
   private final Duration catalogLease;
   private final PendingLoads loads;
-  private final LeaderRounds rounds;
+  private final LeaderTask rounds;
 
   public DroppedData(
       TransactionCoordinator transactions,
@@ -67,7 +67,7 @@ public final class DroppedData implements AutoCloseable {
     this.ttl = ttl;
     this.catalogLease = catalogLease;
     this.loads = new PendingLoads(new MetaEntries(sender), transactions);
-    this.rounds = new LeaderRounds("dropped data", clock, lease, interval, this::round);
+    this.rounds = new LeaderTask("dropped data", clock, lease, interval, this::round);
   }
 
   public void start(Scheduler scheduler) {

@@ -1,7 +1,7 @@
 package io.massifdb.ddl.role;
 
 import io.massifdb.catalog.descriptor.DatabaseLimits;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -51,7 +51,7 @@ public final class LoginOptions {
   }
 
   /** Microseconds since 1970 of a timestamp, which is read in the session's time zone. */
-  static long validUntil(String text, SchemaContext context) {
+  static long validUntil(String text, DdlContext context) {
     String literal = "'" + text.replace("'", "''") + "'";
     String withZone = Objects.requireNonNull(context.values().text(literal, SqlType.TIMESTAMPTZ));
     return (Long) TextParser.parse(withZone, SqlType.TIMESTAMPTZ, EvaluationContext.NONE);

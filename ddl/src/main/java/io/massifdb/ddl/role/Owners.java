@@ -13,7 +13,7 @@ import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Drops;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -25,7 +25,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class Owners {
   private Owners() {}
 
-  public static SchemaChange owned(Statement.Owned statement, SchemaContext context) {
+  public static SchemaChange owned(Statement.Owned statement, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     for (SqlIdentifier name : statement.roles()) {
       RoleDescriptor role = context.role(context.roleName(name));
@@ -39,7 +39,7 @@ public final class Owners {
   }
 
   private static CatalogSnapshot dropped(
-      RoleDescriptor role, boolean cascade, SchemaContext context) {
+      RoleDescriptor role, boolean cascade, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     for (Relation relation : context.catalog().relations()) {
       boolean own =
@@ -172,7 +172,7 @@ public final class Owners {
   }
 
   /** Whom ALTER ... OWNER TO may name: oneself, or a role that one is a member of. */
-  public static String newOwner(SqlIdentifier name, SchemaContext context) {
+  public static String newOwner(SqlIdentifier name, DdlContext context) {
     String owner = context.roleName(name);
     context.requireMember(owner);
     return owner;

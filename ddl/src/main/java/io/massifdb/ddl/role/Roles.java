@@ -1,13 +1,13 @@
 package io.massifdb.ddl.role;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.privilege.Membership;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.auth.Passwords;
@@ -25,7 +25,7 @@ public final class Roles {
 
   /** {@code verifier} turns a password into what is stored. */
   public static SchemaChange create(
-      Statement.CreateRole statement, SchemaContext context, UnaryOperator<String> verifier) {
+      Statement.CreateRole statement, DdlContext context, UnaryOperator<String> verifier) {
     String name = last(statement.name());
     if (context.catalog().role(name).isPresent()) {
       throw new SqlException(SqlState.DUPLICATE_OBJECT, "role \"" + name + "\" already exists");
@@ -52,17 +52,17 @@ public final class Roles {
   }
 
   private static CatalogSnapshot joined(
-      RoleDescriptor role, boolean admin, SqlIdentifier member, SchemaContext context) {
+      RoleDescriptor role, boolean admin, SqlIdentifier member, DdlContext context) {
     return joined(role, context.role(context.roleName(member)), admin, context);
   }
 
   /** GRANT and REVOKE of roles. */
-  public static SchemaChange grant(Statement.GrantRole statement, SchemaContext context) {
+  public static SchemaChange grant(Statement.GrantRole statement, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
     for (SqlIdentifier name : statement.roles()) {
       RoleDescriptor role = context.role(last(name));
       for (SqlIdentifier grantee : statement.grantees()) {
-        SchemaContext now = context.with(change.catalog());
+        DdlContext now = context.with(change.catalog());
         RoleDescriptor member = now.role(now.roleName(grantee));
         change = change.then(membership(statement, role, member, now));
       }
@@ -74,7 +74,7 @@ public final class Roles {
       Statement.GrantRole statement,
       RoleDescriptor role,
       RoleDescriptor member,
-      SchemaContext context) {
+      DdlContext context) {
     if (!statement.revoke()) {
       return SchemaChange.of(joined(role, member, statement.withOption(), context));
     }
@@ -96,7 +96,7 @@ public final class Roles {
   }
 
   private static CatalogSnapshot joined(
-      RoleDescriptor role, RoleDescriptor member, boolean admin, SchemaContext context) {
+      RoleDescriptor role, RoleDescriptor member, boolean admin, DdlContext context) {
     boolean isMember =
         !role.superuser() && Rights.of(context.catalog(), role.name(), false).isMember(member);
     boolean circle = role.id() == member.id() || isMember;
@@ -119,7 +119,7 @@ public final class Roles {
   }
 
   /** ALTER ROLE ... RENAME: the owner of what the role owned is called so too. */
-  public static SchemaChange rename(String name, String newName, SchemaContext context) {
+  public static SchemaChange rename(String name, String newName, DdlContext context) {
     RoleDescriptor role = context.role(name);
     if (name.equals(context.user())) {
       throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "current user cannot be renamed");
@@ -136,7 +136,7 @@ public final class Roles {
         : SchemaChange.of(catalog);
   }
 
-  public static SchemaChange drop(RoleDescriptor role, SchemaContext context) {
+  public static SchemaChange drop(RoleDescriptor role, DdlContext context) {
     if (role.name().equals(context.user())) {
       throw new SqlException(SqlState.OBJECT_IN_USE, "current user cannot be dropped");
     }
@@ -155,7 +155,7 @@ public final class Roles {
   }
 
   public static SchemaChange alter(
-      Statement.AlterRole statement, SchemaContext context, UnaryOperator<String> verifier) {
+      Statement.AlterRole statement, DdlContext context, UnaryOperator<String> verifier) {
     RoleDescriptor role = context.role(context.roleName(statement.name()));
     CatalogSnapshot catalog =
         context.catalog().with(changed(role, statement.options(), context, verifier));
@@ -181,7 +181,7 @@ public final class Roles {
   private static RoleDescriptor changed(
       RoleDescriptor role,
       RoleOptions options,
-      SchemaContext context,
+      DdlContext context,
       UnaryOperator<String> verifier) {
     String password = options.password();
     String stored = role.scramVerifier();

@@ -9,7 +9,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -22,7 +22,7 @@ public final class IdentityChanges {
   private IdentityChanges() {}
 
   public static SchemaChange add(
-      TableDescriptor table, AlterAction.AddIdentity add, SchemaContext context) {
+      TableDescriptor table, AlterAction.AddIdentity add, DdlContext context) {
     ColumnDescriptor column = column(table, add.column());
     if (column.nullable()) {
       throw new SqlException(
@@ -67,7 +67,7 @@ public final class IdentityChanges {
   }
 
   public static SchemaChange set(
-      TableDescriptor table, AlterAction.SetIdentity set, SchemaContext context) {
+      TableDescriptor table, AlterAction.SetIdentity set, DdlContext context) {
     ColumnDescriptor column = identity(table, set.column());
     CatalogSnapshot catalog = context.catalog();
     TableDescriptor changed = table;
@@ -87,13 +87,13 @@ public final class IdentityChanges {
   }
 
   public static SchemaChange drop(
-      TableDescriptor table, SqlIdentifier name, boolean ifExists, SchemaContext context) {
+      TableDescriptor table, SqlIdentifier name, boolean ifExists, DdlContext context) {
     if (!column(table, name).filling().isIdentity() && ifExists) {
       return SchemaChange.nothing(
           context.catalog(),
           "00000",
           "column \"%s\" of relation \"%s\" is not an identity column, skipping"
-              .formatted(SchemaContext.last(name), table.name()));
+              .formatted(DdlContext.last(name), table.name()));
     }
     ColumnDescriptor column = identity(table, name);
     return store(

@@ -1,6 +1,6 @@
 package io.massifdb.ddl.sequence;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
@@ -8,7 +8,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class Sequences {
   private Sequences() {}
 
-  public static SchemaChange create(Statement.CreateSequence statement, SchemaContext given) {
-    SchemaContext context = statement.temporary() ? given.forTemporary() : given;
+  public static SchemaChange create(Statement.CreateSequence statement, DdlContext given) {
+    DdlContext context = statement.temporary() ? given.forTemporary() : given;
     SchemaDescriptor schema = context.targetSchema(statement.name());
     String name = last(statement.name());
     if (statement.ifNotExists() && context.isTaken(schema.id(), name)) {
@@ -45,7 +45,7 @@ public final class Sequences {
       long id,
       SchemaDescriptor schema,
       String name,
-      SchemaContext context) {
+      DdlContext context) {
     SequenceDescriptor sequence = define(options, null, id, schema, name, context);
     SqlIdentifier owner = options.ownedBy();
     return owner == null ? sequence : owned(sequence, owner, context);
@@ -58,7 +58,7 @@ public final class Sequences {
       String name,
       long tableId,
       int columnId,
-      SchemaContext context) {
+      DdlContext context) {
     if (!column.type().kind().isInteger()) {
       throw invalid("identity column type must be smallint, integer, or bigint");
     }
@@ -88,14 +88,14 @@ public final class Sequences {
       long id,
       SchemaDescriptor schema,
       String name,
-      SchemaContext context) {
+      DdlContext context) {
     SqlType type = options.type() == null ? columnType : options.type();
     SequenceDescriptor start =
         SequenceDescriptor.ascending(id, context.databaseId(), schema.id(), name, context.user());
     return changed(start, options, type, true);
   }
 
-  public static SchemaChange alter(Statement.AlterSequence statement, SchemaContext context) {
+  public static SchemaChange alter(Statement.AlterSequence statement, DdlContext context) {
     Relation found = context.findRelation(statement.name()).orElse(null);
     if (found == null && statement.ifExists()) {
       return SchemaChange.nothing(
@@ -104,7 +104,7 @@ public final class Sequences {
           "relation \"" + last(statement.name()) + "\" does not exist, skipping");
     }
     if (found == null) {
-      throw SchemaContext.undefinedTable(statement.name());
+      throw DdlContext.undefinedTable(statement.name());
     }
     if (!(found instanceof SequenceDescriptor sequence)) {
       throw new SqlException(
@@ -116,7 +116,7 @@ public final class Sequences {
 
   /** Options not given stay as they are. */
   public static SchemaChange alter(
-      SequenceDescriptor sequence, SequenceOptions options, SchemaContext context) {
+      SequenceDescriptor sequence, SequenceOptions options, DdlContext context) {
     SqlType type = options.type();
     if (type == null && (options.noMinimum() || options.noMaximum())) {
       type = typeOfOwner(sequence, context);
@@ -130,7 +130,7 @@ public final class Sequences {
   }
 
   private static SchemaChange stored(
-      SequenceDescriptor changed, SequenceOptions options, SchemaContext context) {
+      SequenceDescriptor changed, SequenceOptions options, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog().with(changed));
     if (!options.restart()) {
       return change;
@@ -149,7 +149,7 @@ public final class Sequences {
   }
 
   /** A sequence does not store its type; that of a serial or identity column is the column's. */
-  private static @Nullable SqlType typeOfOwner(SequenceDescriptor sequence, SchemaContext context) {
+  private static @Nullable SqlType typeOfOwner(SequenceDescriptor sequence, DdlContext context) {
     return context
         .catalog()
         .table(sequence.ownerTableId())
@@ -162,7 +162,7 @@ public final class Sequences {
   }
 
   private static SequenceDescriptor owned(
-      SequenceDescriptor sequence, SqlIdentifier owner, SchemaContext context) {
+      SequenceDescriptor sequence, SqlIdentifier owner, DdlContext context) {
     if (owner.isSimple()) {
       if (!last(owner).equals("none")) {
         throw new SqlException(

@@ -1,6 +1,6 @@
 package io.massifdb.ddl.table;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 import static io.massifdb.ddl.table.TableAlterations.change;
 import static io.massifdb.ddl.table.TableAlterations.column;
 import static io.massifdb.ddl.table.TableAlterations.store;
@@ -18,7 +18,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class ColumnChanges {
   private ColumnChanges() {}
 
-  static SchemaChange add(TableDescriptor table, AlterAction.AddColumn add, SchemaContext context) {
+  static SchemaChange add(TableDescriptor table, AlterAction.AddColumn add, DdlContext context) {
     ColumnDefinition definition = add.column();
     String name = last(definition.name());
     if (table.column(name).isPresent()) {
@@ -77,7 +77,7 @@ public final class ColumnChanges {
       change = change.with(notNullCheck(changed, column));
     }
     for (TableConstraint constraint : definition.constraints()) {
-      SchemaContext next = context.with(change.catalog());
+      DdlContext next = context.with(change.catalog());
       change =
           change.then(
               ConstraintChanges.add(
@@ -92,7 +92,7 @@ public final class ColumnChanges {
    * writes meanwhile without knowing of the column. Other defaults are computed row by row.
    */
   private static SchemaChange withValues(
-      SchemaChange change, TableDescriptor table, ColumnDescriptor column, SchemaContext context) {
+      SchemaChange change, TableDescriptor table, ColumnDescriptor column, DdlContext context) {
     DomainType domain = column.type().domain();
     String sql =
         column.defaultSql() == null && domain != null ? domain.defaultSql() : column.defaultSql();
@@ -126,7 +126,7 @@ public final class ColumnChanges {
   }
 
   public static SchemaChange drop(
-      TableDescriptor table, AlterAction.DropColumn drop, SchemaContext context) {
+      TableDescriptor table, AlterAction.DropColumn drop, DdlContext context) {
     String name = last(drop.column());
     if (table.column(name).isEmpty() && drop.ifExists()) {
       return SchemaChange.nothing(
@@ -165,7 +165,7 @@ public final class ColumnChanges {
   }
 
   private static List<String> dependants(
-      TableDescriptor table, ColumnDescriptor column, SchemaContext context) {
+      TableDescriptor table, ColumnDescriptor column, DdlContext context) {
     List<String> found = new ArrayList<>();
     String what = " depends on column " + column.name() + " of table " + table.name();
     for (TableDescriptor view :
@@ -234,7 +234,7 @@ public final class ColumnChanges {
   }
 
   static SchemaChange rename(
-      TableDescriptor table, SqlIdentifier column, String newName, SchemaContext context) {
+      TableDescriptor table, SqlIdentifier column, String newName, DdlContext context) {
     if (table.column(newName).isPresent()) {
       throw new SqlException(
           SqlState.DUPLICATE_COLUMN,
@@ -293,7 +293,7 @@ public final class ColumnChanges {
       TableDescriptor table,
       SqlIdentifier name,
       Statement.@Nullable Expression value,
-      SchemaContext context) {
+      DdlContext context) {
     ColumnDescriptor column = column(table, name);
     if (column.filling() != ColumnDescriptor.Filling.DEFAULT) {
       throw new SqlException(
@@ -308,7 +308,7 @@ public final class ColumnChanges {
   }
 
   static SchemaChange setNotNull(
-      TableDescriptor table, SqlIdentifier name, boolean notNull, SchemaContext context) {
+      TableDescriptor table, SqlIdentifier name, boolean notNull, DdlContext context) {
     ColumnDescriptor column = column(table, name);
     boolean key = table.primaryKey().filter(it -> it.columnIds().contains(column.id())).isPresent();
     if (!notNull && key) {
@@ -327,7 +327,7 @@ public final class ColumnChanges {
   }
 
   static SchemaChange dropExpression(
-      TableDescriptor table, SqlIdentifier name, boolean ifExists, SchemaContext context) {
+      TableDescriptor table, SqlIdentifier name, boolean ifExists, DdlContext context) {
     ColumnDescriptor column = column(table, name);
     if (!column.isGenerated()) {
       String text =

@@ -13,7 +13,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -35,7 +35,7 @@ final class ColumnTypeChange {
   private ColumnTypeChange() {}
 
   static SchemaChange change(
-      TableDescriptor table, AlterAction.SetType set, SchemaContext context) {
+      TableDescriptor table, AlterAction.SetType set, DdlContext context) {
     ColumnDescriptor column = column(table, set.column());
     if (column.isGenerated() && set.using() != null) {
       throw new SqlException(
@@ -99,7 +99,7 @@ final class ColumnTypeChange {
       TableDescriptor table,
       ColumnDescriptor column,
       AlterAction.SetType set,
-      SchemaContext context) {
+      DdlContext context) {
 
     boolean key = table.primary().columnIds().contains(column.id());
     Statement.Expression using = set.using();
@@ -132,7 +132,7 @@ final class ColumnTypeChange {
       TableDescriptor table,
       ColumnDescriptor expression,
       boolean rowsAreRewritten,
-      SchemaContext context) {
+      DdlContext context) {
 
     SqlType type = context.values().type(Objects.requireNonNull(expression.defaultSql()), table);
     return rowsAreRewritten
@@ -143,7 +143,7 @@ final class ColumnTypeChange {
 
   /** A column with the next id takes name and place of the old one, in checks and indexes too. */
   private static SchemaChange succeeded(
-      TableDescriptor table, ColumnDescriptor old, SqlType type, SchemaContext context) {
+      TableDescriptor table, ColumnDescriptor old, SqlType type, DdlContext context) {
     int newId = table.nextColumnId();
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
     int place = columns.indexOf(old);
@@ -170,7 +170,7 @@ final class ColumnTypeChange {
 
   /** The sequence of an identity column has the type of the column. */
   private static SchemaChange withSequence(
-      SchemaChange change, ColumnDescriptor column, SqlType type, SchemaContext context) {
+      SchemaChange change, ColumnDescriptor column, SqlType type, DdlContext context) {
     if (!(change.catalog().relation(column.ownedSequenceId()).orElse(null)
         instanceof SequenceDescriptor sequence)) {
       return change;

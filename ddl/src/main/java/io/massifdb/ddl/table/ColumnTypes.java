@@ -1,6 +1,6 @@
 package io.massifdb.ddl.table;
 
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.Statement.ColumnDefinition;
@@ -11,7 +11,7 @@ public final class ColumnTypes {
   private ColumnTypes() {}
 
   public static Statement.CreateTable resolved(
-      Statement.CreateTable create, SchemaContext context) {
+      Statement.CreateTable create, DdlContext context) {
     return new Statement.CreateTable(
         create.name(),
         create.ifNotExists(),
@@ -23,13 +23,13 @@ public final class ColumnTypes {
         create.options());
   }
 
-  public static Statement.Alter resolved(Statement.Alter alter, SchemaContext context) {
+  public static Statement.Alter resolved(Statement.Alter alter, DdlContext context) {
     List<AlterAction> actions =
         alter.actions().stream().map(action -> resolved(action, context)).toList();
     return new Statement.Alter(alter.kind(), alter.name(), alter.ifExists(), actions);
   }
 
-  private static AlterAction resolved(AlterAction action, SchemaContext context) {
+  private static AlterAction resolved(AlterAction action, DdlContext context) {
     return switch (action) {
       case AlterAction.AddColumn(var column, boolean ifNotExists) ->
           new AlterAction.AddColumn(resolved(column, context), ifNotExists);
@@ -39,7 +39,7 @@ public final class ColumnTypes {
     };
   }
 
-  private static ColumnDefinition resolved(ColumnDefinition column, SchemaContext context) {
+  private static ColumnDefinition resolved(ColumnDefinition column, DdlContext context) {
     return new ColumnDefinition(
         column.name(),
         context.resolve(column.type()),

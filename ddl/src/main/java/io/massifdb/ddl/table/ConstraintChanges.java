@@ -1,6 +1,6 @@
 package io.massifdb.ddl.table;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 import static io.massifdb.ddl.table.TableAlterations.column;
 import static io.massifdb.ddl.table.TableAlterations.store;
 
@@ -14,7 +14,7 @@ import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -31,7 +31,7 @@ final class ConstraintChanges {
   private ConstraintChanges() {}
 
   static SchemaChange add(
-      TableDescriptor table, TableConstraint constraint, boolean notValid, SchemaContext context) {
+      TableDescriptor table, TableConstraint constraint, boolean notValid, DdlContext context) {
     SqlIdentifier given = constraint.name();
     if (given != null && table.hasConstraint(last(given))) {
       throw new SqlException(
@@ -55,7 +55,7 @@ final class ConstraintChanges {
       TableDescriptor table,
       TableConstraint.Check definition,
       boolean notValid,
-      SchemaContext context) {
+      DdlContext context) {
     SqlIdentifier given = definition.name();
     CheckConstraint check =
         TableDefinition.check(
@@ -93,7 +93,7 @@ final class ConstraintChanges {
       @Nullable SqlIdentifier given,
       List<SqlIdentifier> keys,
       List<SqlIdentifier> include,
-      SchemaContext context) {
+      DdlContext context) {
     requireNoPrimaryKey(table);
     TableDescriptor required = table;
     SchemaChange checks = SchemaChange.of(context.catalog());
@@ -133,7 +133,7 @@ final class ConstraintChanges {
       List<SqlIdentifier> include,
       boolean primary,
       boolean notDistinct,
-      SchemaContext context) {
+      DdlContext context) {
     List<String> parts = new ArrayList<>();
     parts.add(table.name());
     if (!primary) {
@@ -172,7 +172,7 @@ final class ConstraintChanges {
   }
 
   private static SchemaChange usingIndex(
-      TableDescriptor table, TableConstraint.UsingIndex using, SchemaContext context) {
+      TableDescriptor table, TableConstraint.UsingIndex using, DdlContext context) {
     IndexDescriptor index =
         table
             .index(last(using.index()))
@@ -207,7 +207,7 @@ final class ConstraintChanges {
   }
 
   static SchemaChange drop(
-      TableDescriptor table, AlterAction.DropConstraint drop, SchemaContext context) {
+      TableDescriptor table, AlterAction.DropConstraint drop, DdlContext context) {
     String name = last(drop.constraint());
     List<CheckConstraint> checks =
         table.checks().stream().filter(check -> !check.name().equals(name)).toList();
@@ -241,7 +241,7 @@ final class ConstraintChanges {
   }
 
   private static SchemaChange dropKey(
-      TableDescriptor table, IndexDescriptor index, boolean cascade, SchemaContext context) {
+      TableDescriptor table, IndexDescriptor index, boolean cascade, DdlContext context) {
     CatalogSnapshot catalog = withoutReferences(table, index, cascade, context.catalog());
     return store(table.withoutIndex(index.id()), context.with(catalog));
   }
@@ -280,7 +280,7 @@ final class ConstraintChanges {
     return catalog;
   }
 
-  static SchemaChange validate(TableDescriptor table, String name, SchemaContext context) {
+  static SchemaChange validate(TableDescriptor table, String name, DdlContext context) {
     for (ForeignKey key : table.foreignKeys()) {
       if (key.name().equals(name)) {
         SchemaChange stored =
@@ -312,7 +312,7 @@ final class ConstraintChanges {
   }
 
   static SchemaChange setTiming(
-      TableDescriptor table, String name, ForeignKey.Timing timing, SchemaContext context) {
+      TableDescriptor table, String name, ForeignKey.Timing timing, DdlContext context) {
     if (table.foreignKeys().stream().noneMatch(key -> key.name().equals(name))) {
       if (table.hasConstraint(name)) {
         throw new SqlException(
@@ -337,7 +337,7 @@ final class ConstraintChanges {
   }
 
   static SchemaChange rename(
-      TableDescriptor table, String name, String newName, SchemaContext context) {
+      TableDescriptor table, String name, String newName, DdlContext context) {
     if (table.hasConstraint(newName)) {
       throw new SqlException(
           SqlState.DUPLICATE_OBJECT,

@@ -3,7 +3,7 @@ package io.massifdb.ddl.table;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +24,7 @@ public final class ExpressionColumns {
     }
   }
 
-  public static Added add(TableDescriptor table, String sql, SchemaContext context) {
+  public static Added add(TableDescriptor table, String sql, DdlContext context) {
     for (ColumnDescriptor column : table.columns()) {
       if (column.hidden() && column.isGenerated() && sql.equals(column.defaultSql())) {
         return new Added(table, column, false);

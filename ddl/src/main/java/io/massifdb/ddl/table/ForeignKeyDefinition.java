@@ -1,6 +1,6 @@
 package io.massifdb.ddl.table;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -10,7 +10,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.FunctionLibrary;
@@ -26,10 +26,10 @@ import org.apache.calcite.sql.SqlIdentifier;
 final class ForeignKeyDefinition {
   private final TableDescriptor table;
   private final TableConstraint.Reference definition;
-  private final SchemaContext context;
+  private final DdlContext context;
 
   private ForeignKeyDefinition(
-      TableDescriptor table, TableConstraint.Reference definition, SchemaContext context) {
+      TableDescriptor table, TableConstraint.Reference definition, DdlContext context) {
     this.table = table;
     this.definition = definition;
     this.context = context;
@@ -40,7 +40,7 @@ final class ForeignKeyDefinition {
       TableDescriptor table,
       TableConstraint.Reference definition,
       boolean notValid,
-      SchemaContext context) {
+      DdlContext context) {
     return new ForeignKeyDefinition(table, definition, context).add(notValid);
   }
 

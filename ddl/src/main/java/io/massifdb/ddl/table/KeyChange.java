@@ -1,6 +1,6 @@
 package io.massifdb.ddl.table;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexColumn;
@@ -9,7 +9,7 @@ import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
@@ -29,7 +29,7 @@ final class KeyChange {
       TableDescriptor table,
       ColumnDescriptor column,
       AlterAction.SetType set,
-      SchemaContext context) {
+      DdlContext context) {
     Statement.Expression using = set.using();
     String value = using == null ? Names.quoted(column.name()) : using.sql();
     TableDescriptor changed =
@@ -39,7 +39,7 @@ final class KeyChange {
   }
 
   /** Without its primary key: the rows lie under a hidden number, as in a table made without. */
-  static SchemaChange drop(TableDescriptor table, SchemaContext context) {
+  static SchemaChange drop(TableDescriptor table, DdlContext context) {
     int id = table.nextColumnId();
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
     columns.add(

@@ -5,7 +5,7 @@ import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Names;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.parser.SqlParser;
@@ -27,7 +27,7 @@ public final class StoredExpressions {
   /**
    * @param planner plans a statement under the new catalog, or throws
    */
-  public static void check(CatalogSnapshot before, SchemaContext after, Consumer<String> planner) {
+  public static void check(CatalogSnapshot before, DdlContext after, Consumer<String> planner) {
     for (TableDescriptor table : after.catalog().tables(after.databaseId())) {
       TableDescriptor old = before.table(table.id()).orElse(null);
       if (table.kind() == TableDescriptor.Kind.TABLE
@@ -49,7 +49,7 @@ public final class StoredExpressions {
   private static void check(
       @Nullable TableDescriptor old,
       TableDescriptor table,
-      SchemaContext context,
+      DdlContext context,
       Consumer<String> planner) {
     String name = Names.qualified(table, context.catalog());
     List<String> assignments = new ArrayList<>();
@@ -78,7 +78,7 @@ public final class StoredExpressions {
   }
 
   private static void checkDefault(
-      ColumnDescriptor column, String sql, TableDescriptor table, SchemaContext context) {
+      ColumnDescriptor column, String sql, TableDescriptor table, DdlContext context) {
     SqlNode value = SqlParser.parseExpression(sql).node();
     if (!column.isGenerated() && !TableDefinition.columnsIn(value, table.columns()).isEmpty()) {
       throw new SqlException(

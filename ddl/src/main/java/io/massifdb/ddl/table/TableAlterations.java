@@ -1,6 +1,6 @@
 package io.massifdb.ddl.table;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 import static java.util.stream.Collectors.toSet;
 
 import io.massifdb.catalog.CatalogSnapshot;
@@ -16,7 +16,7 @@ import io.massifdb.ddl.Cascades;
 import io.massifdb.ddl.Databases;
 import io.massifdb.ddl.MovedRelations;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.role.Roles;
 import io.massifdb.ddl.sequence.IdentityChanges;
@@ -34,7 +34,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class TableAlterations {
   private TableAlterations() {}
 
-  public static SchemaChange alter(Statement.Alter statement, SchemaContext context) {
+  public static SchemaChange alter(Statement.Alter statement, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
     SqlIdentifier name = statement.name();
     for (AlterAction action : statement.actions()) {
@@ -67,7 +67,7 @@ public final class TableAlterations {
   }
 
   private static SchemaChange alter(
-      Statement.Alter statement, SqlIdentifier name, AlterAction action, SchemaContext context) {
+      Statement.Alter statement, SqlIdentifier name, AlterAction action, DdlContext context) {
     return switch (statement.kind()) {
       case TABLE, VIEW, MATERIALIZED_VIEW, SEQUENCE -> relation(statement, name, action, context);
       case INDEX -> index(statement, name, action, context);
@@ -87,8 +87,8 @@ public final class TableAlterations {
   }
 
   private static SchemaChange index(
-      Statement.Alter statement, SqlIdentifier name, AlterAction action, SchemaContext context) {
-    Optional<SchemaContext.FoundIndex> found = context.findIndex(name);
+      Statement.Alter statement, SqlIdentifier name, AlterAction action, DdlContext context) {
+    Optional<DdlContext.FoundIndex> found = context.findIndex(name);
     if (found.isEmpty()) {
       return missing(statement, name, context);
     }
@@ -107,7 +107,7 @@ public final class TableAlterations {
   }
 
   private static SchemaChange schema(
-      SqlIdentifier name, AlterAction action, SchemaContext context) {
+      SqlIdentifier name, AlterAction action, DdlContext context) {
     SchemaDescriptor schema = context.schemaNamed(last(name));
     context.requireOwner(schema);
     SchemaDescriptor changed =
@@ -142,18 +142,18 @@ public final class TableAlterations {
   }
 
   private static SchemaChange missing(
-      Statement.Alter statement, SqlIdentifier name, SchemaContext context) {
+      Statement.Alter statement, SqlIdentifier name, DdlContext context) {
     if (statement.ifExists()) {
       return SchemaChange.nothing(
           context.catalog(),
           "00000",
           "relation \"" + String.join(".", name.names) + "\" does not exist, skipping");
     }
-    throw SchemaContext.undefinedTable(name);
+    throw DdlContext.undefinedTable(name);
   }
 
   private static SchemaChange relation(
-      Statement.Alter statement, SqlIdentifier name, AlterAction action, SchemaContext context) {
+      Statement.Alter statement, SqlIdentifier name, AlterAction action, DdlContext context) {
     Optional<Relation> found = context.findRelation(name);
     if (found.isEmpty()) {
       return missing(statement, name, context);
@@ -167,7 +167,7 @@ public final class TableAlterations {
   }
 
   private static SchemaChange sequence(
-      SequenceDescriptor sequence, AlterAction action, SchemaContext context) {
+      SequenceDescriptor sequence, AlterAction action, DdlContext context) {
     return switch (action) {
       case AlterAction.RenameTo(var newName) -> {
         context.requireFree(sequence.schemaId(), last(newName));
@@ -214,7 +214,7 @@ public final class TableAlterations {
   }
 
   private static SchemaChange table(
-      TableDescriptor table, AlterAction action, SchemaContext context) {
+      TableDescriptor table, AlterAction action, DdlContext context) {
     if (table.isView()) {
       requireOfView(table, action);
     }
@@ -265,7 +265,7 @@ public final class TableAlterations {
 
   /** The sequences of the table's columns change their owner with it. */
   private static SchemaChange withOwner(
-      TableDescriptor table, String owner, SchemaContext context) {
+      TableDescriptor table, String owner, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     for (SequenceDescriptor sequence : context.catalog().sequences(table.databaseId())) {
       if (sequence.ownerTableId() == table.id()) {
@@ -312,7 +312,7 @@ public final class TableAlterations {
     return result.with(changed);
   }
 
-  public static SchemaChange store(TableDescriptor changed, SchemaContext context) {
+  public static SchemaChange store(TableDescriptor changed, DdlContext context) {
     return SchemaChange.of(context.catalog().with(changed.withVersion(changed.version() + 1)));
   }
 
@@ -331,7 +331,7 @@ public final class TableAlterations {
       TableDescriptor table,
       SqlIdentifier name,
       UnaryOperator<ColumnDescriptor> change,
-      SchemaContext context) {
+      DdlContext context) {
     return store(table.withColumn(column(table, name).id(), change), context);
   }
 }

@@ -11,7 +11,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TableCopies {
   private final Statement.CreateTable written;
-  private final SchemaContext context;
+  private final DdlContext context;
   private final List<Copy> copies = new ArrayList<>();
 
   private record Copy(TableDescriptor source, TableLike like) {
@@ -44,7 +44,7 @@ final class TableCopies {
     }
   }
 
-  TableCopies(Statement.CreateTable written, SchemaContext context) {
+  TableCopies(Statement.CreateTable written, DdlContext context) {
     this.written = written;
     this.context = context;
     for (TableLike like : written.likes()) {
@@ -60,7 +60,7 @@ final class TableCopies {
     }
     throw new SqlException(
         SqlState.WRONG_OBJECT_TYPE,
-        "relation \"" + SchemaContext.last(like.source()) + "\" is invalid in LIKE clause");
+        "relation \"" + DdlContext.last(like.source()) + "\" is invalid in LIKE clause");
   }
 
   /** The statement without LIKE. */

@@ -1,6 +1,6 @@
 package io.massifdb.ddl.table;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.CheckConstraint;
@@ -12,7 +12,7 @@ import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -40,7 +40,7 @@ public final class TableDefinition {
   /** Stands in nobody's way: no user's name has this form. */
   static final String IMPLICIT_INDEX = "........rowid........";
 
-  private final SchemaContext context;
+  private final DdlContext context;
   private final SchemaDescriptor schema;
   private final String name;
   private final long tableId;
@@ -51,7 +51,7 @@ public final class TableDefinition {
   private @Nullable IndexDescriptor primary;
   private CatalogSnapshot catalog;
 
-  private TableDefinition(SchemaContext context, SqlIdentifier tableName) {
+  private TableDefinition(DdlContext context, SqlIdentifier tableName) {
     this.context = context;
     this.schema = context.targetSchema(tableName);
     this.name = last(tableName);
@@ -60,8 +60,8 @@ public final class TableDefinition {
     names.add(name);
   }
 
-  public static SchemaChange create(Statement.CreateTable written, SchemaContext given) {
-    SchemaContext context = written.temporary() ? given.forTemporary() : given;
+  public static SchemaChange create(Statement.CreateTable written, DdlContext given) {
+    DdlContext context = written.temporary() ? given.forTemporary() : given;
     SchemaDescriptor schema = context.targetSchema(written.name());
     String name = last(written.name());
     if (written.ifNotExists() && context.isTaken(schema.id(), name)) {
@@ -100,8 +100,8 @@ public final class TableDefinition {
       Statement.CreateTableAs statement,
       List<String> columnNames,
       List<SqlType> types,
-      SchemaContext given) {
-    SchemaContext context = statement.temporary() ? given.forTemporary() : given;
+      DdlContext given) {
+    DdlContext context = statement.temporary() ? given.forTemporary() : given;
     SqlIdentifier name = statement.name();
     long schemaId = context.targetSchema(name).id();
     if (statement.ifNotExists() && context.isTaken(schemaId, last(name))) {
@@ -201,7 +201,7 @@ public final class TableDefinition {
       }
       case TableConstraint.Unique(var given, var keys, var include, boolean notDistinct) -> {
         List<IndexColumn> columnsOfKey = keyColumns(keys, List.of());
-        String indexName = indexName(given, keys.stream().map(SchemaContext::last).toList(), "key");
+        String indexName = indexName(given, keys.stream().map(DdlContext::last).toList(), "key");
         indexes.add(
             index(
                     indexes.size() + 2,

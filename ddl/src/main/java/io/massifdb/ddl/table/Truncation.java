@@ -5,7 +5,7 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -20,7 +20,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class Truncation {
   private Truncation() {}
 
-  public static List<TableDescriptor> tables(Statement.Truncate statement, SchemaContext context) {
+  public static List<TableDescriptor> tables(Statement.Truncate statement, DdlContext context) {
     List<TableDescriptor> tables = new ArrayList<>();
     for (SqlIdentifier name : statement.tables()) {
       TableDescriptor table = context.table(name);

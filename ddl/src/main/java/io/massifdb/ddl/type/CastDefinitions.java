@@ -4,7 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.Casts;
@@ -19,7 +19,7 @@ import java.util.List;
 final class CastDefinitions {
   private CastDefinitions() {}
 
-  static SchemaChange create(TypeChange.CreateCast create, SchemaContext context) {
+  static SchemaChange create(TypeChange.CreateCast create, DdlContext context) {
     SqlType source = context.resolve(create.source());
     SqlType target = context.resolve(create.target());
     if (source.oid() == target.oid()) {
@@ -42,7 +42,7 @@ final class CastDefinitions {
     return with(all, context);
   }
 
-  static SchemaChange drop(TypeChange.DropCast drop, SchemaContext context) {
+  static SchemaChange drop(TypeChange.DropCast drop, DdlContext context) {
     SqlType source = context.resolve(drop.source());
     SqlType target = context.resolve(drop.target());
     UserCasts casts = context.database().casts();
@@ -77,7 +77,7 @@ final class CastDefinitions {
     return catalog.with(database.withCasts(new UserCasts(rest)));
   }
 
-  private static SchemaChange with(List<UserCast> casts, SchemaContext context) {
+  private static SchemaChange with(List<UserCast> casts, DdlContext context) {
     return SchemaChange.of(
         context.catalog().with(context.database().withCasts(new UserCasts(casts))));
   }

@@ -3,7 +3,7 @@ package io.massifdb.ddl.type;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.RowType;
@@ -22,7 +22,7 @@ import java.util.Objects;
 final class CompositeFields {
   private CompositeFields() {}
 
-  static SchemaChange alter(TypeChange.AlterFields alter, SchemaContext context) {
+  static SchemaChange alter(TypeChange.AlterFields alter, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(alter.name(), false, context);
     if (!(type.type().user() instanceof RowType row)) {
       throw new SqlException(
@@ -38,7 +38,7 @@ final class CompositeFields {
   }
 
   private static void apply(
-      FieldChange change, List<RowType.Field> fields, TypeDescriptor type, SchemaContext context) {
+      FieldChange change, List<RowType.Field> fields, TypeDescriptor type, DdlContext context) {
     switch (change) {
       case FieldChange.Add(String field, SqlType fieldType) ->
           fields.add(
@@ -80,7 +80,7 @@ final class CompositeFields {
     return field;
   }
 
-  private static SqlType member(SqlType named, TypeDescriptor type, SchemaContext context) {
+  private static SqlType member(SqlType named, TypeDescriptor type, DdlContext context) {
     SqlType member = context.resolve(named);
     if (TypeUses.uses(member, type.type())) {
       throw new SqlException(
@@ -91,7 +91,7 @@ final class CompositeFields {
   }
 
   /** The conditions of a domain know fields by place too. */
-  private static void requireUnused(TypeDescriptor type, SchemaContext context) {
+  private static void requireUnused(TypeDescriptor type, DdlContext context) {
     for (TableDescriptor table : TypeUses.tables(type, context.catalog())) {
       throw TypeUses.inUse(
           type, table, Objects.requireNonNull(TypeUses.column(table, type.type())));

@@ -1,6 +1,6 @@
 package io.massifdb.ddl.type;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -8,7 +8,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.DomainType;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class Domains {
   private Domains() {}
 
-  static SchemaChange create(TypeChange.CreateDomain create, SchemaContext context) {
+  static SchemaChange create(TypeChange.CreateDomain create, DdlContext context) {
     SchemaDescriptor schema = context.targetSchema(create.name());
     String name = last(create.name());
     TypeDefinitions.requireFree(schema.id(), name, context);
@@ -56,7 +56,7 @@ final class Domains {
   }
 
   private static DomainType with(
-      DomainType domain, String name, TableConstraint.Check check, SchemaContext context) {
+      DomainType domain, String name, TableConstraint.Check check, DdlContext context) {
     String chosen = check.name() == null ? free(domain, name) : last(check.name());
     requireFree(domain, name, chosen);
     List<DomainType.Check> checks = new ArrayList<>(domain.checks());
@@ -110,7 +110,7 @@ final class Domains {
         domain.checks());
   }
 
-  static SchemaChange setDefault(TypeChange.SetDomainDefault set, SchemaContext context) {
+  static SchemaChange setDefault(TypeChange.SetDomainDefault set, DdlContext context) {
     Statement.Expression value = set.value();
     return change(
         TypeDefinitions.type(set.name(), true, context),
@@ -119,7 +119,7 @@ final class Domains {
         context);
   }
 
-  static SchemaChange setNotNull(TypeChange.SetDomainNotNull set, SchemaContext context) {
+  static SchemaChange setNotNull(TypeChange.SetDomainNotNull set, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(set.name(), true, context);
     SchemaChange change =
         change(
@@ -136,7 +136,7 @@ final class Domains {
         : change;
   }
 
-  static SchemaChange addCheck(TypeChange.AddDomainCheck add, SchemaContext context) {
+  static SchemaChange addCheck(TypeChange.AddDomainCheck add, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(add.name(), true, context);
     SchemaChange change =
         change(type, domain -> with(domain, type.name(), add.check(), context), context);
@@ -144,7 +144,7 @@ final class Domains {
   }
 
   static SchemaChange validateCheck(
-      TypeChange.ValidateDomainCheck validate, SchemaContext context) {
+      TypeChange.ValidateDomainCheck validate, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(validate.name(), true, context);
     return verified(
         change(type, UnaryOperator.identity(), context),
@@ -152,7 +152,7 @@ final class Domains {
         existing(type, validate.constraint()).sql());
   }
 
-  static SchemaChange renameCheck(TypeChange.RenameDomainCheck rename, SchemaContext context) {
+  static SchemaChange renameCheck(TypeChange.RenameDomainCheck rename, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(rename.name(), true, context);
     DomainType.Check old = existing(type, rename.constraint());
     DomainType.Check renamed = new DomainType.Check(rename.newName(), old.sql(), old.condition());
@@ -229,7 +229,7 @@ final class Domains {
     return result;
   }
 
-  static SchemaChange dropCheck(TypeChange.DropDomainCheck drop, SchemaContext context) {
+  static SchemaChange dropCheck(TypeChange.DropDomainCheck drop, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(drop.name(), true, context);
     DomainType domain = Objects.requireNonNull(type.type().domain());
     if (drop.ifExists() && find(domain, drop.constraint()) == null) {
@@ -242,7 +242,7 @@ final class Domains {
   }
 
   private static SchemaChange change(
-      TypeDescriptor type, UnaryOperator<DomainType> change, SchemaContext context) {
+      TypeDescriptor type, UnaryOperator<DomainType> change, DdlContext context) {
     DomainType domain = Objects.requireNonNull(type.type().domain());
     return TypeDefinitions.changed(type, SqlType.domain(change.apply(domain)), context);
   }

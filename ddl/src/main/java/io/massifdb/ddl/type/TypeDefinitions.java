@@ -1,12 +1,12 @@
 package io.massifdb.ddl.type;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.MovedRelations;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.role.Owners;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -24,7 +24,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class TypeDefinitions {
   private TypeDefinitions() {}
 
-  public static SchemaChange define(TypeChange change, SchemaContext context) {
+  public static SchemaChange define(TypeChange change, DdlContext context) {
     return switch (change) {
       case TypeChange.CreateEnum create -> createEnum(create, context);
       case TypeChange.CreateComposite create -> createComposite(create, context);
@@ -60,7 +60,7 @@ public final class TypeDefinitions {
     };
   }
 
-  private static SchemaChange createEnum(TypeChange.CreateEnum create, SchemaContext context) {
+  private static SchemaChange createEnum(TypeChange.CreateEnum create, DdlContext context) {
     SchemaDescriptor schema = context.targetSchema(create.name());
     String name = last(create.name());
     requireFree(schema.id(), name, context);
@@ -70,7 +70,7 @@ public final class TypeDefinitions {
   }
 
   static SchemaChange added(
-      SchemaDescriptor schema, String name, SqlType type, SchemaContext context) {
+      SchemaDescriptor schema, String name, SqlType type, DdlContext context) {
     return SchemaChange.of(
         context
             .catalog()
@@ -86,7 +86,7 @@ public final class TypeDefinitions {
   }
 
   private static SchemaChange createComposite(
-      TypeChange.CreateComposite create, SchemaContext context) {
+      TypeChange.CreateComposite create, DdlContext context) {
     SchemaDescriptor schema = context.targetSchema(create.name());
     String name = last(create.name());
     requireFree(schema.id(), name, context);
@@ -104,7 +104,7 @@ public final class TypeDefinitions {
     return added(schema, name, SqlType.row(row), context);
   }
 
-  static int newOid(SchemaContext context) {
+  static int newOid(DdlContext context) {
     return Math.toIntExact(context.newId().getAsLong());
   }
 
@@ -115,13 +115,13 @@ public final class TypeDefinitions {
         : Quoting.identifier(schema.name()) + "." + Quoting.identifier(name);
   }
 
-  static void requireFree(long schemaId, String name, SchemaContext context) {
+  static void requireFree(long schemaId, String name, DdlContext context) {
     if (context.isTaken(schemaId, name)) {
       throw new SqlException(SqlState.DUPLICATE_OBJECT, "type \"" + name + "\" already exists");
     }
   }
 
-  static TypeDescriptor type(SqlIdentifier name, boolean domain, SchemaContext context) {
+  static TypeDescriptor type(SqlIdentifier name, boolean domain, DdlContext context) {
     TypeDescriptor type =
         context
             .findType(name)
@@ -144,7 +144,7 @@ public final class TypeDefinitions {
     return labels;
   }
 
-  private static SchemaChange addLabel(TypeChange.AddLabel add, SchemaContext context) {
+  private static SchemaChange addLabel(TypeChange.AddLabel add, DdlContext context) {
     TypeDescriptor type = type(add.name(), false, context);
     EnumType labels = labels(type);
     if (labels.find(add.label()) != null) {
@@ -172,7 +172,7 @@ public final class TypeDefinitions {
   }
 
   private static SchemaChange renameLabel(
-      TypeDescriptor type, String label, String newLabel, SchemaContext context) {
+      TypeDescriptor type, String label, String newLabel, DdlContext context) {
     EnumType labels = labels(type);
     existing(labels, label);
     if (labels.find(newLabel) != null) {
@@ -184,7 +184,7 @@ public final class TypeDefinitions {
   }
 
   private static SchemaChange store(
-      TypeDescriptor type, String name, long schemaId, String owner, SchemaContext context) {
+      TypeDescriptor type, String name, long schemaId, String owner, DdlContext context) {
     String shown = shown(context.catalog().schema(schemaId).orElseThrow(), name);
     DomainType domain = type.type().domain();
     EnumType labels = type.type().labels();
@@ -195,14 +195,14 @@ public final class TypeDefinitions {
             : row != null
                 ? SqlType.row(row.withName(shown))
                 : SqlType.enumeration(java.util.Objects.requireNonNull(labels).withName(shown));
-    SchemaContext stored =
+    DdlContext stored =
         context.with(context.catalog().with(type.with(name, schemaId, renamed, owner)));
     return MovedRelations.followed(
         SchemaChange.of(TypeUses.replaced(stored.catalog(), type.type(), renamed)), context);
   }
 
   /** The type, and every column of it. */
-  static SchemaChange changed(TypeDescriptor type, SqlType newType, SchemaContext context) {
+  static SchemaChange changed(TypeDescriptor type, SqlType newType, DdlContext context) {
     return SchemaChange.of(
         TypeUses.replaced(context.catalog().with(type.withType(newType)), type.type(), newType));
   }

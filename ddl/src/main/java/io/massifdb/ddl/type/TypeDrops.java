@@ -9,7 +9,7 @@ import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.Cascades;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.table.ColumnChanges;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class TypeDrops {
   private TypeDrops() {}
 
-  static SchemaChange drop(TypeChange.Drop drop, SchemaContext context) {
+  static SchemaChange drop(TypeChange.Drop drop, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
     for (SqlIdentifier name : drop.names()) {
       change = change.then(drop(drop, name, context.with(change.catalog())));
@@ -41,7 +41,7 @@ public final class TypeDrops {
   }
 
   private static SchemaChange drop(
-      TypeChange.Drop drop, SqlIdentifier name, SchemaContext context) {
+      TypeChange.Drop drop, SqlIdentifier name, DdlContext context) {
     Optional<TypeDescriptor> found = context.findType(name);
     found.ifPresent(context::requireOwner);
     if (found.isEmpty()) {
@@ -59,7 +59,7 @@ public final class TypeDrops {
   }
 
   public static SchemaChange withoutType(
-      TypeDescriptor type, boolean cascade, SchemaContext context) {
+      TypeDescriptor type, boolean cascade, DdlContext context) {
     List<TableDescriptor> tables = TypeUses.tables(type, context.catalog());
     List<TypeDescriptor> domains =
         context.catalog().types(type.databaseId()).stream()
@@ -84,7 +84,7 @@ public final class TypeDrops {
 
   /** Views, checks and defaults that name the type, though they have no column of it. */
   private static SchemaChange withoutMentions(
-      TypeDescriptor type, boolean cascade, SchemaContext context) {
+      TypeDescriptor type, boolean cascade, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     for (TableDescriptor before : context.catalog().tables(type.databaseId())) {
       TableDescriptor table = catalog.table(before.id()).orElse(null);
@@ -138,7 +138,7 @@ public final class TypeDrops {
   }
 
   private static SchemaChange withoutColumns(
-      long tableId, TypeDescriptor type, SchemaContext context) {
+      long tableId, TypeDescriptor type, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
     while (true) {
       CatalogSnapshot catalog = change.catalog();

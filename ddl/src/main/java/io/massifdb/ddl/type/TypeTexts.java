@@ -7,7 +7,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.Dependencies;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.Quoting;
@@ -68,7 +68,7 @@ final class TypeTexts {
         .anyMatch(found -> found.id() == type.id());
   }
 
-  static void requireNoLabel(TypeDescriptor type, String label, SchemaContext context) {
+  static void requireNoLabel(TypeDescriptor type, String label, DdlContext context) {
     String quoted = Pattern.quote(label.replace("'", "''"));
     requireNone(
         Pattern.compile("['{(,\"]" + quoted + "['}),\"]"),
@@ -78,7 +78,7 @@ final class TypeTexts {
   }
 
   /** A field follows a parenthesis or a bracket and a dot; {@code *} stands for all. */
-  static void requireNoField(TypeDescriptor type, String field, SchemaContext context) {
+  static void requireNoField(TypeDescriptor type, String field, DdlContext context) {
     requireNone(
         Pattern.compile("(?i)[)\\]][\\w\\s\".]*\\.\\s*(\\*|\"?" + Pattern.quote(field) + "\\b)"),
         "field \"" + field + "\"",
@@ -88,7 +88,7 @@ final class TypeTexts {
 
   /** Looks at the tables with a column of the type, and at the views over them. */
   private static void requireNone(
-      Pattern mention, String what, TypeDescriptor type, SchemaContext context) {
+      Pattern mention, String what, TypeDescriptor type, DdlContext context) {
     for (TableDescriptor table : TypeUses.tables(type, context.catalog())) {
       List<TableDescriptor> relations =
           new ArrayList<>(Dependencies.viewsOver(table, context.catalog()));

@@ -3,7 +3,7 @@ package io.massifdb.execution.operator;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.function.system.AdvisoryLocks;
 import io.massifdb.expression.function.system.Backends;
-import io.massifdb.expression.function.system.CatalogFunctions;
+import io.massifdb.expression.function.system.CatalogFunctionPort;
 import io.massifdb.expression.function.system.LargeObjects;
 import io.massifdb.expression.function.system.Notifications;
 import io.massifdb.expression.function.system.SequenceAccess;
@@ -155,7 +155,7 @@ public final class ScopedEvaluation implements EvaluationContext {
   }
 
   @Override
-  public CatalogFunctions catalog() {
+  public CatalogFunctionPort catalog() {
     return session.catalog();
   }
 

@@ -4,7 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.system.AdvisoryLocks;
 import io.massifdb.expression.function.system.Backends;
-import io.massifdb.expression.function.system.CatalogFunctions;
+import io.massifdb.expression.function.system.CatalogFunctionPort;
 import io.massifdb.expression.function.system.LargeObjects;
 import io.massifdb.expression.function.system.Notifications;
 import io.massifdb.expression.function.system.SequenceAccess;
@@ -139,7 +139,7 @@ public interface EvaluationContext {
     throw gatewayOnly("pg_notify");
   }
 
-  default CatalogFunctions catalog() {
+  default CatalogFunctionPort catalog() {
     throw gatewayOnly("catalog functions");
   }
 

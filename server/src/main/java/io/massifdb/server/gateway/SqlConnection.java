@@ -60,7 +60,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   private final Queue<ByteBuffer> inbox = new ArrayDeque<>();
   private final FrontendDecoder decoder = new FrontendDecoder();
   private final PgConnection protocol;
-  private final Lingering lingering;
+  private final SpinWait spinWait;
   private volatile boolean arrived;
   private int inboxBytes;
   private boolean disconnected;
@@ -79,7 +79,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     this.server = server;
     this.channel = channel;
     this.client = (InetSocketAddress) channel.remoteAddress();
-    this.lingering = server.lingering();
+    this.spinWait = server.spinWait();
     this.output = new SocketOutput(channel, false);
     this.protocol = new PgConnection(this, decoder, new MessageWriter(this::send));
   }
@@ -176,10 +176,10 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   private boolean take() {
     Clock.Timer idle = startIdleTimer();
     try {
-      lingering.await(() -> arrived || session == null);
+      spinWait.await(() -> arrived || session == null);
       boolean fed = waitAndFeed();
       arrived = false;
-      lingering.asked();
+      spinWait.asked();
       return fed;
     } finally {
       idle.cancel();

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class SqlServer implements AutoCloseable {
   private static final Duration GRACE = Duration.ofSeconds(3);
 
-  private final AtomicReference<@Nullable Lingering> lastBusy = new AtomicReference<>();
+  private final AtomicReference<@Nullable SpinWait> lastBusy = new AtomicReference<>();
   private final boolean trust;
   private final @Nullable SslContext tls;
   private final RandomSource random;
@@ -181,8 +181,8 @@ public final class SqlServer implements AutoCloseable {
     group.shutdownGracefully(0, 500, TimeUnit.MILLISECONDS);
   }
 
-  Lingering lingering() {
-    return new Lingering(
+  SpinWait spinWait() {
+    return new SpinWait(
         lastBusy,
         () -> {
           SqlServices running = services();

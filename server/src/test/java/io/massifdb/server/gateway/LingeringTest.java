@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class LingeringTest {
-  private final AtomicReference<@Nullable Lingering> lastBusy = new AtomicReference<>();
+  private final AtomicReference<@Nullable SpinWait> lastBusy = new AtomicReference<>();
   private final AtomicLong nanos = new AtomicLong();
-  private final Lingering one = new Lingering(lastBusy, () -> nanos.addAndGet(1_000));
+  private final SpinWait one = new SpinWait(lastBusy, () -> nanos.addAndGet(1_000));
 
   /**
    * Microseconds that it lingers for a request that does not come, after some that came so fast.
@@ -39,7 +39,7 @@ class LingeringTest {
   @Test
   void notBesideAnotherSession() {
     assertThat(afterRequests(50_000)).isGreaterThan(1);
-    new Lingering(lastBusy, nanos::get).asked();
+    new SpinWait(lastBusy, nanos::get).asked();
     assertThat(lingered()).isOne();
   }
 }

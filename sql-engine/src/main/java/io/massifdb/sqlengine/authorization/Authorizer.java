@@ -5,7 +5,7 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.GrantAuthority;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -45,9 +45,9 @@ public final class Authorizer {
    * @param context the role and the catalog under which the statement will run; asked for only if
    *     the rule needs it
    */
-  public static void check(Statement statement, Supplier<SchemaContext> context) {
+  public static void check(Statement statement, Supplier<DdlContext> context) {
     if (rule(statement) instanceof Requires(var check)) {
-      SchemaContext current = context.get();
+      DdlContext current = context.get();
       if (!current.rights().isUnrestricted()) {
         check.accept(new Requirements(current));
       }

@@ -1,12 +1,12 @@
 package io.massifdb.sqlengine.authorization;
 
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 
 /** A cast belongs to the owners of its two types. Built-in types belong to superusers. */
-record CastOwnership(SchemaContext context) {
+record CastOwnership(DdlContext context) {
   void create(TypeChange.CreateCast create) {
     ownEither(context.resolve(create.source()), context.resolve(create.target()));
   }

@@ -8,7 +8,7 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
@@ -25,11 +25,11 @@ import org.apache.calcite.sql.SqlIdentifier;
  * that the statement can report it or honor IF EXISTS.
  */
 final class Requirements {
-  private final SchemaContext context;
+  private final DdlContext context;
   private final CatalogSnapshot catalog;
   private final Rights rights;
 
-  Requirements(SchemaContext context) {
+  Requirements(DdlContext context) {
     this.context = context;
     this.catalog = context.catalog();
     this.rights = context.rights();

@@ -4,7 +4,7 @@ import static io.massifdb.sqlengine.authorization.Authorizer.refusal;
 
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.RoleOptions;
 import java.util.List;
@@ -15,10 +15,10 @@ import org.apache.calcite.sql.SqlIdentifier;
  * may not make, change or join a superuser.
  */
 final class RoleRequirements {
-  private final SchemaContext context;
+  private final DdlContext context;
   private final Rights rights;
 
-  RoleRequirements(SchemaContext context) {
+  RoleRequirements(DdlContext context) {
     this.context = context;
     this.rights = context.rights();
   }

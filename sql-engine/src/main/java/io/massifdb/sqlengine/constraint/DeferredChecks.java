@@ -5,17 +5,17 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlengine.session.OwnStatements;
+import io.massifdb.sqlengine.session.InternalExecutor;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.List;
 
 /** When a transaction checks its foreign keys: SET CONSTRAINTS, and what is left at COMMIT. */
 public final class DeferredChecks {
-  private final OwnStatements statements;
+  private final InternalExecutor statements;
   private final SessionTransaction transaction;
   private final long databaseId;
 
-  public DeferredChecks(OwnStatements statements, SessionTransaction transaction, long databaseId) {
+  public DeferredChecks(InternalExecutor statements, SessionTransaction transaction, long databaseId) {
     this.statements = statements;
     this.transaction = transaction;
     this.databaseId = databaseId;

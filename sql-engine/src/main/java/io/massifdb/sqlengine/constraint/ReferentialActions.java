@@ -12,7 +12,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.sqlengine.session.OwnStatements;
+import io.massifdb.sqlengine.session.InternalExecutor;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * no reference can appear meanwhile.
  */
 public final class ReferentialActions {
-  private final OwnStatements statements;
+  private final InternalExecutor statements;
   private final SessionTransaction transaction;
 
   /** The events of each statement whose actions are still to run, oldest first. */
@@ -41,7 +41,7 @@ public final class ReferentialActions {
   /** Only then can one action remove a key to which another has just moved references. */
   private boolean hasParts;
 
-  public ReferentialActions(OwnStatements statements, SessionTransaction transaction) {
+  public ReferentialActions(InternalExecutor statements, SessionTransaction transaction) {
     this.statements = statements;
     this.transaction = transaction;
   }

@@ -14,7 +14,7 @@ import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementLifecycle;
 import io.massifdb.sqlengine.session.StatementRunner;
-import io.massifdb.sqlengine.transaction.RoundUndo;
+import io.massifdb.sqlengine.transaction.RetryUndo;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
@@ -33,7 +33,7 @@ public final class ExtendedQueries {
   private final StatementRunner runner;
   private final StatementLifecycle lifecycle;
   private final CopySubprotocol copy;
-  private final RoundUndo round;
+  private final RetryUndo round;
   private final Map<String, PreparedStatement> statements;
   private final Portals portals;
 
@@ -45,7 +45,7 @@ public final class ExtendedQueries {
       StatementRunner runner,
       StatementLifecycle lifecycle,
       CopySubprotocol copy,
-      RoundUndo round) {
+      RetryUndo round) {
     this.session = session;
     this.services = services;
     this.writer = writer;

@@ -5,7 +5,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.sqlengine.session.OwnStatements;
+import io.massifdb.sqlengine.session.InternalExecutor;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,7 +13,7 @@ import java.util.List;
  * Computes columns from those that they replace: in one pass, under a catalog that shows the old
  * ones under their names and the new ones beside them.
  */
-record ColumnRewrite(OwnStatements statements, CatalogSnapshot catalog) {
+record ColumnRewrite(InternalExecutor statements, CatalogSnapshot catalog) {
   /**
    * @param values of one table
    */

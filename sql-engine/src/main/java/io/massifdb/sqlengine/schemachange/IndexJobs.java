@@ -4,7 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.cluster.meta.LeaderRounds;
+import io.massifdb.cluster.meta.LeaderTask;
 import io.massifdb.ddl.job.SchemaJob;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.expression.SqlException;
@@ -37,7 +37,7 @@ public final class IndexJobs implements AutoCloseable {
   private static final Duration GRACE = Duration.ofSeconds(15);
 
   private final SqlServices services;
-  private final LeaderRounds rounds;
+  private final LeaderTask rounds;
 
   private record Place(long tableId, int indexId) {
     static Place of(SchemaJob job) {
@@ -50,7 +50,7 @@ public final class IndexJobs implements AutoCloseable {
 
   public IndexJobs(SqlServices services, LeaseView lease) {
     this.services = services;
-    this.rounds = new LeaderRounds("index-jobs", services.clock(), lease, INTERVAL, this::round);
+    this.rounds = new LeaderTask("index-jobs", services.clock(), lease, INTERVAL, this::round);
   }
 
   public void start(Scheduler scheduler) {
@@ -100,7 +100,7 @@ public final class IndexJobs implements AutoCloseable {
     Long since = withoutJob.putIfAbsent(place, now);
     if (since != null && now - since >= GRACE.toNanos()) {
       withoutJob.remove(place);
-      boolean dropped = SchemaRunner.isRetired(index);
+      boolean dropped = DdlRunner.isRetired(index);
       resume(
           services
               .catalog()

@@ -5,7 +5,7 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Names;
-import io.massifdb.sqlengine.session.OwnStatements;
+import io.massifdb.sqlengine.session.InternalExecutor;
 import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.settings.SearchPath;
@@ -22,13 +22,13 @@ public final class TemporaryTables {
   private final Session session;
   private final SqlServices services;
   private final SessionTransaction transaction;
-  private final OwnStatements statements;
+  private final InternalExecutor statements;
 
   public TemporaryTables(
       Session session,
       SqlServices services,
       SessionTransaction transaction,
-      OwnStatements statements) {
+      InternalExecutor statements) {
     this.session = session;
     this.services = services;
     this.transaction = transaction;

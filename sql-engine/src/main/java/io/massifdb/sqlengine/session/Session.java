@@ -5,7 +5,7 @@ import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.system.CatalogFunctions;
+import io.massifdb.expression.function.system.CatalogFunctionPort;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
@@ -33,13 +33,13 @@ import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.SessionStart;
 import io.massifdb.sqlengine.settings.Timeouts;
 import io.massifdb.sqlengine.transaction.Attempts;
-import io.massifdb.sqlengine.transaction.RoundUndo;
+import io.massifdb.sqlengine.transaction.RetryUndo;
 import io.massifdb.sqlengine.transaction.SessionLocks;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
 import io.massifdb.sqlfrontend.system.SystemContext;
 import io.massifdb.sqlfrontend.system.SystemState;
-import io.massifdb.sqlfrontend.system.function.CatalogFunctionLibrary;
+import io.massifdb.sqlfrontend.system.function.CatalogFunctionImplementations;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,7 +80,7 @@ public final class Session implements SessionPort {
   private final ShownActivity activity;
   private final Map<String, PreparedStatement> statements = new LinkedHashMap<>();
   private final Portals portals = new Portals();
-  private final RoundUndo round = new RoundUndo(statements);
+  private final RetryUndo round = new RetryUndo(statements);
   private final Timeouts timeouts;
   private final TransactionTokens tokens;
   private final SearchPath searchPath;
@@ -320,8 +320,8 @@ public final class Session implements SessionPort {
     return sequences;
   }
 
-  CatalogFunctions catalogFunctions() {
-    return new CatalogFunctionLibrary(systemContext());
+  CatalogFunctionPort catalogFunctions() {
+    return new CatalogFunctionImplementations(systemContext());
   }
 
   /** For whom the system tables and catalog functions answer. */

@@ -4,7 +4,7 @@ import io.massifdb.catalog.CatalogNames;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.system.CatalogFunctions;
+import io.massifdb.expression.function.system.CatalogFunctionPort;
 import io.massifdb.expression.function.system.SequenceAccess;
 import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.expression.text.TextStyle;
@@ -193,7 +193,7 @@ final class SessionEvaluation implements EvaluationContext {
   }
 
   @Override
-  public CatalogFunctions catalog() {
+  public CatalogFunctionPort catalog() {
     return session.catalogFunctions();
   }
 

@@ -8,7 +8,7 @@ import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.backend.ShownActivity;
 import io.massifdb.sqlengine.settings.Timeouts;
 import io.massifdb.sqlengine.transaction.Attempts;
-import io.massifdb.sqlengine.transaction.RoundUndo;
+import io.massifdb.sqlengine.transaction.RetryUndo;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
@@ -27,7 +27,7 @@ public final class StatementLifecycle {
   private final ShownActivity activity;
   private final Timeouts timeouts;
   private final TransactionTokens tokens;
-  private final RoundUndo round;
+  private final RetryUndo round;
 
   StatementLifecycle(
       Session session,
@@ -39,7 +39,7 @@ public final class StatementLifecycle {
       ShownActivity activity,
       Timeouts timeouts,
       TransactionTokens tokens,
-      RoundUndo round) {
+      RetryUndo round) {
     this.session = session;
     this.services = services;
     this.writer = writer;

@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.session;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
@@ -39,10 +39,10 @@ import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.plancache.SessionPlans;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
-import io.massifdb.sqlengine.schemachange.SchemaRunner;
+import io.massifdb.sqlengine.schemachange.DdlRunner;
 import io.massifdb.sqlengine.schemachange.TemporaryTables;
 import io.massifdb.sqlengine.settings.SessionSettings;
-import io.massifdb.sqlengine.transaction.PastTime;
+import io.massifdb.sqlengine.transaction.AsOfTimestamp;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint;
 import io.massifdb.sqlfrontend.parser.SqlParser;
@@ -64,7 +64,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one statement in the session's transaction and writes its result: rows and changes through
- * plan and executor, everything else through {@link CommandRunner} and {@link SchemaRunner}.
+ * plan and executor, everything else through {@link CommandRunner} and {@link DdlRunner}.
  */
 public final class StatementRunner {
   private static final int STATEMENT_REPEATS_MAX = 100;
@@ -74,10 +74,10 @@ public final class StatementRunner {
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final SessionPlans plans;
-  private final OwnStatements own;
+  private final InternalExecutor own;
   private final BulkLoads bulk;
   private final DeferredChecks deferred;
-  private final SchemaRunner schema;
+  private final DdlRunner schema;
   private final TemporaryTables temporary;
   private final CommandRunner commands;
 
@@ -88,10 +88,10 @@ public final class StatementRunner {
     this.writer = writer;
     this.transaction = transaction;
     this.plans = new SessionPlans(session, services, transaction);
-    this.own = new OwnStatements(this, plans, transaction);
+    this.own = new InternalExecutor(this, plans, transaction);
     this.bulk = new BulkLoads(session, services, transaction);
     this.deferred = new DeferredChecks(own, transaction, session.databaseId());
-    this.schema = new SchemaRunner(session, services, writer, transaction, this);
+    this.schema = new DdlRunner(session, services, writer, transaction, this);
     this.temporary = new TemporaryTables(session, services, transaction, own);
     this.commands = new CommandRunner(session, services, writer, transaction, this);
   }
@@ -100,7 +100,7 @@ public final class StatementRunner {
     return plans;
   }
 
-  public OwnStatements own() {
+  public InternalExecutor own() {
     return own;
   }
 
@@ -189,7 +189,7 @@ public final class StatementRunner {
   /** How a clause finds its moment when the transaction begins. */
   LongUnaryOperator chosen(AsOf asOf) {
     EvaluationContext context = evaluation(List.of());
-    return now -> PastTime.millis(asOf, now, context);
+    return now -> AsOfTimestamp.millis(asOf, now, context);
   }
 
   // ---- describing
@@ -379,7 +379,7 @@ public final class StatementRunner {
   }
 
   /** The user and the catalog under which a command resolves its names. */
-  SchemaContext schemaContext() {
+  DdlContext schemaContext() {
     transaction.ensure();
     return schema.context(transaction.catalog());
   }

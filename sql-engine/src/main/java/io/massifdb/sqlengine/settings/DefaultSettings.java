@@ -5,8 +5,8 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
-import io.massifdb.ddl.SchemaStatements;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.DdlStatements;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.session.SessionUser;
@@ -23,10 +23,10 @@ import java.util.Map;
 public final class DefaultSettings {
   private DefaultSettings() {}
 
-  public static SchemaChange alter(Statement.AlterSettings statement, SchemaContext context) {
+  public static SchemaChange alter(Statement.AlterSettings statement, DdlContext context) {
     String name = statement.name();
     if (name == null) {
-      return SchemaStatements.alterSettings(statement, null, null, context);
+      return DdlStatements.alterSettings(statement, null, null, context);
     }
     SettingDefinition definition = SettingDefinition.find(name);
     if (definition == null && !name.contains(".")) {
@@ -38,7 +38,7 @@ public final class DefaultSettings {
     if (value != null && definition != null && !SessionUser.isSetting(name)) {
       var _ = definition.normalise(value);
     }
-    return SchemaStatements.alterSettings(
+    return DdlStatements.alterSettings(
         statement, definition == null ? name : definition.name(), value, context);
   }
 

@@ -72,7 +72,7 @@ final class IgnoredClauses {
 
   /// The parentheses behind WITH, SET or RESET.
   Map<String, String> storageParameters() throws ParseException {
-    Map<String, String> options = new DefinitionParser(statements).options();
+    Map<String, String> options = new DdlParser(statements).options();
     judge(options, IgnoredOptions::storageParameter);
     return options;
   }
@@ -152,7 +152,7 @@ final class IgnoredClauses {
   /// What follows SET or RESET in ALTER COLUMN.
   void columnOption() throws ParseException {
     if (in.at(LPAREN)) {
-      new DefinitionParser(statements)
+      new DdlParser(statements)
           .options()
           .keySet()
           .forEach(name -> add(Ignored.STATISTICS_OPTION.of("column option", name)));

@@ -26,7 +26,7 @@ final class MergeParser {
   Statement merge(@Nullable SqlNodeList with) throws ParseException {
     in.expect("merge");
     in.expect(INTO);
-    ChangeParser changes = new ChangeParser(statements);
+    DmlParser changes = new DmlParser(statements);
     SqlIdentifier table = changes.target();
     SqlIdentifier alias = changes.alias();
     in.expect(USING);
@@ -35,12 +35,12 @@ final class MergeParser {
     SqlNode condition = in.Expression();
     List<MergeClause> clauses = new ArrayList<>();
     do {
-      clauses.add(clause(changes, ChangeParser.rowName(table, alias)));
+      clauses.add(clause(changes, DmlParser.rowName(table, alias)));
     } while (in.at(WHEN));
     return new Statement.Merge(table, alias, source, condition, clauses, with);
   }
 
-  private MergeClause clause(ChangeParser changes, String row) throws ParseException {
+  private MergeClause clause(DmlParser changes, String row) throws ParseException {
     in.expect(WHEN);
     boolean matched = !in.accept(NOT);
     in.expect("matched");
@@ -49,7 +49,7 @@ final class MergeParser {
     return new MergeClause(matched, condition, action(matched, changes, row));
   }
 
-  private MergeAction action(boolean matched, ChangeParser changes, String row)
+  private MergeAction action(boolean matched, DmlParser changes, String row)
       throws ParseException {
     if (in.accept(DO)) {
       in.expect("nothing");

@@ -11,7 +11,7 @@ import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammar;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.parser.generated.Token;
-import io.massifdb.sqlfrontend.tree.ChangeNode;
+import io.massifdb.sqlfrontend.tree.DmlNode;
 import io.massifdb.sqlfrontend.tree.DistinctOn;
 import io.massifdb.sqlfrontend.tree.FrameEnd;
 import io.massifdb.sqlfrontend.tree.LockingClause;
@@ -747,7 +747,7 @@ public class QueryParser extends MassifGrammar {
     Changes reader = changes;
     boolean change = verb.is("insert") || verb.is("update") || verb.is("delete");
     return change && reader != null
-        ? new ChangeNode(reader.read(verb), pos(verb))
+        ? new DmlNode(reader.read(verb), pos(verb))
         : QueryExpression();
   }
 

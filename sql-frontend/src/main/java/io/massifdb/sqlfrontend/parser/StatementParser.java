@@ -84,11 +84,11 @@ final class StatementParser {
       throw in.syntaxError(first);
     }
     return switch (first.value) {
-      case "insert" -> new ChangeParser(this).insert(null);
-      case "update" -> new ChangeParser(this).update(null);
-      case "delete" -> new ChangeParser(this).delete(null);
-      case "create" -> new DefinitionParser(this).create();
-      case "drop" -> new DefinitionParser(this).drop();
+      case "insert" -> new DmlParser(this).insert(null);
+      case "update" -> new DmlParser(this).update(null);
+      case "delete" -> new DmlParser(this).delete(null);
+      case "create" -> new DdlParser(this).create();
+      case "drop" -> new DdlParser(this).drop();
       case "alter" -> new AlterParser(this).alter();
       case "truncate", "copy", "lock", "comment", "grant", "revoke", "analyze", "analyse" ->
           new UtilityParser(this).statement(first.value);
@@ -164,7 +164,7 @@ final class StatementParser {
   }
 
   private Statement change(SqlToken verb, @Nullable SqlNodeList with) throws ParseException {
-    ChangeParser parser = new ChangeParser(this);
+    DmlParser parser = new DmlParser(this);
     return switch (verb.value) {
       case "insert" -> parser.insert(with);
       case "update" -> parser.update(with);

@@ -11,7 +11,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.type.CommonType;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.tree.ChangeNode;
+import io.massifdb.sqlfrontend.tree.DmlNode;
 import io.massifdb.sqlfrontend.tree.DistinctOn;
 import io.massifdb.sqlfrontend.tree.LockedName;
 import java.util.ArrayList;
@@ -217,7 +217,7 @@ final class DirectBinder {
   }
 
   private NamedRows relation(SqlIdentifier name, String alias) {
-    NotPlain.unless(name.names.size() <= 2 && !(name instanceof ChangeNode));
+    NotPlain.unless(name.names.size() <= 2 && !(name instanceof DmlNode));
     List<String> schemas =
         name.isSimple()
             ? CatalogNames.withImplicit(context.searchPath())

@@ -5,7 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
-import io.massifdb.sqlfrontend.tree.ChangeNode;
+import io.massifdb.sqlfrontend.tree.DmlNode;
 import io.massifdb.sqlfrontend.tree.DistinctOn;
 import io.massifdb.sqlfrontend.tree.FrameEnd;
 import io.massifdb.sqlfrontend.tree.LockedName;
@@ -82,7 +82,7 @@ final class QueryRewrites extends SqlShuttle {
 
   @Override
   public @Nullable SqlNode visit(SqlIdentifier id) {
-    if (id instanceof ChangeNode change) {
+    if (id instanceof DmlNode change) {
       throw StatementSteps.misplaced(change);
     }
     if (id instanceof LockedName locked && locked.isWritten()) {

@@ -5,7 +5,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.parser.SyntaxNodes;
-import io.massifdb.sqlfrontend.tree.ChangeNode;
+import io.massifdb.sqlfrontend.tree.DmlNode;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.Change;
 import io.massifdb.sqlfrontend.tree.TreeCopy;
@@ -49,7 +49,7 @@ final class StatementSteps {
   /// What runs once, however often it is read: a change, or a query that would not give the same
   /// rows again. Null for one that may be put in wherever it is read.
   private static @Nullable Statement stepOf(SqlWithItem item) {
-    if (item.query instanceof ChangeNode change) {
+    if (item.query instanceof DmlNode change) {
       return change.statement();
     }
     boolean isVolatile = !item.recursive.booleanValue() && SyntaxNodes.isVolatile(item.query);
@@ -193,7 +193,7 @@ final class StatementSteps {
   }
 
   /// What is wrong with a change that is left in a tree.
-  static SqlException misplaced(ChangeNode node) {
+  static SqlException misplaced(DmlNode node) {
     return Errors.at(
         new SqlException(
             SqlState.FEATURE_NOT_SUPPORTED,

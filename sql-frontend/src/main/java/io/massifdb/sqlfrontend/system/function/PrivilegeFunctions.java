@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.system.function;
 
-import static io.massifdb.sqlfrontend.system.function.CatalogFunctionLibrary.oid;
-import static io.massifdb.sqlfrontend.system.function.CatalogFunctionLibrary.text;
+import static io.massifdb.sqlfrontend.system.function.CatalogFunctionImplementations.oid;
+import static io.massifdb.sqlfrontend.system.function.CatalogFunctionImplementations.text;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.RoleDescriptor;

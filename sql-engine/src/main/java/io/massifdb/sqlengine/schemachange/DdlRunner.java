@@ -11,8 +11,8 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.SchemaContext;
-import io.massifdb.ddl.SchemaStatements;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.DdlStatements;
 import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.index.Reindexing;
 import io.massifdb.ddl.job.SchemaJob;
@@ -30,7 +30,7 @@ import io.massifdb.sqlengine.authorization.AccessCheck;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.prepared.Arguments;
-import io.massifdb.sqlengine.session.OwnStatements;
+import io.massifdb.sqlengine.session.InternalExecutor;
 import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementRunner;
@@ -63,7 +63,7 @@ import java.util.function.UnaryOperator;
  *       with something else.
  * </ul>
  */
-public final class SchemaRunner {
+public final class DdlRunner {
   /** How the names of dropped indexes begin while they are still maintained. */
   private static final String RETIRED = "........dropped.";
 
@@ -72,7 +72,7 @@ public final class SchemaRunner {
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final StatementRunner statements;
-  private final OwnStatements ownStatements;
+  private final InternalExecutor ownStatements;
   private final DatabaseUse databaseUse;
 
   private Arguments arguments = Arguments.NONE;
@@ -80,7 +80,7 @@ public final class SchemaRunner {
   /** Of a CREATE TABLE AS; -1 when it made none. */
   private long rowsWritten;
 
-  public SchemaRunner(
+  public DdlRunner(
       Session session,
       SqlServices services,
       MessageWriter writer,
@@ -133,7 +133,7 @@ public final class SchemaRunner {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
           "cannot execute "
-              + DefinitionTags.of(parsed.statement(), rowsWritten)
+              + DdlTags.of(parsed.statement(), rowsWritten)
               + " in a read-only transaction");
     }
     rowsWritten = -1;
@@ -142,16 +142,16 @@ public final class SchemaRunner {
       case Statement.Alter alter when isSplit(alter) -> split(alter);
       case Statement statement -> define(statement, parsed.sql());
     }
-    writer.commandComplete(DefinitionTags.of(parsed.statement(), rowsWritten));
+    writer.commandComplete(DdlTags.of(parsed.statement(), rowsWritten));
   }
 
   private void define(Statement statement, String sql) {
     transaction.open().beginStatement();
     CatalogSnapshot before = transaction.catalogForChange();
     session.sessionUser().requireRole(before);
-    SchemaContext context = context(before);
+    DdlContext context = context(before);
     Authorizer.check(statement, () -> context);
-    SchemaChange change = SchemaStatements.withDefaultGrants(change(statement, context), context);
+    SchemaChange change = DdlStatements.withDefaultGrants(change(statement, context), context);
     if (statement instanceof Statement.Drop drop && drop.kind() == Statement.ObjectKind.DATABASE) {
       databaseUse.end(before, change.catalog(), drop.cascade());
     } else if (statement instanceof Statement.Alter alter
@@ -218,14 +218,14 @@ public final class SchemaRunner {
                 || alter.actions().getFirst() instanceof Statement.AlterAction.AddColumn));
   }
 
-  public SchemaContext context(CatalogSnapshot catalog) {
-    return new SchemaContext(
+  public DdlContext context(CatalogSnapshot catalog) {
+    return new DdlContext(
         catalog,
         session.databaseId(),
         session.user(),
         session.searchPath().all().stream().filter(name -> !SystemSchemas.isSystem(name)).toList(),
         services.catalog()::newId,
-        new DefinitionValues(session, transaction, services.planner(), ownStatements),
+        new DdlValues(session, transaction, services.planner(), ownStatements),
         () -> session.searchPath().makeTemporarySchema(services.catalog()::newId),
         false,
         session.sessionUser().isTrusted());
@@ -241,41 +241,41 @@ public final class SchemaRunner {
     return work;
   }
 
-  private SchemaChange change(Statement statement, SchemaContext context) {
+  private SchemaChange change(Statement statement, DdlContext context) {
     UnaryOperator<String> verifier = this::verifier;
     return switch (statement) {
-      case Statement.CreateTable create -> SchemaStatements.createTable(create, context);
+      case Statement.CreateTable create -> DdlStatements.createTable(create, context);
       case Statement.CreateTableAs create -> {
         PlannedStatement query = planned(create.query(), create.querySql());
         statements.requireRights(query);
-        yield SchemaStatements.createTableAs(create, names(query), query.types(), context);
+        yield DdlStatements.createTableAs(create, names(query), query.types(), context);
       }
-      case Statement.RefreshMaterializedView refresh -> SchemaStatements.refresh(refresh, context);
-      case Statement.DefineType define -> SchemaStatements.defineType(define, context);
-      case Statement.CreateIndex create -> SchemaStatements.createIndex(create, context);
+      case Statement.RefreshMaterializedView refresh -> DdlStatements.refresh(refresh, context);
+      case Statement.DefineType define -> DdlStatements.defineType(define, context);
+      case Statement.CreateIndex create -> DdlStatements.createIndex(create, context);
       case Statement.Reindex reindex -> Reindexing.reindex(reindex, context);
       case Statement.CreateView create -> {
         PlannedStatement query = planned(create.query(), create.querySql());
-        yield SchemaStatements.createView(create, names(query), storable(query.types()), context);
+        yield DdlStatements.createView(create, names(query), storable(query.types()), context);
       }
-      case Statement.CreateSchema create -> SchemaStatements.createSchema(create, context);
+      case Statement.CreateSchema create -> DdlStatements.createSchema(create, context);
       case Statement.CreateDatabase create -> {
         requireNoBlock("CREATE DATABASE");
-        yield SchemaStatements.createDatabase(create, context);
+        yield DdlStatements.createDatabase(create, context);
       }
-      case Statement.CreateSequence create -> SchemaStatements.createSequence(create, context);
-      case Statement.Comment comment -> SchemaStatements.comment(comment, context);
-      case Statement.AlterSequence alter -> SchemaStatements.alterSequence(alter, context);
-      case Statement.CreateRole create -> SchemaStatements.createRole(create, context, verifier);
-      case Statement.AlterRole alter -> SchemaStatements.alterRole(alter, context, verifier);
-      case Statement.Drop drop -> SchemaStatements.drop(drop, context);
+      case Statement.CreateSequence create -> DdlStatements.createSequence(create, context);
+      case Statement.Comment comment -> DdlStatements.comment(comment, context);
+      case Statement.AlterSequence alter -> DdlStatements.alterSequence(alter, context);
+      case Statement.CreateRole create -> DdlStatements.createRole(create, context, verifier);
+      case Statement.AlterRole alter -> DdlStatements.alterRole(alter, context, verifier);
+      case Statement.Drop drop -> DdlStatements.drop(drop, context);
       case Statement.Grant grant ->
-          SchemaStatements.grant(grant, context, Authorizer.grantAuthority(context.rights()));
-      case Statement.GrantRole grant -> SchemaStatements.grantRole(grant, context);
-      case Statement.GrantByDefault grant -> SchemaStatements.grantByDefault(grant, context);
+          DdlStatements.grant(grant, context, Authorizer.grantAuthority(context.rights()));
+      case Statement.GrantRole grant -> DdlStatements.grantRole(grant, context);
+      case Statement.GrantByDefault grant -> DdlStatements.grantByDefault(grant, context);
       case Statement.AlterSettings alter -> DefaultSettings.alter(alter, context);
-      case Statement.Owned owned -> SchemaStatements.owned(owned, context);
-      case Statement.Alter alter -> SchemaStatements.alter(alter, context);
+      case Statement.Owned owned -> DdlStatements.owned(owned, context);
+      case Statement.Alter alter -> DdlStatements.alter(alter, context);
       default -> throw new AssertionError("not a definition: " + statement);
     };
   }
@@ -334,7 +334,7 @@ public final class SchemaRunner {
 
   private void refresh(Statement.RefreshMaterializedView statement, CatalogSnapshot before) {
     TableDescriptor view =
-        SchemaStatements.materializedView(statement, context(transaction.catalog()));
+        DdlStatements.materializedView(statement, context(transaction.catalog()));
     if (before.table(view.id()).orElseThrow().primary().id() == view.primary().id()) {
       ownStatements.runUnwatched("DELETE FROM " + qualified(view.id()), asTable(view));
     }
@@ -543,7 +543,7 @@ public final class SchemaRunner {
   private void truncate(Statement.Truncate statement) {
     transaction.open().beginStatement();
     CatalogSnapshot before = transaction.catalogForChange();
-    SchemaContext context = context(before);
+    DdlContext context = context(before);
     Authorizer.check(statement, () -> context);
     CatalogSnapshot after = before;
     for (TableDescriptor table : Truncation.tables(statement, context)) {

@@ -8,7 +8,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.sqlfrontend.system.function.CatalogFunctionLibrary;
+import io.massifdb.sqlfrontend.system.function.CatalogFunctionImplementations;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class CatalogFunctionLibraryTest {
+class CatalogFunctionImplementationsTest {
   private static final String NULL = "<null>";
 
-  private final CatalogFunctionLibrary library =
-      new CatalogFunctionLibrary(SampleCatalog.context());
+  private final CatalogFunctionImplementations library =
+      new CatalogFunctionImplementations(SampleCatalog.context());
 
   static Stream<String> answers() throws IOException {
     return SystemTablesTest.resource("functions.txt").lines().filter(it -> !it.startsWith("#"));
@@ -104,7 +104,7 @@ class CatalogFunctionLibraryTest {
     EvaluationContext context =
         new EvaluationContext() {
           @Override
-          public CatalogFunctionLibrary catalog() {
+          public CatalogFunctionImplementations catalog() {
             return library;
           }
         };

@@ -46,10 +46,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Plans INSERT, UPDATE and DELETE: the query that gives the rows, and above it the node that
 /// writes them, whose expressions count the columns of the table's layout.
-public final class MutationPlanner {
+public final class DmlPlanner {
   private final QueryPlanner queries;
 
-  public MutationPlanner(QueryPlanner queries) {
+  public DmlPlanner(QueryPlanner queries) {
     this.queries = queries;
   }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Definitions while transactions of other nodes use the tables. */
-class DefinitionsAcrossNodesTest {
+class DdlAcrossNodesTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
 
   private static String ask(Connection connection, String sql) throws SQLException {

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Port to the catalogue for functions and types that need it; the session implements it.
-public interface CatalogFunctions {
+public interface CatalogFunctionPort {
   /// The identifier behind the text of a `reg*` value: a name, qualified or not, quoted where
   /// needed.
   ///

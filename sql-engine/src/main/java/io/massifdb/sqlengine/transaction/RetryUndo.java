@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * that it has said can be run again. Possible when no transaction was open then, none has ended
  * since, and nothing was done that a rollback leaves.
  */
-public final class RoundUndo {
+public final class RetryUndo {
   private final Map<String, PreparedStatement> statements;
 
   /** What the names that were given or taken meant before; null: nothing. */
@@ -21,7 +21,7 @@ public final class RoundUndo {
   private boolean possible;
   private int undone;
 
-  public RoundUndo(Map<String, PreparedStatement> statements) {
+  public RetryUndo(Map<String, PreparedStatement> statements) {
     this.statements = statements;
   }
 

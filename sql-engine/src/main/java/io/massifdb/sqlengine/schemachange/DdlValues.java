@@ -3,24 +3,24 @@ package io.massifdb.sqlengine.schemachange;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Names;
-import io.massifdb.ddl.SchemaContext;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
-import io.massifdb.sqlengine.session.OwnStatements;
+import io.massifdb.sqlengine.session.InternalExecutor;
 import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import org.jspecify.annotations.Nullable;
 
 /** What definitions ask of the planner, under the catalog and the search path of a session. */
-record DefinitionValues(
+record DdlValues(
     Session session,
     SessionTransaction transaction,
     StatementPlanner planner,
-    OwnStatements ownStatements)
-    implements SchemaContext.ValueReader {
+    InternalExecutor ownStatements)
+    implements DdlContext.ValueReader {
   @Override
   public @Nullable String text(String sql, SqlType type) {
 
@@ -35,7 +35,7 @@ record DefinitionValues(
     // The table may be one that this very statement makes.
     CatalogSnapshot catalog = transaction.catalog().with(table);
     String query = "SELECT (" + sql + ") FROM " + Names.qualified(table, catalog);
-    return SchemaRunner.storable(ownStatements.types(query, catalog)).getFirst().withoutModifiers();
+    return DdlRunner.storable(ownStatements.types(query, catalog)).getFirst().withoutModifiers();
   }
 
   @Override

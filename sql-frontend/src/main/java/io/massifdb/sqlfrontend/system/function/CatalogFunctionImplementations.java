@@ -7,7 +7,7 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.system.CatalogFunctions;
+import io.massifdb.expression.function.system.CatalogFunctionPort;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Functions about the session itself (`pg_backend_pid`, `inet_client_addr`, advisory locks ...)
 /// are not here: the session answers them before it asks this class. Confined to one statement.
-public final class CatalogFunctionLibrary implements CatalogFunctions {
+public final class CatalogFunctionImplementations implements CatalogFunctionPort {
 
   private final DatabaseView database;
   private final ObjectDefinitions definitions;
@@ -42,7 +42,7 @@ public final class CatalogFunctionLibrary implements CatalogFunctions {
   private final PrivilegeFunctions privileges;
   private final SizeFunctions sizes;
 
-  public CatalogFunctionLibrary(SystemContext context) {
+  public CatalogFunctionImplementations(SystemContext context) {
     this.database = new DatabaseView(context);
     this.definitions = new ObjectDefinitions(database);
     this.names = new RegisteredNames(database);

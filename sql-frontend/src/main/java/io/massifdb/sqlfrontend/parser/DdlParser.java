@@ -23,7 +23,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
 /// CREATE and DROP, apart from what tables, sequences and roles have in their own classes.
-final class DefinitionParser {
+final class DdlParser {
   private static final Set<String> TEMPORARY = Set.of("table", "view", "sequence", "recursive");
   private static final Set<String> VIEW_OPTIONS =
       Set.of("check_option", "security_invoker", "security_barrier");
@@ -42,7 +42,7 @@ final class DefinitionParser {
   private final StatementParser statements;
   private final QueryParser in;
 
-  DefinitionParser(StatementParser statements) {
+  DdlParser(StatementParser statements) {
     this.statements = statements;
     this.in = statements.in;
   }

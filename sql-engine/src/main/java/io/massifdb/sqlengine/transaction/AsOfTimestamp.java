@@ -14,13 +14,13 @@ import java.time.ZoneOffset;
  * The millisecond that {@code AS OF SYSTEM TIME} chooses, given the oracle's present: what an
  * interval counts from is a drawn timestamp, never this node's clock.
  */
-public final class PastTime {
+public final class AsOfTimestamp {
   /** Behind the closed timestamps of active ranges, with room for their way to the followers. */
   static final long FOLLOWER_READ_MILLIS = 4_800;
 
   private static final long MICROS_PER_DAY = 86_400_000_000L;
 
-  private PastTime() {}
+  private AsOfTimestamp() {}
 
   public static long millis(AsOf asOf, long nowMillis, EvaluationContext context) {
     try {

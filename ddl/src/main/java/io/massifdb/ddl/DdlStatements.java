@@ -1,6 +1,6 @@
 package io.massifdb.ddl;
 
-import static io.massifdb.ddl.SchemaContext.last;
+import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -39,7 +39,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /** The entry of this package: one method per kind of statement. Pure. */
-public final class SchemaStatements {
+public final class DdlStatements {
   private static final Set<String> DATABASE_OPTIONS =
       Set.of(
           "owner",
@@ -58,13 +58,13 @@ public final class SchemaStatements {
           "is_template",
           "oid");
 
-  private SchemaStatements() {}
+  private DdlStatements() {}
 
-  public static SchemaChange createTable(Statement.CreateTable statement, SchemaContext context) {
+  public static SchemaChange createTable(Statement.CreateTable statement, DdlContext context) {
     return TableDefinition.create(ColumnTypes.resolved(statement, context), context);
   }
 
-  public static SchemaChange defineType(Statement.DefineType statement, SchemaContext context) {
+  public static SchemaChange defineType(Statement.DefineType statement, DdlContext context) {
     return TypeDefinitions.define(statement.change(), context);
   }
 
@@ -73,39 +73,39 @@ public final class SchemaStatements {
       Statement.CreateTableAs statement,
       List<String> columns,
       List<SqlType> types,
-      SchemaContext context) {
+      DdlContext context) {
     return TableDefinition.create(statement, named(statement.columns(), columns), types, context);
   }
 
-  public static SchemaChange createIndex(Statement.CreateIndex statement, SchemaContext context) {
+  public static SchemaChange createIndex(Statement.CreateIndex statement, DdlContext context) {
     return IndexDefinition.create(statement, context);
   }
 
-  public static SchemaChange drop(Statement.Drop statement, SchemaContext context) {
+  public static SchemaChange drop(Statement.Drop statement, DdlContext context) {
     return Drops.drop(statement, context);
   }
 
-  public static SchemaChange alter(Statement.Alter statement, SchemaContext context) {
+  public static SchemaChange alter(Statement.Alter statement, DdlContext context) {
     return TableAlterations.alter(ColumnTypes.resolved(statement, context), context);
   }
 
   public static SchemaChange createSequence(
-      Statement.CreateSequence statement, SchemaContext context) {
+      Statement.CreateSequence statement, DdlContext context) {
     return Sequences.create(statement, context);
   }
 
-  public static SchemaChange comment(Statement.Comment statement, SchemaContext context) {
+  public static SchemaChange comment(Statement.Comment statement, DdlContext context) {
     return Comments.comment(statement, context);
   }
 
   public static SchemaChange alterSequence(
-      Statement.AlterSequence statement, SchemaContext context) {
+      Statement.AlterSequence statement, DdlContext context) {
     return Sequences.alter(statement, context);
   }
 
   /** REFRESH: the rows are written by the session; null when the view is not to be filled. */
   public static SchemaChange refresh(
-      Statement.RefreshMaterializedView statement, SchemaContext context) {
+      Statement.RefreshMaterializedView statement, DdlContext context) {
     TableDescriptor view = materializedView(statement, context);
     context.requireOwner(view);
     // New indexes can be ingested, but the commit must then fence the view's readers.
@@ -118,11 +118,11 @@ public final class SchemaStatements {
 
   /** The view that REFRESH names. */
   public static TableDescriptor materializedView(
-      Statement.RefreshMaterializedView statement, SchemaContext context) {
+      Statement.RefreshMaterializedView statement, DdlContext context) {
     Relation found =
         context
             .findRelation(statement.name())
-            .orElseThrow(() -> SchemaContext.undefinedTable(statement.name()));
+            .orElseThrow(() -> DdlContext.undefinedTable(statement.name()));
     if (found instanceof TableDescriptor table && table.isMaterializedView()) {
       return table;
     }
@@ -132,17 +132,17 @@ public final class SchemaStatements {
   }
 
   public static SchemaChange createRole(
-      Statement.CreateRole statement, SchemaContext context, UnaryOperator<String> verifier) {
+      Statement.CreateRole statement, DdlContext context, UnaryOperator<String> verifier) {
     return Roles.create(statement, context, verifier);
   }
 
   public static SchemaChange alterRole(
-      Statement.AlterRole statement, SchemaContext context, UnaryOperator<String> verifier) {
+      Statement.AlterRole statement, DdlContext context, UnaryOperator<String> verifier) {
     return Roles.alter(statement, context, verifier);
   }
 
   public static SchemaChange grant(
-      Statement.Grant statement, SchemaContext context, GrantAuthority authority) {
+      Statement.Grant statement, DdlContext context, GrantAuthority authority) {
     return Grants.grant(statement, context, authority);
   }
 
@@ -151,27 +151,27 @@ public final class SchemaStatements {
       Statement.AlterSettings statement,
       @Nullable String name,
       @Nullable String value,
-      SchemaContext context) {
+      DdlContext context) {
     return Databases.set(statement, name, value, context);
   }
 
   public static SchemaChange grantByDefault(
-      Statement.GrantByDefault statement, SchemaContext context) {
+      Statement.GrantByDefault statement, DdlContext context) {
     return DefaultGrants.alter(statement, context);
   }
 
   /** What a definition leads to, with what new objects are granted from the start. */
-  public static SchemaChange withDefaultGrants(SchemaChange change, SchemaContext context) {
+  public static SchemaChange withDefaultGrants(SchemaChange change, DdlContext context) {
     return change.then(
         SchemaChange.of(
             DefaultGrants.applied(context.catalog(), change.catalog(), context.databaseId())));
   }
 
-  public static SchemaChange grantRole(Statement.GrantRole statement, SchemaContext context) {
+  public static SchemaChange grantRole(Statement.GrantRole statement, DdlContext context) {
     return Roles.grant(statement, context);
   }
 
-  public static SchemaChange owned(Statement.Owned statement, SchemaContext context) {
+  public static SchemaChange owned(Statement.Owned statement, DdlContext context) {
     return Owners.owned(statement, context);
   }
 
@@ -180,8 +180,8 @@ public final class SchemaStatements {
       Statement.CreateView statement,
       List<String> queryColumns,
       List<SqlType> types,
-      SchemaContext given) {
-    SchemaContext context = statement.temporary() ? given.forTemporary() : given;
+      DdlContext given) {
+    DdlContext context = statement.temporary() ? given.forTemporary() : given;
     SchemaDescriptor schema = context.targetSchema(statement.name());
     String name = last(statement.name());
     List<String> names = named(statement.columns(), queryColumns);
@@ -264,7 +264,7 @@ public final class SchemaStatements {
     return names;
   }
 
-  public static SchemaChange createSchema(Statement.CreateSchema statement, SchemaContext context) {
+  public static SchemaChange createSchema(Statement.CreateSchema statement, DdlContext context) {
     SqlIdentifier given = statement.name();
     String owner = statement.owner() == null ? context.user() : statement.owner();
     String name = given == null ? owner : last(given);
@@ -294,7 +294,7 @@ public final class SchemaStatements {
   }
 
   public static SchemaChange createDatabase(
-      Statement.CreateDatabase statement, SchemaContext context) {
+      Statement.CreateDatabase statement, DdlContext context) {
     String name = last(statement.name());
     if (context.catalog().database(name).isPresent()) {
       throw new SqlException(
@@ -319,7 +319,7 @@ public final class SchemaStatements {
   }
 
   /** Who OWNER names. The other options say what holds for every database here. */
-  private static String databaseOwner(Map<String, String> options, SchemaContext context) {
+  private static String databaseOwner(Map<String, String> options, DdlContext context) {
     for (String option : options.keySet()) {
       if (!DATABASE_OPTIONS.contains(option)) {
         throw new SqlException(SqlState.SYNTAX_ERROR, "option \"" + option + "\" not recognized");

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Functions about the catalogue. Their code is behind the port [CatalogFunctions]; `format_type`
+/// Functions about the catalogue. Their code is behind the port [CatalogFunctionPort]; `format_type`
 /// and the look-ups of `to_reg*` are done here.
-public final class CatalogueFunctions {
+public final class CatalogFunctionSignatures {
   private static final List<String> SIGNATURES =
       List.of(
           "pg_table_is_visible(oid) bool",
@@ -138,7 +138,7 @@ public final class CatalogueFunctions {
   /// Types from here on are users'.
   private static final long FIRST_USER_OID = 16_384;
 
-  private CatalogueFunctions() {}
+  private CatalogFunctionSignatures() {}
 
   public static void register(FunctionRegistry registry) {
     for (String signature : SIGNATURES) {

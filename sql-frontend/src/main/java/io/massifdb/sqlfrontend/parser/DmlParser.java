@@ -21,11 +21,11 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /// INSERT, UPDATE and DELETE.
-final class ChangeParser {
+final class DmlParser {
   private final StatementParser statements;
   private final QueryParser in;
 
-  ChangeParser(StatementParser statements) {
+  DmlParser(StatementParser statements) {
     this.statements = statements;
     this.in = statements.in;
   }
@@ -84,7 +84,7 @@ final class ChangeParser {
     Statement.Expression predicate = null;
     SqlIdentifier constraint = null;
     if (in.at(LPAREN)) {
-      target = new DefinitionParser(statements).indexElements();
+      target = new DdlParser(statements).indexElements();
       if (in.accept(WHERE)) {
         predicate = statements.expression("index predicate");
       }

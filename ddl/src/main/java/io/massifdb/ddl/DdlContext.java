@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param searchPath existing schemas of the path, without pg_catalog
  */
-public record SchemaContext(
+public record DdlContext(
     CatalogSnapshot catalog,
     long databaseId,
     String user,
@@ -64,13 +64,13 @@ public record SchemaContext(
         String query, TableDescriptor table, int columnId, CatalogSnapshot after);
   }
 
-  public SchemaContext with(CatalogSnapshot changed) {
-    return new SchemaContext(
+  public DdlContext with(CatalogSnapshot changed) {
+    return new DdlContext(
         changed, databaseId, user, searchPath, newId, values, temporaryName, temporary, trusted);
   }
 
   /** For CREATE TEMPORARY: the session's own schema, which is made here if need be, comes first. */
-  public SchemaContext forTemporary() {
+  public DdlContext forTemporary() {
     return forTemporary(temporaryName.get());
   }
 
@@ -163,7 +163,7 @@ public record SchemaContext(
             new SqlException(SqlState.UNDEFINED_OBJECT, "role \"" + name + "\" does not exist"));
   }
 
-  private SchemaContext forTemporary(String schemaName) {
+  private DdlContext forTemporary(String schemaName) {
     requireOnDatabase("temporary");
     CatalogSnapshot with = catalog;
     if (catalog.schema(databaseId, schemaName).isEmpty()) {
@@ -172,7 +172,7 @@ public record SchemaContext(
     List<String> path = new ArrayList<>(searchPath);
     path.remove(schemaName);
     path.addFirst(schemaName);
-    return new SchemaContext(
+    return new DdlContext(
         with, databaseId, user, path, newId, values, temporaryName, true, trusted);
   }
 

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
  * Work that one node of the cluster does now and then: the one that leads the system range. A round
  * that fails is tried again after the next pause; two nodes may work at once while the lease moves.
  */
-public final class LeaderRounds implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(LeaderRounds.class);
+public final class LeaderTask implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderTask.class);
 
   private final String name;
   private final Clock clock;
@@ -22,7 +22,7 @@ public final class LeaderRounds implements AutoCloseable {
   private final Runnable round;
   private volatile boolean closed;
 
-  public LeaderRounds(String name, Clock clock, LeaseView lease, Duration pause, Runnable round) {
+  public LeaderTask(String name, Clock clock, LeaseView lease, Duration pause, Runnable round) {
     this.name = name;
     this.clock = clock;
     this.lease = lease;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>One for each connection, confined to its thread. At most one session of a node lingers, never
  * for longer than {@link #LINGER_NANOS}, and not while its client mostly takes longer than that.
  */
-final class Lingering {
+final class SpinWait {
   private static final long LINGER_NANOS = 200_000;
 
   /** Quick requests in a row, with no other session's between them, before it begins. */
@@ -21,7 +21,7 @@ final class Lingering {
 
   private static final int STREAK_MAX = 16;
 
-  private final AtomicReference<@Nullable Lingering> lastBusy;
+  private final AtomicReference<@Nullable SpinWait> lastBusy;
   private final LongSupplier nanos;
   private long answeredNanos;
   private int streak;
@@ -29,7 +29,7 @@ final class Lingering {
   /**
    * @param lastBusy shared by the sessions of a node
    */
-  Lingering(AtomicReference<@Nullable Lingering> lastBusy, LongSupplier nanos) {
+  SpinWait(AtomicReference<@Nullable SpinWait> lastBusy, LongSupplier nanos) {
     this.lastBusy = lastBusy;
     this.nanos = nanos;
   }

@@ -6,10 +6,10 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /// INSERT, UPDATE or DELETE in the place of a query of WITH. It is taken out of the tree before the
 /// validator sees that; to Calcite it is a name.
-public final class ChangeNode extends SqlIdentifier {
+public final class DmlNode extends SqlIdentifier {
   private final transient Statement statement;
 
-  public ChangeNode(Statement statement, SqlParserPos pos) {
+  public DmlNode(Statement statement, SqlParserPos pos) {
     super("?change?", pos);
     this.statement = statement;
   }
@@ -20,6 +20,6 @@ public final class ChangeNode extends SqlIdentifier {
 
   @Override
   public SqlNode clone(SqlParserPos pos) {
-    return new ChangeNode(statement, pos);
+    return new DmlNode(statement, pos);
   }
 }

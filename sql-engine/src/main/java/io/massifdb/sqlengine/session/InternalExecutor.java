@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * Statements that the server runs for itself inside the session's transaction: without output, and
  * without asking what the user may do.
  */
-public final class OwnStatements {
+public final class InternalExecutor {
   private final StatementRunner statements;
   private final SessionPlans plans;
   private final SessionTransaction transaction;
 
-  OwnStatements(StatementRunner statements, SessionPlans plans, SessionTransaction transaction) {
+  InternalExecutor(StatementRunner statements, SessionPlans plans, SessionTransaction transaction) {
     this.statements = statements;
     this.plans = plans;
     this.transaction = transaction;

@@ -3,8 +3,8 @@ package io.massifdb.sqlengine.schemachange;
 import io.massifdb.sqlfrontend.tree.Statement;
 
 /** The command tags of definitions. */
-final class DefinitionTags {
-  private DefinitionTags() {}
+final class DdlTags {
+  private DdlTags() {}
 
   /**
    * @param rowsWritten of a CREATE TABLE AS; -1 when it made none

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Functions that the statements of clients about the catalogue lean on and that need no catalogue
 /// themselves.
-public final class CatalogueSets {
+public final class CatalogSetSignatures {
   private static final List<String> UNITS = List.of("bytes", "kB", "MB", "GB", "TB", "PB");
 
   /// Up to here a size is printed in bytes.
@@ -37,7 +37,7 @@ public final class CatalogueSets {
   private static final Pattern SIZE =
       Pattern.compile("([+-]?(?:\\d+\\.?\\d*|\\.\\d+)(?:[eE][+-]?\\d{1,4})?)\\s*(.*)");
 
-  private CatalogueSets() {}
+  private CatalogSetSignatures() {}
 
   public static void register(FunctionRegistry registry) {
     registry.strict("pg_size_bytes(text) int8", (a, _) -> bytes(Arguments.text(a, 0)));
