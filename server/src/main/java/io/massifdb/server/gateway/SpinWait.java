@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  * its node and its client asks again at once, as scripts, migrations and test suites do. Falling
  * asleep and being woken, often on another processor, costs as much as planning a small query.
  *
- * <p>One for each connection, confined to its thread. At most one session of a node lingers, never
- * for longer than {@link #LINGER_NANOS}, and not while its client mostly takes longer than that.
+ * <p>One for each connection, confined to its thread. At most one session of a node spins, never
+ * for longer than {@link #SPIN_NANOS}, and not while its client mostly takes longer than that.
  */
 final class SpinWait {
-  private static final long LINGER_NANOS = 200_000;
+  private static final long SPIN_NANOS = 200_000;
 
   /** Quick requests in a row, with no other session's between them, before it begins. */
   private static final int STREAK_MIN = 8;
@@ -57,6 +57,6 @@ final class SpinWait {
   }
 
   private boolean isSoon() {
-    return nanos.getAsLong() - answeredNanos < LINGER_NANOS;
+    return nanos.getAsLong() - answeredNanos < SPIN_NANOS;
   }
 }

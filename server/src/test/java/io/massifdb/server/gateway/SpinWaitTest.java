@@ -7,13 +7,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class LingeringTest {
+class SpinWaitTest {
   private final AtomicReference<@Nullable SpinWait> lastBusy = new AtomicReference<>();
   private final AtomicLong nanos = new AtomicLong();
   private final SpinWait one = new SpinWait(lastBusy, () -> nanos.addAndGet(1_000));
 
   /**
-   * Microseconds that it lingers for a request that does not come, after some that came so fast.
+   * Microseconds that it spins for a request that does not come, after some that came so fast.
    */
   private long afterRequests(long thinkingNanos) {
     for (int i = 0; i < 20; i++) {
@@ -21,10 +21,10 @@ class LingeringTest {
       nanos.addAndGet(thinkingNanos);
       one.asked();
     }
-    return lingered();
+    return spun();
   }
 
-  private long lingered() {
+  private long spun() {
     long before = nanos.get();
     one.await(() -> false);
     return (nanos.get() - before) / 1_000;
@@ -40,6 +40,6 @@ class LingeringTest {
   void notBesideAnotherSession() {
     assertThat(afterRequests(50_000)).isGreaterThan(1);
     new SpinWait(lastBusy, nanos::get).asked();
-    assertThat(lingered()).isOne();
+    assertThat(spun()).isOne();
   }
 }
