@@ -58,8 +58,7 @@ final class Comments {
   }
 
   private static TableDescriptor relation(SqlIdentifier name, DdlContext context) {
-    Relation found =
-        context.findRelation(name).orElseThrow(() -> DdlContext.undefinedTable(name));
+    Relation found = context.findRelation(name).orElseThrow(() -> DdlContext.undefinedTable(name));
     if (found instanceof TableDescriptor table) {
       context.requireOwner(table);
       return table;

@@ -98,8 +98,7 @@ public final class DdlStatements {
     return Comments.comment(statement, context);
   }
 
-  public static SchemaChange alterSequence(
-      Statement.AlterSequence statement, DdlContext context) {
+  public static SchemaChange alterSequence(Statement.AlterSequence statement, DdlContext context) {
     return Sequences.alter(statement, context);
   }
 

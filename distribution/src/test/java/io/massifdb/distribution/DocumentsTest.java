@@ -55,7 +55,8 @@ class DocumentsTest {
   void typesNamedInTheArchitectureExist() {
     Set<String> known = declaredTypes();
     List<String> wrong = new ArrayList<>();
-    for (String document : List.of("ARCHITECTURE.md", "CONTRIBUTING.md", "docs/glossary.md", "docs/internals.md")) {
+    for (String document :
+        List.of("ARCHITECTURE.md", "CONTRIBUTING.md", "docs/glossary.md", "docs/internals.md")) {
       Path file = Repository.root().resolve(document);
       if (Files.isRegularFile(file)) {
         typesIn(file).stream()

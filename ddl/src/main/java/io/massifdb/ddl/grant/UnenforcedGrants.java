@@ -3,8 +3,8 @@ package io.massifdb.ddl.grant;
 import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.system.BuiltInNames;

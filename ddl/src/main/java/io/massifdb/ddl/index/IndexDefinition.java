@@ -8,8 +8,8 @@ import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.table.ExpressionColumns;
 import io.massifdb.ddl.table.TableDefinition;
 import io.massifdb.expression.SqlException;
@@ -119,8 +119,7 @@ public final class IndexDefinition {
     return call.matches() ? call.group(1) : "expr";
   }
 
-  public static SchemaChange add(
-      DdlContext context, TableDescriptor table, IndexDescriptor index) {
+  public static SchemaChange add(DdlContext context, TableDescriptor table, IndexDescriptor index) {
     TableDescriptor changed = table.withIndex(index).withVersion(table.version() + 1);
     return SchemaChange.of(context.catalog().with(changed))
         .with(new SchemaChange.NewIndex(table.id(), index.id()));

@@ -10,10 +10,10 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Drops;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -38,8 +38,7 @@ public final class Owners {
     return SchemaChange.of(catalog);
   }
 
-  private static CatalogSnapshot dropped(
-      RoleDescriptor role, boolean cascade, DdlContext context) {
+  private static CatalogSnapshot dropped(RoleDescriptor role, boolean cascade, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     for (Relation relation : context.catalog().relations()) {
       boolean own =

@@ -7,8 +7,8 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -41,11 +41,7 @@ public final class Sequences {
   }
 
   private static SequenceDescriptor created(
-      SequenceOptions options,
-      long id,
-      SchemaDescriptor schema,
-      String name,
-      DdlContext context) {
+      SequenceOptions options, long id, SchemaDescriptor schema, String name, DdlContext context) {
     SequenceDescriptor sequence = define(options, null, id, schema, name, context);
     SqlIdentifier owner = options.ownedBy();
     return owner == null ? sequence : owned(sequence, owner, context);

@@ -10,10 +10,10 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -34,8 +34,7 @@ import java.util.Objects;
 final class ColumnTypeChange {
   private ColumnTypeChange() {}
 
-  static SchemaChange change(
-      TableDescriptor table, AlterAction.SetType set, DdlContext context) {
+  static SchemaChange change(TableDescriptor table, AlterAction.SetType set, DdlContext context) {
     ColumnDescriptor column = column(table, set.column());
     if (column.isGenerated() && set.using() != null) {
       throw new SqlException(
@@ -96,10 +95,7 @@ final class ColumnTypeChange {
   }
 
   private static SchemaChange replaced(
-      TableDescriptor table,
-      ColumnDescriptor column,
-      AlterAction.SetType set,
-      DdlContext context) {
+      TableDescriptor table, ColumnDescriptor column, AlterAction.SetType set, DdlContext context) {
 
     boolean key = table.primary().columnIds().contains(column.id());
     Statement.Expression using = set.using();

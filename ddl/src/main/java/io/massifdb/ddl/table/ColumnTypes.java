@@ -10,8 +10,7 @@ import java.util.List;
 public final class ColumnTypes {
   private ColumnTypes() {}
 
-  public static Statement.CreateTable resolved(
-      Statement.CreateTable create, DdlContext context) {
+  public static Statement.CreateTable resolved(Statement.CreateTable create, DdlContext context) {
     return new Statement.CreateTable(
         create.name(),
         create.ifNotExists(),

@@ -2,8 +2,8 @@ package io.massifdb.ddl.table;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -7,9 +7,9 @@ import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
@@ -26,10 +26,7 @@ final class KeyChange {
 
   /** The column keeps its id: no row of the old type is left that could be read by it. */
   static SchemaChange type(
-      TableDescriptor table,
-      ColumnDescriptor column,
-      AlterAction.SetType set,
-      DdlContext context) {
+      TableDescriptor table, ColumnDescriptor column, AlterAction.SetType set, DdlContext context) {
     Statement.Expression using = set.using();
     String value = using == null ? Names.quoted(column.name()) : using.sql();
     TableDescriptor changed =

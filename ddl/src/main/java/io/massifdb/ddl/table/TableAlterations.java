@@ -14,9 +14,9 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.Cascades;
 import io.massifdb.ddl.Databases;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.MovedRelations;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.role.Roles;
 import io.massifdb.ddl.sequence.IdentityChanges;
@@ -106,8 +106,7 @@ public final class TableAlterations {
     return store(changed, context);
   }
 
-  private static SchemaChange schema(
-      SqlIdentifier name, AlterAction action, DdlContext context) {
+  private static SchemaChange schema(SqlIdentifier name, AlterAction action, DdlContext context) {
     SchemaDescriptor schema = context.schemaNamed(last(name));
     context.requireOwner(schema);
     SchemaDescriptor changed =
@@ -213,8 +212,7 @@ public final class TableAlterations {
                 .withVersion(owner.version() + 1));
   }
 
-  private static SchemaChange table(
-      TableDescriptor table, AlterAction action, DdlContext context) {
+  private static SchemaChange table(TableDescriptor table, AlterAction action, DdlContext context) {
     if (table.isView()) {
       requireOfView(table, action);
     }
@@ -264,8 +262,7 @@ public final class TableAlterations {
   }
 
   /** The sequences of the table's columns change their owner with it. */
-  private static SchemaChange withOwner(
-      TableDescriptor table, String owner, DdlContext context) {
+  private static SchemaChange withOwner(TableDescriptor table, String owner, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     for (SequenceDescriptor sequence : context.catalog().sequences(table.databaseId())) {
       if (sequence.ownerTableId() == table.id()) {

@@ -6,9 +6,9 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.DomainType;
@@ -143,8 +143,7 @@ final class Domains {
     return add.notValid() ? change : verified(change, type, add.check().condition().sql());
   }
 
-  static SchemaChange validateCheck(
-      TypeChange.ValidateDomainCheck validate, DdlContext context) {
+  static SchemaChange validateCheck(TypeChange.ValidateDomainCheck validate, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(validate.name(), true, context);
     return verified(
         change(type, UnaryOperator.identity(), context),

@@ -4,9 +4,9 @@ import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.MovedRelations;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.role.Owners;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;

@@ -7,9 +7,9 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.Cascades;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.table.ColumnChanges;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -40,8 +40,7 @@ public final class TypeDrops {
     return drop.cascade() ? Cascades.told(change, asked, context) : change;
   }
 
-  private static SchemaChange drop(
-      TypeChange.Drop drop, SqlIdentifier name, DdlContext context) {
+  private static SchemaChange drop(TypeChange.Drop drop, SqlIdentifier name, DdlContext context) {
     Optional<TypeDescriptor> found = context.findType(name);
     found.ifPresent(context::requireOwner);
     if (found.isEmpty()) {
@@ -58,8 +57,7 @@ public final class TypeDrops {
     return withoutType(type, drop.cascade(), context);
   }
 
-  public static SchemaChange withoutType(
-      TypeDescriptor type, boolean cascade, DdlContext context) {
+  public static SchemaChange withoutType(TypeDescriptor type, boolean cascade, DdlContext context) {
     List<TableDescriptor> tables = TypeUses.tables(type, context.catalog());
     List<TypeDescriptor> domains =
         context.catalog().types(type.databaseId()).stream()

@@ -12,9 +12,7 @@ class SpinWaitTest {
   private final AtomicLong nanos = new AtomicLong();
   private final SpinWait one = new SpinWait(lastBusy, () -> nanos.addAndGet(1_000));
 
-  /**
-   * Microseconds that it spins for a request that does not come, after some that came so fast.
-   */
+  /** Microseconds that it spins for a request that does not come, after some that came so fast. */
   private long afterRequests(long thinkingNanos) {
     for (int i = 0; i < 20; i++) {
       one.await(() -> true);

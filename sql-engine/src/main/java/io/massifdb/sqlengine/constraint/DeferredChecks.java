@@ -15,7 +15,8 @@ public final class DeferredChecks {
   private final SessionTransaction transaction;
   private final long databaseId;
 
-  public DeferredChecks(InternalExecutor statements, SessionTransaction transaction, long databaseId) {
+  public DeferredChecks(
+      InternalExecutor statements, SessionTransaction transaction, long databaseId) {
     this.statements = statements;
     this.transaction = transaction;
     this.databaseId = databaseId;

@@ -2,8 +2,8 @@ package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.ddl.Names;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.Names;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.TextFormat;

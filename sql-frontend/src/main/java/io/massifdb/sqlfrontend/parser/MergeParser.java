@@ -49,8 +49,7 @@ final class MergeParser {
     return new MergeClause(matched, condition, action(matched, changes, row));
   }
 
-  private MergeAction action(boolean matched, DmlParser changes, String row)
-      throws ParseException {
+  private MergeAction action(boolean matched, DmlParser changes, String row) throws ParseException {
     if (in.accept(DO)) {
       in.expect("nothing");
       return new MergeAction.Nothing();

@@ -11,8 +11,8 @@ import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammar;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.parser.generated.Token;
-import io.massifdb.sqlfrontend.tree.DmlNode;
 import io.massifdb.sqlfrontend.tree.DistinctOn;
+import io.massifdb.sqlfrontend.tree.DmlNode;
 import io.massifdb.sqlfrontend.tree.FrameEnd;
 import io.massifdb.sqlfrontend.tree.LockingClause;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -746,9 +746,7 @@ public class QueryParser extends MassifGrammar {
     SqlToken verb = peek(1);
     Changes reader = changes;
     boolean change = verb.is("insert") || verb.is("update") || verb.is("delete");
-    return change && reader != null
-        ? new DmlNode(reader.read(verb), pos(verb))
-        : QueryExpression();
+    return change && reader != null ? new DmlNode(reader.read(verb), pos(verb)) : QueryExpression();
   }
 
   @Override

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Functions about the catalogue. Their code is behind the port [CatalogFunctionPort]; `format_type`
-/// and the look-ups of `to_reg*` are done here.
+/// Functions about the catalogue. Their code is behind the port [CatalogFunctionPort];
+/// `format_type` and the look-ups of `to_reg*` are done here.
 public final class CatalogFunctionSignatures {
   private static final List<String> SIGNATURES =
       List.of(
