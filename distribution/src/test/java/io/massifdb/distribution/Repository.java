@@ -10,8 +10,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** The source tree that this module is part of, without what a build or a tool leaves in it. */
 final class Repository {
@@ -40,21 +38,6 @@ final class Repository {
     }
     found.sort(null);
     return found;
-  }
-
-  /** The modules' folders: those with a pom. */
-  static List<Path> modules() {
-    return files("pom.xml").stream()
-        .map(Path::getParent)
-        .filter(folder -> !folder.equals(root()))
-        .toList();
-  }
-
-  /** Simple names of all types that have a file of their own, main and test. */
-  static Set<String> typeNames() {
-    return files(".java").stream()
-        .map(file -> file.getFileName().toString().replace(".java", ""))
-        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   static String read(Path file) {

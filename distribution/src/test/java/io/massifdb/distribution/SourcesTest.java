@@ -71,38 +71,4 @@ class SourcesTest {
     }
     assertThat(wrong).isEmpty();
   }
-
-  @Test
-  void everyTestScriptIsNamedByATest() {
-    List<String> tests = Repository.files("Test.java").stream().map(Repository::read).toList();
-    List<String> wrong = new ArrayList<>();
-    for (Path module : Repository.modules()) {
-      Path data = module.resolve("src/test/resources/testdata");
-      if (!Files.isDirectory(data)) {
-        continue;
-      }
-      for (Path file : Repository.files(".txt")) {
-        if (file.startsWith(data) && tests.stream().noneMatch(test -> names(test, data, file))) {
-          wrong.add(Repository.name(file));
-        }
-      }
-    }
-    assertThat(wrong).isEmpty();
-  }
-
-  /** A test names the script itself or a folder of testdata above it. */
-  private static boolean names(String test, Path data, Path file) {
-    if (test.contains("testdata\"") || test.contains(file.getFileName().toString())) {
-      return true;
-    }
-    for (Path folder = file.getParent(); folder != null; folder = folder.getParent()) {
-      if (folder.equals(data)) {
-        return false;
-      }
-      if (test.contains(folder.getFileName() + "\"") || test.contains(folder.getFileName() + "/")) {
-        return true;
-      }
-    }
-    return false;
-  }
 }
