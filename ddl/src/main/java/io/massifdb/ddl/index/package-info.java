@@ -1,5 +1,5 @@
 /** CREATE INDEX and REINDEX. */
-@NullMarked
+ * CREATE INDEX and REINDEX: the descriptors and ids of new indexes.
 package io.massifdb.ddl.index;
 
 import org.jspecify.annotations.NullMarked;

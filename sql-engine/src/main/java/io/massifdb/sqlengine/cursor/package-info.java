@@ -1,5 +1,5 @@
 /** Portals and declared cursors. */
-@NullMarked
+ * Portals of the protocol and declared cursors, with the rows that they keep.
 package io.massifdb.sqlengine.cursor;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,5 @@
 /** Runs EXPLAIN. */
-@NullMarked
+ * EXPLAIN: checks the options, plans the statement, and runs it for ANALYZE.
 package io.massifdb.sqlengine.explain;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,5 @@
 /** GROUP BY and DISTINCT. */
-@NullMarked
+ * Hash aggregation for GROUP BY and DISTINCT, in one phase or two.
 package io.massifdb.execution.operator.aggregate;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,5 @@
 /** Functions on text and bytea. */
-@NullMarked
+ * Functions on text and bytea, including encodings and digests.
 package io.massifdb.expression.function.string;
 
 import org.jspecify.annotations.NullMarked;
