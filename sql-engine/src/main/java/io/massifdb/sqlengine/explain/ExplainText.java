@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.explain;
 
 import io.massifdb.expression.SqlException;
-import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Statement;
 
@@ -25,7 +25,7 @@ public final class ExplainText {
   private static boolean isStatement(String text) {
     try {
       Statement statement = SqlParser.parseOne(text).statement();
-      return !(statement instanceof Statement.Analyze) && StatementRunner.isPlanned(statement);
+      return !(statement instanceof Statement.Analyze) && StatementKinds.isPlanned(statement);
     } catch (SqlException _) {
       return false;
     }

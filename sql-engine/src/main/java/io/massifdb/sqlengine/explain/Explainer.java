@@ -10,6 +10,7 @@ import io.massifdb.planner.explain.Explanation;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.session.StatementRunner;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -34,7 +35,7 @@ public final class Explainer {
     this.services = services;
     this.statements = statements;
     this.explain = explain;
-    if (!StatementRunner.isPlanned(explain.statement())) {
+    if (!StatementKinds.isPlanned(explain.statement())) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "only queries and changes of rows can be explained");
     }

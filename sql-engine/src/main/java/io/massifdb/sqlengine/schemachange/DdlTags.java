@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.sqlfrontend.tree.Statement;
 
-/** The command tags of definitions. */
+/** The command tags of DDL statements. */
 final class DdlTags {
   private DdlTags() {}
 
@@ -36,7 +36,7 @@ final class DdlTags {
       case Statement.AlterSettings alter -> "ALTER " + alter.kind();
       case Statement.GrantByDefault _ -> "ALTER DEFAULT PRIVILEGES";
       case Statement.Owned owned -> owned.newOwner() == null ? "DROP OWNED" : "REASSIGN OWNED";
-      default -> throw new AssertionError("not a definition: " + statement);
+      default -> throw new AssertionError("not DDL: " + statement);
     };
   }
 }

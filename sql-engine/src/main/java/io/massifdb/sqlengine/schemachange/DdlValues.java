@@ -12,9 +12,10 @@ import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.session.InternalExecutor;
 import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What definitions ask of the planner, under the catalog and the search path of a session. */
+/** What DDL asks of the planner, under the catalog and the search path of a session. */
 record DdlValues(
     Session session,
     SessionTransaction transaction,
@@ -35,7 +36,7 @@ record DdlValues(
     // The table may be one that this very statement makes.
     CatalogSnapshot catalog = transaction.catalog().with(table);
     String query = "SELECT (" + sql + ") FROM " + Names.qualified(table, catalog);
-    return DdlRunner.storable(ownStatements.types(query, catalog)).getFirst().withoutModifiers();
+    return storable(ownStatements.types(query, catalog)).getFirst().withoutModifiers();
   }
 
   @Override
@@ -54,5 +55,10 @@ record DdlValues(
   public @Nullable String renamed(
       String query, TableDescriptor table, int columnId, CatalogSnapshot after) {
     return planner.renamed(query, table, columnId, after, session.searchPath().all());
+  }
+
+  /** A column of unknown type is stored as text. */
+  static List<SqlType> storable(List<SqlType> types) {
+    return types.stream().map(type -> type.equals(SqlType.UNKNOWN) ? SqlType.TEXT : type).toList();
   }
 }

@@ -100,7 +100,7 @@ public final class IndexJobs implements AutoCloseable {
     Long since = withoutJob.putIfAbsent(place, now);
     if (since != null && now - since >= GRACE.toNanos()) {
       withoutJob.remove(place);
-      boolean dropped = DdlRunner.isRetired(index);
+      boolean dropped = IndexStates.isRetired(index);
       resume(
           services
               .catalog()

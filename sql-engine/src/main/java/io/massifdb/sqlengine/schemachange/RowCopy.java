@@ -62,7 +62,7 @@ final class RowCopy {
                         selected.isEmpty() ? "1" : String.join(", ", selected),
                         Names.qualified(source, sourceCatalog)));
     List<@Nullable SqlType> types = new ArrayList<>();
-    DdlRunner.storable(query.types()).stream()
+    DdlValues.storable(query.types()).stream()
         .limit(selected.size())
         .forEach(type -> types.add(type.withoutModifiers()));
     String sql =

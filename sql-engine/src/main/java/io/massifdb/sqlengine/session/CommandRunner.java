@@ -18,6 +18,7 @@ import io.massifdb.sqlengine.explain.Explainer;
 import io.massifdb.sqlengine.notification.NotificationRequests;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
+import io.massifdb.sqlengine.schemachange.DdlContexts;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.SettingDefinition;
 import io.massifdb.sqlengine.statistics.AnalyzeCommand;
@@ -42,6 +43,7 @@ final class CommandRunner {
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final StatementRunner statements;
+  private final DdlContexts contexts;
 
   /** Whether the running command describes its rows itself: only in a simple query. */
   private boolean describeRows;
@@ -53,7 +55,9 @@ final class CommandRunner {
       SqlServices services,
       MessageWriter writer,
       SessionTransaction transaction,
-      StatementRunner statements) {
+      StatementRunner statements,
+      DdlContexts contexts) {
+    this.contexts = contexts;
     this.session = session;
     this.services = services;
     this.writer = writer;
@@ -69,7 +73,7 @@ final class CommandRunner {
   }
 
   private void run(ParsedStatement parsed) {
-    statements.authorize(parsed.statement());
+    contexts.authorize(parsed.statement());
     switch (parsed.statement()) {
       case Statement.Begin begin -> begin(begin, parsed.asOf());
       case Statement.Commit(boolean chain) -> end(/* commit= */ true, chain);
@@ -155,7 +159,7 @@ final class CommandRunner {
       case Statement.CheckTable check -> checkTable(check);
       case Statement.Upkeep upkeep -> {
         if (!upkeep.tables().isEmpty()) {
-          UpkeepTargets.check(upkeep, statements.schemaContext());
+          UpkeepTargets.check(upkeep, contexts.current());
         }
         writer.commandComplete(upkeep.command());
       }
@@ -482,7 +486,7 @@ final class CommandRunner {
       values.add(constant(execute.arguments().get(i), types.get(i)));
     }
     transaction.ensure();
-    if (!StatementRunner.isPlanned(parsed.statement())) {
+    if (!StatementKinds.isPlanned(parsed.statement())) {
       run(SqlParser.parseOne(prepared.sql()));
       return;
     }

@@ -2,7 +2,6 @@ package io.massifdb.sqlengine.session;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.ddl.DdlContext;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
@@ -24,7 +23,6 @@ import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.authorization.AccessCheck;
-import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.authorization.ErrorDetails;
 import io.massifdb.sqlengine.constraint.DeferredChecks;
 import io.massifdb.sqlengine.constraint.ReferentialActions;
@@ -39,6 +37,8 @@ import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.plancache.SessionPlans;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
+import io.massifdb.sqlengine.schemachange.DdlCommit;
+import io.massifdb.sqlengine.schemachange.DdlContexts;
 import io.massifdb.sqlengine.schemachange.DdlRunner;
 import io.massifdb.sqlengine.schemachange.TemporaryTables;
 import io.massifdb.sqlengine.settings.SessionSettings;
@@ -78,6 +78,7 @@ public final class StatementRunner {
   private final BulkLoads bulk;
   private final DeferredChecks deferred;
   private final DdlRunner schema;
+  private final DdlCommit ddlCommit;
   private final TemporaryTables temporary;
   private final CommandRunner commands;
 
@@ -91,9 +92,11 @@ public final class StatementRunner {
     this.own = new InternalExecutor(this, plans, transaction);
     this.bulk = new BulkLoads(session, services, transaction);
     this.deferred = new DeferredChecks(own, transaction, session.databaseId());
-    this.schema = new DdlRunner(session, services, writer, transaction, this);
+    DdlContexts contexts = new DdlContexts(session, services, transaction, own);
+    this.schema = new DdlRunner(session, services, writer, transaction, this, contexts);
+    this.ddlCommit = new DdlCommit(session, services, transaction, this);
     this.temporary = new TemporaryTables(session, services, transaction, own);
-    this.commands = new CommandRunner(session, services, writer, transaction, this);
+    this.commands = new CommandRunner(session, services, writer, transaction, this, contexts);
   }
 
   public SessionPlans plans() {
@@ -114,21 +117,8 @@ public final class StatementRunner {
 
   // ---- preparing
 
-  /** True for statements that go through the planner. */
-  public static boolean isPlanned(Statement statement) {
-    return switch (statement) {
-      case Statement.Query _,
-          Statement.Insert _,
-          Statement.Update _,
-          Statement.Delete _,
-          Statement.Merge _ ->
-          true;
-      default -> false;
-    };
-  }
-
   public PreparedStatement prepare(ParsedStatement parsed, List<@Nullable SqlType> given) {
-    if (!isPlanned(parsed.statement())) {
+    if (!StatementKinds.isPlanned(parsed.statement())) {
       return new PreparedStatement(parsed.sql(), parsed, given, parametersOfCommand(parsed, given));
     }
     PlannedStatement plan =
@@ -143,7 +133,7 @@ public final class StatementRunner {
   private List<SqlType> parametersOfCommand(ParsedStatement parsed, List<@Nullable SqlType> given) {
     String query =
         switch (parsed.statement()) {
-          case Statement.Explain explain when isPlanned(explain.statement()) ->
+          case Statement.Explain explain when StatementKinds.isPlanned(explain.statement()) ->
               ExplainText.withoutExplain(parsed.sql());
           case Statement.DeclareCursor cursor -> cursor.querySql();
           case Statement.CreateTableAs create when !create.materializedView() -> create.querySql();
@@ -212,7 +202,7 @@ public final class StatementRunner {
     if (parsed == null) {
       return List.of();
     }
-    if (!isPlanned(parsed.statement())) {
+    if (!StatementKinds.isPlanned(parsed.statement())) {
       return commands.columns(parsed.statement());
     }
     begin(parsed);
@@ -238,7 +228,7 @@ public final class StatementRunner {
 
   /** A statement of a simple query: describes its rows itself, always in text. */
   void runSimple(ParsedStatement parsed) {
-    if (!isPlanned(parsed.statement())) {
+    if (!StatementKinds.isPlanned(parsed.statement())) {
       runCommand(parsed, Arguments.NONE, true);
       return;
     }
@@ -305,7 +295,7 @@ public final class StatementRunner {
       writer.commandComplete("SELECT 0");
       return;
     }
-    if (!isPlanned(parsed.statement())) {
+    if (!StatementKinds.isPlanned(parsed.statement())) {
       runCommand(parsed, Arguments.of(portal), false);
       portal.finish();
       return;
@@ -371,17 +361,6 @@ public final class StatementRunner {
     AccessCheck.requireOwnTemporary(
         accesses, catalog, session.searchPath().temporarySchema(), rights);
     AccessCheck.require(accesses, catalog, now, rights);
-  }
-
-  /** 42501 unless the user may run a statement that is neither planned nor a definition. */
-  public void authorize(Statement statement) {
-    Authorizer.check(statement, this::schemaContext);
-  }
-
-  /** The user and the catalog under which a command resolves its names. */
-  DdlContext schemaContext() {
-    transaction.ensure();
-    return schema.context(transaction.catalog());
   }
 
   private void runPlanned(Portal portal, PlannedStatement plan, int maxRows, boolean describeRows) {
@@ -599,7 +578,7 @@ public final class StatementRunner {
   }
 
   private void runCommand(ParsedStatement parsed, Arguments arguments, boolean describeRows) {
-    boolean definition = schema.isSchemaStatement(parsed.statement());
+    boolean definition = StatementKinds.isDdl(parsed.statement());
     Runnable body =
         definition
             ? () -> schema.run(parsed, arguments)
@@ -692,7 +671,7 @@ public final class StatementRunner {
     try {
       temporary.beforeCommit();
       deferred.run();
-      schema.fenceChanges();
+      ddlCommit.beforeCommit();
       requests = transaction.notifications().all();
       session.notifications().beforeCommit(requests);
     } catch (RuntimeException e) {
@@ -702,7 +681,7 @@ public final class StatementRunner {
     SessionTransaction.Committed committed = transaction.commit();
     session.committed();
     if (committed.catalog() != null) {
-      schema.afterCommit(committed);
+      ddlCommit.afterCommit(committed);
     }
     session.notifications().afterCommit(requests, readOnly);
   }

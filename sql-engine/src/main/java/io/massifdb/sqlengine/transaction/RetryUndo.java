@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.sqlengine.prepared.PreparedStatement;
-import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -52,7 +52,7 @@ public final class RetryUndo {
               Statement.Release _,
               Statement.RollbackTo _ ->
               true;
-          default -> StatementRunner.isPlanned(statement);
+          default -> StatementKinds.isPlanned(statement);
         };
   }
 

@@ -1,0 +1,96 @@
+package io.massifdb.sqlengine.schemachange;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.ddl.ChangedTables;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.job.SchemaJob;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.List;
+
+/**
+ * What a transaction's DDL needs around the commit: fences before it; after it, publishing the
+ * catalog, restarting sequences and running index jobs.
+ */
+public final class DdlCommit {
+
+  private final Session session;
+  private final SqlServices services;
+  private final SessionTransaction transaction;
+  private final StatementRunner statements;
+
+  public DdlCommit(
+      Session session,
+      SqlServices services,
+      SessionTransaction transaction,
+      StatementRunner statements) {
+    this.session = session;
+    this.services = services;
+    this.transaction = transaction;
+    this.statements = statements;
+  }
+
+  /** Waits for the transactions that use a table which this one changes incompatibly. */
+  public void beforeCommit() {
+    CatalogSnapshot before = transaction.catalogBefore();
+    if (before != null) {
+      transaction.fence(
+          ChangedTables.incompatible(before, transaction.catalog()), session::checkCancelled);
+    }
+  }
+
+  /**
+   * Publishes the committed catalog and does what is left; an error leaves a consistent catalog
+   * behind.
+   */
+  public void afterCommit(SessionTransaction.Committed committed) {
+    CatalogSnapshot before = requireNonNull(committed.before());
+    CatalogSnapshot changed = requireNonNull(committed.catalog());
+    try {
+      // First, because publishing may wait for other transactions or be cancelled.
+      for (SchemaWork item : committed.work()) {
+        if (item instanceof SchemaWork.Restart restart) {
+          services.sequences().set(restart.sequence, restart.position);
+        }
+      }
+    } finally {
+      services
+          .catalog()
+          .publish(
+              before,
+              changed,
+              ChangedTables.of(before, changed),
+              committed.fences(),
+              session::checkCancelled);
+    }
+    for (SchemaWork item : committed.work()) {
+      switch (item) {
+        case SchemaWork.FillIndex(var index, String statement) ->
+            runJob(index, SchemaJob.Kind.CREATE_INDEX, statement);
+        case SchemaWork.RetireIndex(var index, String statement) ->
+            runJob(index, SchemaJob.Kind.DROP_INDEX, statement);
+        case SchemaWork.Restart _ -> {}
+      }
+    }
+  }
+
+  private void runJob(SchemaChange.NewIndex index, SchemaJob.Kind kind, String statement) {
+    steps()
+        .run(
+            services
+                .catalog()
+                .jobs()
+                .start(
+                    services.catalog().newId(), kind, index.tableId(), index.indexId(), statement),
+            statements.memoryBudget(),
+            session.progress());
+  }
+
+  private IndexSteps steps() {
+    return new IndexSteps(services, statements.evaluation(List.of()), session::checkCancelled);
+  }
+}

@@ -1,0 +1,57 @@
+package io.massifdb.sqlengine.schemachange;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.sqlengine.authorization.Authorizer;
+import io.massifdb.sqlengine.session.InternalExecutor;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.tree.Statement;
+
+/** Tells DDL and commands who runs them, and under which catalog they resolve names. */
+public final class DdlContexts {
+
+  private final Session session;
+  private final SqlServices services;
+  private final SessionTransaction transaction;
+  private final InternalExecutor ownStatements;
+
+  public DdlContexts(
+      Session session,
+      SqlServices services,
+      SessionTransaction transaction,
+      InternalExecutor ownStatements) {
+    this.session = session;
+    this.services = services;
+    this.transaction = transaction;
+    this.ownStatements = ownStatements;
+  }
+
+  DdlContext of(CatalogSnapshot catalog) {
+    return new DdlContext(
+        catalog,
+        session.databaseId(),
+        session.user(),
+        session.searchPath().all().stream().filter(name -> !SystemSchemas.isSystem(name)).toList(),
+        services.catalog()::newId,
+        new DdlValues(session, transaction, services.planner(), ownStatements),
+        () -> session.searchPath().makeTemporarySchema(services.catalog()::newId),
+        false,
+        session.sessionUser().isTrusted());
+  }
+
+  /** Under the transaction's catalog; opens a transaction unless one is open. */
+  public DdlContext current() {
+    transaction.ensure();
+    return of(transaction.catalog());
+  }
+
+  /**
+   * Throws 42501 unless the user may run the statement. The planner does not see such statements.
+   */
+  public void authorize(Statement statement) {
+    Authorizer.check(statement, this::current);
+  }
+}

@@ -1,0 +1,98 @@
+package io.massifdb.sqlengine.schemachange;
+
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.DdlStatements;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.index.Reindexing;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.auth.Passwords;
+import io.massifdb.sqlengine.authorization.Authorizer;
+import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.prepared.Arguments;
+import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.settings.DefaultSettings;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Hands a DDL statement to the method of {@link DdlStatements} that computes its change. */
+final class DdlDispatcher {
+
+  private final SessionTransaction transaction;
+  private final StatementRunner statements;
+  private final RandomSource random;
+
+  DdlDispatcher(SessionTransaction transaction, StatementRunner statements, RandomSource random) {
+    this.transaction = transaction;
+    this.statements = statements;
+    this.random = random;
+  }
+
+  SchemaChange change(Statement statement, Arguments arguments, DdlContext context) {
+    UnaryOperator<String> verifier = this::verifier;
+    return switch (statement) {
+      case Statement.CreateTable create -> DdlStatements.createTable(create, context);
+      case Statement.CreateTableAs create -> {
+        PlannedStatement query = planned(create.query(), create.querySql(), arguments);
+        statements.requireRights(query);
+        yield DdlStatements.createTableAs(create, names(query), query.types(), context);
+      }
+      case Statement.RefreshMaterializedView refresh -> DdlStatements.refresh(refresh, context);
+      case Statement.DefineType define -> DdlStatements.defineType(define, context);
+      case Statement.CreateIndex create -> DdlStatements.createIndex(create, context);
+      case Statement.Reindex reindex -> Reindexing.reindex(reindex, context);
+      case Statement.CreateView create -> {
+        PlannedStatement query = planned(create.query(), create.querySql(), arguments);
+        yield DdlStatements.createView(
+            create, names(query), DdlValues.storable(query.types()), context);
+      }
+      case Statement.CreateSchema create -> DdlStatements.createSchema(create, context);
+      case Statement.CreateDatabase create -> {
+        requireNoBlock("CREATE DATABASE");
+        yield DdlStatements.createDatabase(create, context);
+      }
+      case Statement.CreateSequence create -> DdlStatements.createSequence(create, context);
+      case Statement.Comment comment -> DdlStatements.comment(comment, context);
+      case Statement.AlterSequence alter -> DdlStatements.alterSequence(alter, context);
+      case Statement.CreateRole create -> DdlStatements.createRole(create, context, verifier);
+      case Statement.AlterRole alter -> DdlStatements.alterRole(alter, context, verifier);
+      case Statement.Drop drop -> DdlStatements.drop(drop, context);
+      case Statement.Grant grant ->
+          DdlStatements.grant(grant, context, Authorizer.grantAuthority(context.rights()));
+      case Statement.GrantRole grant -> DdlStatements.grantRole(grant, context);
+      case Statement.GrantByDefault grant -> DdlStatements.grantByDefault(grant, context);
+      case Statement.AlterSettings alter -> DefaultSettings.alter(alter, context);
+      case Statement.Owned owned -> DdlStatements.owned(owned, context);
+      case Statement.Alter alter -> DdlStatements.alter(alter, context);
+      default -> throw new AssertionError("not DDL: " + statement);
+    };
+  }
+
+  private void requireNoBlock(String command) {
+    if (transaction.inBlock()) {
+      throw new SqlException(
+          SqlState.ACTIVE_SQL_TRANSACTION, command + " cannot run inside a transaction block");
+    }
+  }
+
+  private String verifier(String password) {
+    byte[] salt = new byte[Passwords.SALT_BYTES];
+    random.nextBytes(salt);
+    return Passwords.verifier(password, salt);
+  }
+
+  private PlannedStatement planned(Statement.Query query, String sql, Arguments arguments) {
+    return statements
+        .plans()
+        .of(new ParsedStatement(query, sql, 0, 0, List.of()), arguments.types());
+  }
+
+  private static List<String> names(PlannedStatement query) {
+    return query.columns().stream().map(Column::name).toList();
+  }
+}

@@ -1,0 +1,94 @@
+package io.massifdb.sqlengine.schemachange;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.ChangedTables;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.execution.TransactionAccess;
+import io.massifdb.execution.bulk.IndexBackfill;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Decides which tables a DDL statement must have to itself, and fences them. */
+final class DdlFences {
+
+  private final Session session;
+  private final SessionTransaction transaction;
+
+  DdlFences(Session session, SessionTransaction transaction) {
+    this.session = session;
+    this.transaction = transaction;
+  }
+
+  /**
+   * Tables that nobody else uses until the commit, to be changed and filled inside the transaction:
+   * those that it made, those whose rows the change computes, and those that get an index which
+   * cannot be a job or, as they are empty, need not.
+   *
+   * @param knownEmpty the empty ones are added here
+   */
+  Set<Long> ownTables(
+      CatalogSnapshot before, SchemaChange change, Set<Long> knownEmpty, boolean alone) {
+    Set<Long> own = createdHere(before, change.catalog());
+    Set<Long> filled = ColumnBackfill.tables(change);
+    change.rewrites().forEach(rewrite -> filled.add(rewrite.old().id()));
+    if (!alone) {
+      change.newIndexes().forEach(index -> filled.add(index.tableId()));
+    }
+    Set<Long> read = new TreeSet<>(filled);
+    change.checks().forEach(check -> read.add(check.tableId()));
+    read.removeAll(own);
+    if (!read.isEmpty()) {
+      read.addAll(ChangedTables.incompatible(before, change.catalog()));
+      fence(read);
+    }
+    for (SchemaChange.NewIndex index : change.newIndexes()) {
+      long table = index.tableId();
+      if (!own.contains(table) && !filled.contains(table) && isEmpty(before, table)) {
+        fence(Set.of(table));
+        if (isEmpty(before, table)) {
+          filled.add(table);
+          knownEmpty.add(table);
+        }
+      }
+    }
+    own.addAll(filled);
+    return own;
+  }
+
+  /** What others committed before shows from now on, where the isolation level allows it. */
+  void fence(Set<Long> tables) {
+    if (transaction.fence(tables, session::checkCancelled)) {
+      transaction.open().moveSnapshot();
+    }
+  }
+
+  /** Reads the table directly, because planning a query takes far longer than the read. */
+  private boolean isEmpty(CatalogSnapshot catalog, long tableId) {
+    transaction.touch(Set.of(tableId), session::checkCancelled);
+    transaction.open().beginStatement();
+    return !IndexBackfill.hasRows(
+        new TransactionAccess(transaction.open(), false, true, null),
+        catalog.table(tableId).orElseThrow());
+  }
+
+  /** Tables of {@code after} that no other transaction can know. */
+  private Set<Long> createdHere(CatalogSnapshot before, CatalogSnapshot after) {
+    Set<Long> created = new TreeSet<>();
+    CatalogSnapshot committed = committed(before);
+    for (TableDescriptor table : after.tables(session.databaseId())) {
+      if (committed.table(table.id()).isEmpty()) {
+        created.add(table.id());
+      }
+    }
+    return created;
+  }
+
+  /** The catalog beneath this transaction's DDL. */
+  CatalogSnapshot committed(CatalogSnapshot before) {
+    CatalogSnapshot committed = transaction.catalogBefore();
+    return committed == null ? before : committed;
+  }
+}

@@ -1,0 +1,182 @@
+package io.massifdb.sqlengine.schemachange;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.DdlStatements;
+import io.massifdb.ddl.Names;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.execution.TransactionAccess;
+import io.massifdb.execution.bulk.IndexBackfill;
+import io.massifdb.sqlengine.authorization.AccessCheck;
+import io.massifdb.sqlengine.prepared.Arguments;
+import io.massifdb.sqlengine.session.InternalExecutor;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.validate.Access;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The work on rows that DDL does inside the session's transaction: it rewrites tables, fills
+ * columns and indexes, validates constraints, and fills a table from its query.
+ */
+final class DdlRows {
+
+  private final Session session;
+  private final SqlServices services;
+  private final SessionTransaction transaction;
+  private final StatementRunner statements;
+  private final DdlContexts contexts;
+  private final InternalExecutor ownStatements;
+
+  DdlRows(
+      Session session,
+      SqlServices services,
+      SessionTransaction transaction,
+      StatementRunner statements,
+      DdlContexts contexts) {
+    this.session = session;
+    this.services = services;
+    this.transaction = transaction;
+    this.statements = statements;
+    this.contexts = contexts;
+    this.ownStatements = statements.own();
+  }
+
+  /**
+   * Makes the stored rows fit a change that the transaction has just written to its catalog.
+   *
+   * @param own the tables that no other transaction uses until the commit
+   * @param knownEmpty those of them that have no rows
+   */
+  void adapt(SchemaChange change, CatalogSnapshot before, Set<Long> own, Set<Long> knownEmpty) {
+    change
+        .rewrites()
+        .forEach(it -> new RowRewrite(statements, it).run(before, transaction.catalog()));
+    Set<Long> updated = backfillColumns(change);
+    change.newIndexes().stream()
+        .filter(index -> own.contains(index.tableId()))
+        .filter(index -> !knownEmpty.contains(index.tableId()))
+        .forEach(index -> fillInside(index, !updated.contains(index.tableId())));
+    change.checks().forEach(this::check);
+  }
+
+  /** Runs the query of CREATE TABLE AS or REFRESH. Returns the rows written, or -1 if none ran. */
+  long fillFromQuery(Statement statement, Arguments arguments, CatalogSnapshot before) {
+    return switch (statement) {
+      case Statement.CreateTableAs create when create.withData() ->
+          insertRows(create, arguments, before);
+      case Statement.RefreshMaterializedView refresh -> refresh(refresh, arguments, before);
+      default -> -1;
+    };
+  }
+
+  private long insertRows(
+      Statement.CreateTableAs create, Arguments arguments, CatalogSnapshot before) {
+    long rows = -1;
+    for (TableDescriptor table : transaction.catalog().tables(session.databaseId())) {
+      if (before.table(table.id()).isEmpty()) {
+        rows = insertRows(table, create.querySql(), arguments);
+      }
+    }
+    return rows;
+  }
+
+  /** Fills a table from a query; the INSERT sees a materialized view as a table. */
+  private long insertRows(TableDescriptor table, String querySql, Arguments arguments) {
+    String columns =
+        table.visibleColumns().stream()
+            .map(column -> Names.quoted(column.name()))
+            .collect(Collectors.joining(", ", " (", ") "));
+    return ownStatements.runUnwatched(
+        "INSERT INTO " + qualified(table.id()) + columns + querySql, arguments, asTable(table));
+  }
+
+  private CatalogSnapshot asTable(TableDescriptor table) {
+    return table.isMaterializedView()
+        ? transaction.catalog().with(table.asTable())
+        : transaction.catalog();
+  }
+
+  private long refresh(
+      Statement.RefreshMaterializedView statement, Arguments arguments, CatalogSnapshot before) {
+    TableDescriptor view =
+        DdlStatements.materializedView(statement, contexts.of(transaction.catalog()));
+    if (before.table(view.id()).orElseThrow().primary().id() == view.primary().id()) {
+      ownStatements.runUnwatched("DELETE FROM " + qualified(view.id()), asTable(view));
+    }
+    String sql = view.viewSql();
+    if (statement.withData() && sql != null) {
+      CatalogSnapshot catalog = transaction.catalog();
+      AccessCheck.require(
+          statements.plans().under(catalog, sql).accesses().stream()
+              .filter(Access.OnRelation.class::isInstance)
+              .toList(),
+          catalog,
+          catalog,
+          Rights.of(catalog, view.owner(), /* trusted= */ true));
+      return insertRows(view, sql, arguments);
+    }
+    return -1;
+  }
+
+  /** Returns the tables that were updated in place, which leaves entries in their new indexes. */
+  private Set<Long> backfillColumns(SchemaChange change) {
+    Set<Long> updated = new TreeSet<>();
+    for (long table : ColumnBackfill.tables(change)) {
+      if (!new ColumnBackfill(statements, transaction, services.catalog()::newId, change, table)
+          .run()) {
+        updated.add(table);
+      }
+    }
+    return updated;
+  }
+
+  private void fillInside(SchemaChange.NewIndex index, boolean isEmpty) {
+    TableDescriptor table = transaction.catalog().table(index.tableId()).orElseThrow();
+    IndexDescriptor descriptor = table.findIndex(index.indexId()).orElseThrow();
+    transaction.open().beginStatement();
+    if (isEmpty
+        && statements
+            .bulk()
+            .buildIndex(table, descriptor, statements.memoryBudget(), ownStatements.evaluation())) {
+      return;
+    }
+    var _ =
+        IndexBackfill.runAll(
+            new TransactionAccess(transaction.open(), false, true, null),
+            table,
+            descriptor,
+            ownStatements.evaluation());
+  }
+
+  private boolean isViolated(SchemaChange.NewCheck check) {
+    return transaction.catalog().table(check.tableId()).isPresent()
+        && ownStatements.define(
+                "SELECT 1 FROM "
+                    + qualified(check.tableId())
+                    + " AS "
+                    + SchemaChange.ROW
+                    + " WHERE "
+                    + check.violated()
+                    + " LIMIT 1")
+            > 0;
+  }
+
+  private void check(SchemaChange.NewCheck check) {
+    if (isViolated(check)) {
+      throw check.error();
+    }
+  }
+
+  private String qualified(long tableId) {
+    CatalogSnapshot catalog = transaction.catalog();
+    return Names.qualified(catalog.table(tableId).orElseThrow(), catalog);
+  }
+}
