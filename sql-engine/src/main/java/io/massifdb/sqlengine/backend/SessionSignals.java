@@ -5,7 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.system.Backends;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.Authorizer;
-import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,12 +15,12 @@ import java.util.Optional;
  * roles that one is a member of, on any node; those of superusers are for superusers.
  */
 public final class SessionSignals implements Backends {
-  private final Session session;
+  private final SessionUser user;
   private final ClusterBackends backends;
   private final MessageWriter writer;
 
-  public SessionSignals(Session session, ClusterBackends backends, MessageWriter writer) {
-    this.session = session;
+  public SessionSignals(SessionUser user, ClusterBackends backends, MessageWriter writer) {
+    this.user = user;
     this.backends = backends;
     this.writer = writer;
   }
@@ -57,7 +57,7 @@ public final class SessionSignals implements Backends {
           "WARNING", "01000", "PID " + processId + " is not a PostgreSQL backend process");
       return false;
     }
-    Authorizer.checkSignal(session.rights(), target.get().user(), terminate);
+    Authorizer.checkSignal(user.rights(), target.get().user(), terminate);
     return true;
   }
 }

@@ -16,13 +16,17 @@ import io.massifdb.execution.check.Problem;
 import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
+import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
-import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SessionContext;
+import io.massifdb.sqlengine.session.SessionResources;
 import io.massifdb.sqlengine.session.SqlServices;
-import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.session.TextRows;
+import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.system.SystemTables;
@@ -38,29 +42,35 @@ import org.apache.calcite.sql.SqlIdentifier;
  * share a snapshot at every isolation level.
  */
 public final class CheckTableCommand {
-  public static final List<String> COLUMNS =
+  private static final List<String> COLUMNS =
       List.of("table_name", "problem", "object_name", "row_key", "detail");
 
   /** Not the session's settings, which could make a join quadratic. */
   private static final PlannerSettings SETTINGS = PlannerSettings.without(Technique.FLOWS);
 
-  private final Session session;
+  private final SessionContext session;
   private final SqlServices services;
   private final SessionTransaction transaction;
-  private final StatementRunner statements;
+  private final Attempts attempts;
+  private final SessionResources resources;
+  private final PlanExecutor executor;
   private final List<TableDescriptor> tables;
 
   /** Resolves the names; the user must own all the tables. */
   public CheckTableCommand(
-      Session session,
+      SessionContext session,
       SqlServices services,
       SessionTransaction transaction,
-      StatementRunner statements,
+      Attempts attempts,
+      SessionResources resources,
+      PlanExecutor executor,
       Statement.CheckTable statement) {
     this.session = session;
     this.services = services;
     this.transaction = transaction;
-    this.statements = statements;
+    this.attempts = attempts;
+    this.resources = resources;
+    this.executor = executor;
     this.tables = statement.tables().stream().map(this::ownedTable).distinct().toList();
   }
 
@@ -77,6 +87,10 @@ public final class CheckTableCommand {
         : system.findInPgCatalog(name).isPresent();
   }
 
+  public static List<Column> columns() {
+    return COLUMNS.stream().map(TextRows::column).toList();
+  }
+
   private TableDescriptor ownedTable(SqlIdentifier name) {
     if (isSystem(name.names)) {
       throw new SqlException(
@@ -87,7 +101,7 @@ public final class CheckTableCommand {
     }
     TableDescriptor table = session.searchPath().table(name);
     SchemaDescriptor schema = transaction.catalog().schema(table.schemaId()).orElseThrow();
-    if (!session.rights().mayUse(schema)) {
+    if (!session.user().rights().mayUse(schema)) {
       throw Rights.denied("schema", schema.name());
     }
     if (table.isView()) {
@@ -98,7 +112,7 @@ public final class CheckTableCommand {
     // In a read of the past, today's owner decides.
     CatalogSnapshot now =
         transaction.readsPast() ? services.catalog().latest() : transaction.catalog();
-    if (!session.rights().owns(now.table(table.id()).orElse(table).owner())) {
+    if (!session.user().rights().owns(now.table(table.id()).orElse(table).owner())) {
       throw new SqlException(
           SqlState.INSUFFICIENT_PRIVILEGE,
           "must be owner of " + table.kindName() + " " + table.name());
@@ -108,7 +122,7 @@ public final class CheckTableCommand {
 
   /** Passes on the values of {@link #COLUMNS} for each problem. */
   public void run(Consumer<String[]> rows) {
-    if (session.isAloneInTransaction()) {
+    if (attempts.isAlone()) {
       transaction.readOnlyHint();
     }
     Set<Long> read = new TreeSet<>();
@@ -117,7 +131,7 @@ public final class CheckTableCommand {
       table.foreignKeys().forEach(key -> read.add(key.referencedTableId()));
     }
     transaction.noteUse(read);
-    transaction.touch(read, session::checkCancelled);
+    transaction.touch(read, session.interruption()::check);
     transaction.open().beginStatement();
     transaction.applyLockTimeout();
     for (TableDescriptor table : tables) {
@@ -142,7 +156,7 @@ public final class CheckTableCommand {
             context.memory(),
             services.spill(),
             context.evaluation(),
-            session::checkCancelled);
+            session.interruption()::check);
     // A query would fail on a row that cannot be decoded.
     if (new IndexCheck(TableLayout.of(table, ""), context.data(), bulk, report).run()) {
       new ConstraintCheck(table, transaction.catalog(), this::open, context.evaluation(), report)
@@ -153,12 +167,12 @@ public final class CheckTableCommand {
   private ExecutionContext context() {
     return new ExecutionContext(
         new TransactionAccess(transaction.open(), false),
-        statements.evaluation(List.of()),
-        statements.memoryBudget(),
+        executor.evaluation(List.of()),
+        executor.memoryBudget(),
         services.spill(),
         services.rowIds(),
         services.planner().systemTables(),
-        session::systemContext,
+        resources::systemContext,
         null,
         new ReferenceEvents());
   }

@@ -5,7 +5,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlengine.session.InternalExecutor;
+import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.List;
 

@@ -12,7 +12,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.sqlengine.session.InternalExecutor;
+import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -19,7 +19,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.schemachange.IndexProgress;
-import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.List;
@@ -27,12 +27,12 @@ import java.util.Objects;
 
 /** Ingestion into tables and indexes that the session's transaction has created (ADR 0043). */
 public final class BulkLoads implements PrivateSpans {
-  private final Session session;
+  private final SessionContext session;
   private final SqlServices services;
   private final SessionTransaction transaction;
   private final PendingLoads pending;
 
-  public BulkLoads(Session session, SqlServices services, SessionTransaction transaction) {
+  public BulkLoads(SessionContext session, SqlServices services, SessionTransaction transaction) {
     this.session = session;
     this.services = services;
     this.transaction = transaction;
@@ -93,7 +93,11 @@ public final class BulkLoads implements PrivateSpans {
 
   private BulkServices services(MemoryBudget memory, EvaluationContext evaluation) {
     return new BulkServices(
-        services.transactions(), memory, services.spill(), evaluation, session::checkCancelled);
+        services.transactions(),
+        memory,
+        services.spill(),
+        evaluation,
+        session.interruption()::check);
   }
 
   @Override

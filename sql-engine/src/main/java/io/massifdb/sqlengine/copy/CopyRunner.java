@@ -11,9 +11,9 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
-import io.massifdb.sqlengine.session.Session;
-import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -27,24 +27,24 @@ public final class CopyRunner {
   /** COPY FROM skips a bare one at the start of its data, so a value's own is quoted or escaped. */
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  private final Session session;
+  private final SessionContext session;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
-  private final StatementRunner statements;
+  private final PlanExecutor executor;
 
   public CopyRunner(
-      Session session,
+      SessionContext session,
       MessageWriter writer,
       SessionTransaction transaction,
-      StatementRunner statements) {
+      PlanExecutor executor) {
     this.session = session;
     this.writer = writer;
     this.transaction = transaction;
-    this.statements = statements;
+    this.executor = executor;
   }
 
   /** Begins COPY FROM STDIN: from now on the client sends data. */
-  public CopyIn begin(Statement.Copy copy) {
+  CopyIn begin(Statement.Copy copy) {
     transaction.ensure();
     if (transaction.isReadOnly()) {
       throw new SqlException(
@@ -77,18 +77,18 @@ public final class CopyRunner {
     }
     sql.append(") OVERRIDING SYSTEM VALUE VALUES (").append(values).append(')');
     String text = sql.toString();
-    PlannedStatement plan = statements.plans().of(text, types);
-    statements.requireRights(plan);
+    PlannedStatement plan = executor.plans().of(text, types);
+    executor.requireRights(plan);
     if (!(plan.plan() instanceof PhysicalPlan.Insert insert)) {
       throw new AssertionError("an INSERT is planned as " + plan.plan());
     }
     session.progress().beginCopy(table.id(), true);
     CopyIn started =
         new CopyIn(
-            new TableLoad(statements, insert),
+            new TableLoad(executor, insert),
             target,
             options,
-            statements.evaluation(List.of()),
+            executor.evaluation(List.of()),
             writer,
             session.progress());
     writer.copyIn(started.width(), options.formatCode());
@@ -152,7 +152,7 @@ public final class CopyRunner {
               + " FROM "
               + Names.qualified(table, transaction.catalog());
     }
-    PlannedStatement plan = statements.plans().of(sql, List.of());
+    PlannedStatement plan = executor.plans().of(sql, List.of());
     if (plan.columns().isEmpty()) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "COPY query must have a RETURNING clause");
@@ -166,9 +166,9 @@ public final class CopyRunner {
     } else if (options.header()) {
       line(names.stream().map(name -> quoted(name, false, options)).toList(), options);
     }
-    EvaluationContext evaluation = statements.evaluation(List.of());
+    EvaluationContext evaluation = executor.evaluation(List.of());
     long[] count = {0};
-    statements.forEachBatch(
+    executor.forEachBatch(
         plan, batch -> count[0] += write(batch, types, names, options, evaluation));
     if (options.binary()) {
       writer.copyData(BinaryCopy.trailer());

@@ -6,10 +6,9 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.backend.ShownActivity;
 import io.massifdb.sqlengine.session.Interruption;
-import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.session.StatementLifecycle;
-import io.massifdb.sqlengine.session.StatementRunner;
 import io.massifdb.sqlengine.transaction.Attempts;
+import io.massifdb.sqlengine.transaction.SessionCommit;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -18,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The messages of a COPY FROM STDIN, from its statement to CopyDone or CopyFail. */
 public final class CopySubprotocol {
-  private final Session session;
+  private final SessionCommit commit;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
-  private final StatementRunner runner;
+  private final CopyRunner runner;
   private final StatementLifecycle lifecycle;
   private final Interruption interruption;
   private final Attempts attempts;
@@ -33,15 +32,15 @@ public final class CopySubprotocol {
   private boolean copyOfPortal;
 
   public CopySubprotocol(
-      Session session,
+      SessionCommit commit,
       MessageWriter writer,
       SessionTransaction transaction,
-      StatementRunner runner,
+      CopyRunner runner,
       StatementLifecycle lifecycle,
       Interruption interruption,
       Attempts attempts,
       ShownActivity activity) {
-    this.session = session;
+    this.commit = commit;
     this.writer = writer;
     this.transaction = transaction;
     this.runner = runner;
@@ -59,7 +58,7 @@ public final class CopySubprotocol {
     copyTimeout = lifecycle.startTimeout();
     try {
       lifecycle.admit(statement.statement());
-      copy = runner.copyIn(from);
+      copy = runner.begin(from);
     } catch (RuntimeException e) {
       throw attempts.translated(e);
     }
@@ -78,7 +77,7 @@ public final class CopySubprotocol {
     copying(open -> {
       long rows = open.finish();
       if (!copyOfPortal || lastBeforeSync) {
-        session.finishImplicit();
+        commit.commitImplicit();
       }
       writer.commandComplete("COPY " + rows);
     });

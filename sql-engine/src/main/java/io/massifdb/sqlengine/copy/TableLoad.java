@@ -9,7 +9,7 @@ import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.execution.PlanExecutor;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * the table allows it, else each batch as a statement.
  */
 public final class TableLoad implements AutoCloseable {
-  private final StatementRunner statements;
+  private final PlanExecutor executor;
   private final BatchInserter inserter;
   private final Set<Long> tables = new TreeSet<>();
   private final @Nullable ExecutionContext ingesting;
@@ -33,12 +33,12 @@ public final class TableLoad implements AutoCloseable {
   /**
    * @param plan of {@code INSERT INTO table (columns) VALUES ($1, $2 ...)}
    */
-  public TableLoad(StatementRunner statements, PhysicalPlan.Insert plan) {
-    this.statements = statements;
+  public TableLoad(PlanExecutor executor, PhysicalPlan.Insert plan) {
+    this.executor = executor;
     this.inserter = new BatchInserter(plan);
     tables.add(plan.table().tableId());
     plan.references().forEach(reference -> tables.add(reference.parent().tableId()));
-    ingesting = statements.bulk().mayIngest(plan) ? statements.beginInsert(plan, tables) : null;
+    ingesting = executor.bulk().mayIngest(plan) ? executor.beginInsert(plan, tables) : null;
   }
 
   /** The columns of the batch are the plan's parameters. */
@@ -52,7 +52,7 @@ public final class TableLoad implements AutoCloseable {
   void add(
       Batch batch, @Nullable BiFunction<SqlException, RejectedRows.Place, SqlException> locate) {
     ExecutionContext context =
-        ingesting == null ? statements.beginInsert(inserter.plan(), tables) : ingesting;
+        ingesting == null ? executor.beginInsert(inserter.plan(), tables) : ingesting;
     try (ReferenceEvents events = context.references()) {
       events.checkAtEnd(inserter.plan().table().tableId());
       inserter.insert(batch, context);
@@ -82,8 +82,8 @@ public final class TableLoad implements AutoCloseable {
     if (ingesting != null && ingesting.data() instanceof BulkLoad load) {
       load.finish();
     }
-    statements.consequences(unchecked);
-    statements.noteChanges(inserter.plan().table().tableId(), rows);
+    executor.consequences(unchecked);
+    executor.noteChanges(inserter.plan().table().tableId(), rows);
     return rows;
   }
 

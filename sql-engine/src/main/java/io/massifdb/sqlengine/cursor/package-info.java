@@ -1,5 +1,5 @@
-/** Portals and declared cursors. */
- * Portals of the protocol and declared cursors, with the rows that they keep.
+/** Portals, declared cursors and their commands. */
+@NullMarked
 package io.massifdb.sqlengine.cursor;
 
 import org.jspecify.annotations.NullMarked;

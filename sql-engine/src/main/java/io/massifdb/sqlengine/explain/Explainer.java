@@ -7,11 +7,11 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.planner.Planner;
 import io.massifdb.planner.explain.Explanation;
+import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementKinds;
-import io.massifdb.sqlengine.session.StatementRunner;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.Map;
 /** EXPLAIN: checks its options, plans, runs the plan when asked to, and writes it down. */
 public final class Explainer {
   private final SqlServices services;
-  private final StatementRunner statements;
+  private final PlanExecutor executor;
   private final Statement.Explain explain;
   private final boolean json;
   private final boolean costs;
@@ -31,9 +31,9 @@ public final class Explainer {
   /**
    * @throws SqlException for options and statements that cannot be
    */
-  public Explainer(SqlServices services, StatementRunner statements, Statement.Explain explain) {
+  Explainer(SqlServices services, PlanExecutor executor, Statement.Explain explain) {
     this.services = services;
-    this.statements = statements;
+    this.executor = executor;
     this.explain = explain;
     if (!StatementKinds.isPlanned(explain.statement())) {
       throw new SqlException(
@@ -83,11 +83,11 @@ public final class Explainer {
     return new Column("QUERY PLAN", 0, 0, isJson(explain) ? SqlType.JSON : SqlType.TEXT, (short) 0);
   }
 
-  /** The rows of the answer. */
-  public List<String> explain(ParsedStatement inner, Arguments arguments) {
+  /** The rows of the answer. ANALYZE measures {@code atEnd} as a part of the statement. */
+  List<String> explain(ParsedStatement inner, Arguments arguments, Runnable atEnd) {
     long started = nanos();
-    PlannedStatement plan = statements.plans().of(inner, arguments.types());
-    statements.requireRights(plan);
+    PlannedStatement plan = executor.plans().of(inner, arguments.types());
+    executor.requireRights(plan);
     double planningMillis = (nanos() - started) / 1e6;
     PlanProfile profile = new PlanProfile(this::nanos);
     List<Map.Entry<String, Double>> times = new ArrayList<>();
@@ -97,7 +97,7 @@ public final class Explainer {
     if (explain.analyze()) {
       long begun = nanos();
       arguments.requireFor(inner);
-      statements.runProfiled(plan, arguments, profile);
+      executor.runProfiled(plan, arguments, profile, atEnd);
       times.add(Map.entry("Execution Time", (nanos() - begun) / 1e6));
     }
     Explanation explanation =

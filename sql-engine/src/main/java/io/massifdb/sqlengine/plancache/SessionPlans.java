@@ -6,7 +6,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
-import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -25,13 +25,14 @@ import org.jspecify.annotations.Nullable;
  * its settings, from the node's {@link PlanCache} if that has it.
  */
 public final class SessionPlans {
-  private final Session session;
+  private final SessionContext session;
   private final SqlServices services;
   private final SessionTransaction transaction;
   private PlannerSettings limits = PlannerSettings.DEFAULT;
   private long limitsVersion = -1;
 
-  public SessionPlans(Session session, SqlServices services, SessionTransaction transaction) {
+  public SessionPlans(
+      SessionContext session, SqlServices services, SessionTransaction transaction) {
     this.session = session;
     this.services = services;
     this.transaction = transaction;

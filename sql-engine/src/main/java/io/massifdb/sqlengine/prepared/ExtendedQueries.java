@@ -1,6 +1,5 @@
 package io.massifdb.sqlengine.prepared;
 
-import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -10,7 +9,8 @@ import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.copy.CopySubprotocol;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.cursor.Portals;
-import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.session.SessionState;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementLifecycle;
 import io.massifdb.sqlengine.session.StatementRunner;
@@ -19,43 +19,55 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The extended query protocol: Parse, Bind, Describe and Execute on statements and portals. */
 public final class ExtendedQueries {
-  private final Session session;
+
   private final SqlServices services;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final StatementRunner runner;
+  private final StatementPreparer preparer;
+  private final StatementDescriber describer;
+  private final PlanExecutor executor;
   private final StatementLifecycle lifecycle;
   private final CopySubprotocol copy;
   private final RetryUndo round;
   private final Map<String, PreparedStatement> statements;
   private final Portals portals;
+  private final SessionState state;
 
   public ExtendedQueries(
-      Session session,
       SqlServices services,
       MessageWriter writer,
       SessionTransaction transaction,
       StatementRunner runner,
+      StatementPreparer preparer,
+      StatementDescriber describer,
+      PlanExecutor executor,
       StatementLifecycle lifecycle,
       CopySubprotocol copy,
-      RetryUndo round) {
-    this.session = session;
+      RetryUndo round,
+      Map<String, PreparedStatement> statements,
+      Portals portals,
+      SessionState state) {
+
     this.services = services;
     this.writer = writer;
     this.transaction = transaction;
     this.runner = runner;
+    this.preparer = preparer;
+    this.describer = describer;
+    this.executor = executor;
     this.lifecycle = lifecycle;
     this.copy = copy;
     this.round = round;
-    this.statements = session.statements();
-    this.portals = session.portals();
+    this.statements = statements;
+    this.portals = portals;
+    this.state = state;
   }
 
   public void parse(FrontendMessage.Parse message) {
@@ -67,35 +79,9 @@ public final class ExtendedQueries {
     round.aboutToReplace(message.name());
     statements.put(
         message.name(),
-        lifecycle.stoppable(message.sql(), () -> prepare(message.sql(), message.parameterOids())));
-    session.notePrepared(message.name(), message.sql(), false);
-  }
-
-  /** Null when there is none: then the statement says which type it is. */
-  private @Nullable SqlType type(int oid) {
-    SqlType type = SqlType.fromOid(oid, -1);
-    return type == null
-        ? CatalogTypes.byOid(oid, services.catalog().latest(), session.databaseId())
-        : type;
-  }
-
-  public PreparedStatement prepare(String sql, int[] oids) {
-    List<@Nullable SqlType> given = new ArrayList<>();
-    for (int oid : oids) {
-      given.add(oid == 0 || oid == SqlType.UNKNOWN.oid() ? null : type(oid));
-    }
-    List<ParsedStatement> parsed = SqlParser.parse(sql);
-    if (parsed.isEmpty()) {
-      return new PreparedStatement(sql, null, given, List.of());
-    }
-    if (parsed.size() > 1) {
-      throw new SqlException(
-          SqlState.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");
-    }
-    ParsedStatement statement = parsed.getFirst();
-    lifecycle.admit(statement.statement());
-    lifecycle.parsedNotices(statement);
-    return runner.prepare(statement, given);
+        lifecycle.stoppable(
+            message.sql(), () -> preparer.prepare(message.sql(), message.parameterOids())));
+    state.prepared(message.name(), message.sql(), false);
   }
 
   public void bind(FrontendMessage.Bind message) {
@@ -112,13 +98,13 @@ public final class ExtendedQueries {
           SqlState.DUPLICATE_CURSOR, "cursor \"" + message.portal() + "\" already exists");
     }
     portals.close(message.portal());
-    EvaluationContext evaluation = runner.evaluation(List.of());
+    EvaluationContext evaluation = executor.evaluation(List.of());
     List<@Nullable Object> values =
         ParameterDecoder.decoded(
             message.parameters(), message.parameterFormats(), types, writer.encoding(), evaluation);
     portals.put(
         message.portal(),
-        new Portal(statement, values, message.resultFormats()).createdAt(session.nowMicros()));
+        new Portal(statement, values, message.resultFormats()).createdAt(services.nowMicros()));
   }
 
   private PreparedStatement statement(String name) {
@@ -159,7 +145,7 @@ public final class ExtendedQueries {
         lifecycle.stoppable(
             statement.sql(),
             () -> {
-              runner.describe(statement, formats);
+              describer.describe(statement, formats);
               return statement;
             });
   }

@@ -5,7 +5,7 @@ import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlengine.session.ResultEncoder;
+import io.massifdb.sqlengine.execution.ResultEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

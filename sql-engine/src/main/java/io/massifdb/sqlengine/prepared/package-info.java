@@ -1,4 +1,4 @@
-/** Prepared statements and the extended query protocol. */
+/** Prepared statements: PREPARE and EXECUTE, and the extended query protocol. */
 @NullMarked
 package io.massifdb.sqlengine.prepared;
 

@@ -10,7 +10,7 @@ import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.function.LongSupplier;
  * their keys, so its other indexes stay valid (ADR 0043).
  */
 final class ColumnBackfill {
-  private final StatementRunner statements;
+  private final PlanExecutor executor;
   private final SessionTransaction transaction;
   private final LongSupplier newId;
   private final long tableId;
@@ -39,12 +39,12 @@ final class ColumnBackfill {
 
   /** The transaction's catalog must already hold the change. */
   ColumnBackfill(
-      StatementRunner statements,
+      PlanExecutor executor,
       SessionTransaction transaction,
       LongSupplier newId,
       SchemaChange change,
       long tableId) {
-    this.statements = statements;
+    this.executor = executor;
     this.transaction = transaction;
     this.newId = newId;
     this.tableId = tableId;
@@ -75,11 +75,11 @@ final class ColumnBackfill {
 
   /** Returns whether the statement's new indexes are still empty: updates leave entries in them. */
   boolean run() {
-    if (Truncation.mayMove(table()) && statements.bulk().isLarge(table())) {
+    if (Truncation.mayMove(table()) && executor.bulk().isLarge(table())) {
       copy();
       return true;
     }
-    new ColumnRewrite(statements.own(), transaction.catalog()).fill(List.copyOf(replaced.values()));
+    new ColumnRewrite(executor.own(), transaction.catalog()).fill(List.copyOf(replaced.values()));
     updateComputed();
     return false;
   }
@@ -99,7 +99,7 @@ final class ColumnBackfill {
     }
     movePrimaryIndex();
     TableDescriptor target = plain(table());
-    RowCopy copy = new RowCopy(statements);
+    RowCopy copy = new RowCopy(executor);
     for (ColumnDescriptor column : target.publicColumns()) {
       if (!computed.contains(column.id())) {
         SchemaChange.NewValue value = replaced.get(column.id());
@@ -154,7 +154,7 @@ final class ColumnBackfill {
     }
     CatalogSnapshot catalog = transaction.catalog();
     var _ =
-        statements
+        executor
             .own()
             .define(
                 "UPDATE %s SET %s"

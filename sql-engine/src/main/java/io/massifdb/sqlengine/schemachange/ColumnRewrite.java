@@ -5,7 +5,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.sqlengine.session.InternalExecutor;
+import io.massifdb.sqlengine.execution.InternalExecutor;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,9 +6,9 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.job.SchemaJob;
-import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
-import io.massifdb.sqlengine.session.StatementRunner;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.List;
 
@@ -18,20 +18,20 @@ import java.util.List;
  */
 public final class DdlCommit {
 
-  private final Session session;
+  private final SessionContext session;
   private final SqlServices services;
   private final SessionTransaction transaction;
-  private final StatementRunner statements;
+  private final PlanExecutor executor;
 
   public DdlCommit(
-      Session session,
+      SessionContext session,
       SqlServices services,
       SessionTransaction transaction,
-      StatementRunner statements) {
+      PlanExecutor executor) {
     this.session = session;
     this.services = services;
     this.transaction = transaction;
-    this.statements = statements;
+    this.executor = executor;
   }
 
   /** Waits for the transactions that use a table which this one changes incompatibly. */
@@ -39,7 +39,7 @@ public final class DdlCommit {
     CatalogSnapshot before = transaction.catalogBefore();
     if (before != null) {
       transaction.fence(
-          ChangedTables.incompatible(before, transaction.catalog()), session::checkCancelled);
+          ChangedTables.incompatible(before, transaction.catalog()), session.interruption()::check);
     }
   }
 
@@ -65,7 +65,7 @@ public final class DdlCommit {
               changed,
               ChangedTables.of(before, changed),
               committed.fences(),
-              session::checkCancelled);
+              session.interruption()::check);
     }
     for (SchemaWork item : committed.work()) {
       switch (item) {
@@ -86,11 +86,11 @@ public final class DdlCommit {
                 .jobs()
                 .start(
                     services.catalog().newId(), kind, index.tableId(), index.indexId(), statement),
-            statements.memoryBudget(),
+            executor.memoryBudget(),
             session.progress());
   }
 
   private IndexSteps steps() {
-    return new IndexSteps(services, statements.evaluation(List.of()), session::checkCancelled);
+    return new IndexSteps(services, executor.evaluation(List.of()), session.interruption()::check);
   }
 }

@@ -4,8 +4,8 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.sqlengine.authorization.Authorizer;
-import io.massifdb.sqlengine.session.InternalExecutor;
-import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.execution.InternalExecutor;
+import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -13,13 +13,13 @@ import io.massifdb.sqlfrontend.tree.Statement;
 /** Tells DDL and commands who runs them, and under which catalog they resolve names. */
 public final class DdlContexts {
 
-  private final Session session;
+  private final SessionContext session;
   private final SqlServices services;
   private final SessionTransaction transaction;
   private final InternalExecutor ownStatements;
 
   public DdlContexts(
-      Session session,
+      SessionContext session,
       SqlServices services,
       SessionTransaction transaction,
       InternalExecutor ownStatements) {
@@ -33,13 +33,13 @@ public final class DdlContexts {
     return new DdlContext(
         catalog,
         session.databaseId(),
-        session.user(),
+        session.user().current(),
         session.searchPath().all().stream().filter(name -> !SystemSchemas.isSystem(name)).toList(),
         services.catalog()::newId,
         new DdlValues(session, transaction, services.planner(), ownStatements),
         () -> session.searchPath().makeTemporarySchema(services.catalog()::newId),
         false,
-        session.sessionUser().isTrusted());
+        session.user().isTrusted());
   }
 
   /** Under the transaction's catalog; opens a transaction unless one is open. */

@@ -10,9 +10,9 @@ import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.pgwire.auth.Passwords;
 import io.massifdb.sqlengine.authorization.Authorizer;
+import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.prepared.Arguments;
-import io.massifdb.sqlengine.session.StatementRunner;
 import io.massifdb.sqlengine.settings.DefaultSettings;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
@@ -24,12 +24,12 @@ import java.util.function.UnaryOperator;
 final class DdlDispatcher {
 
   private final SessionTransaction transaction;
-  private final StatementRunner statements;
+  private final PlanExecutor executor;
   private final RandomSource random;
 
-  DdlDispatcher(SessionTransaction transaction, StatementRunner statements, RandomSource random) {
+  DdlDispatcher(SessionTransaction transaction, PlanExecutor executor, RandomSource random) {
     this.transaction = transaction;
-    this.statements = statements;
+    this.executor = executor;
     this.random = random;
   }
 
@@ -39,7 +39,7 @@ final class DdlDispatcher {
       case Statement.CreateTable create -> DdlStatements.createTable(create, context);
       case Statement.CreateTableAs create -> {
         PlannedStatement query = planned(create.query(), create.querySql(), arguments);
-        statements.requireRights(query);
+        executor.requireRights(query);
         yield DdlStatements.createTableAs(create, names(query), query.types(), context);
       }
       case Statement.RefreshMaterializedView refresh -> DdlStatements.refresh(refresh, context);
@@ -87,9 +87,7 @@ final class DdlDispatcher {
   }
 
   private PlannedStatement planned(Statement.Query query, String sql, Arguments arguments) {
-    return statements
-        .plans()
-        .of(new ParsedStatement(query, sql, 0, 0, List.of()), arguments.types());
+    return executor.plans().of(new ParsedStatement(query, sql, 0, 0, List.of()), arguments.types());
   }
 
   private static List<String> names(PlannedStatement query) {

@@ -6,7 +6,7 @@ import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.IndexBackfill;
-import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,10 +14,10 @@ import java.util.TreeSet;
 /** Decides which tables a DDL statement must have to itself, and fences them. */
 final class DdlFences {
 
-  private final Session session;
+  private final SessionContext session;
   private final SessionTransaction transaction;
 
-  DdlFences(Session session, SessionTransaction transaction) {
+  DdlFences(SessionContext session, SessionTransaction transaction) {
     this.session = session;
     this.transaction = transaction;
   }
@@ -60,14 +60,14 @@ final class DdlFences {
 
   /** What others committed before shows from now on, where the isolation level allows it. */
   void fence(Set<Long> tables) {
-    if (transaction.fence(tables, session::checkCancelled)) {
+    if (transaction.fence(tables, session.interruption()::check)) {
       transaction.open().moveSnapshot();
     }
   }
 
   /** Reads the table directly, because planning a query takes far longer than the read. */
   private boolean isEmpty(CatalogSnapshot catalog, long tableId) {
-    transaction.touch(Set.of(tableId), session::checkCancelled);
+    transaction.touch(Set.of(tableId), session.interruption()::check);
     transaction.open().beginStatement();
     return !IndexBackfill.hasRows(
         new TransactionAccess(transaction.open(), false, true, null),

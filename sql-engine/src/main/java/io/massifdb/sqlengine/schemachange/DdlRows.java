@@ -10,11 +10,11 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.IndexBackfill;
 import io.massifdb.sqlengine.authorization.AccessCheck;
+import io.massifdb.sqlengine.execution.InternalExecutor;
+import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.prepared.Arguments;
-import io.massifdb.sqlengine.session.InternalExecutor;
-import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
-import io.massifdb.sqlengine.session.StatementRunner;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.validate.Access;
@@ -28,25 +28,25 @@ import java.util.stream.Collectors;
  */
 final class DdlRows {
 
-  private final Session session;
+  private final SessionContext session;
   private final SqlServices services;
   private final SessionTransaction transaction;
-  private final StatementRunner statements;
+  private final PlanExecutor executor;
   private final DdlContexts contexts;
   private final InternalExecutor ownStatements;
 
   DdlRows(
-      Session session,
+      SessionContext session,
       SqlServices services,
       SessionTransaction transaction,
-      StatementRunner statements,
+      PlanExecutor executor,
       DdlContexts contexts) {
     this.session = session;
     this.services = services;
     this.transaction = transaction;
-    this.statements = statements;
+    this.executor = executor;
     this.contexts = contexts;
-    this.ownStatements = statements.own();
+    this.ownStatements = executor.own();
   }
 
   /**
@@ -58,7 +58,7 @@ final class DdlRows {
   void adapt(SchemaChange change, CatalogSnapshot before, Set<Long> own, Set<Long> knownEmpty) {
     change
         .rewrites()
-        .forEach(it -> new RowRewrite(statements, it).run(before, transaction.catalog()));
+        .forEach(it -> new RowRewrite(executor, it).run(before, transaction.catalog()));
     Set<Long> updated = backfillColumns(change);
     change.newIndexes().stream()
         .filter(index -> own.contains(index.tableId()))
@@ -115,7 +115,7 @@ final class DdlRows {
     if (statement.withData() && sql != null) {
       CatalogSnapshot catalog = transaction.catalog();
       AccessCheck.require(
-          statements.plans().under(catalog, sql).accesses().stream()
+          executor.plans().under(catalog, sql).accesses().stream()
               .filter(Access.OnRelation.class::isInstance)
               .toList(),
           catalog,
@@ -130,7 +130,7 @@ final class DdlRows {
   private Set<Long> backfillColumns(SchemaChange change) {
     Set<Long> updated = new TreeSet<>();
     for (long table : ColumnBackfill.tables(change)) {
-      if (!new ColumnBackfill(statements, transaction, services.catalog()::newId, change, table)
+      if (!new ColumnBackfill(executor, transaction, services.catalog()::newId, change, table)
           .run()) {
         updated.add(table);
       }
@@ -143,9 +143,9 @@ final class DdlRows {
     IndexDescriptor descriptor = table.findIndex(index.indexId()).orElseThrow();
     transaction.open().beginStatement();
     if (isEmpty
-        && statements
+        && executor
             .bulk()
-            .buildIndex(table, descriptor, statements.memoryBudget(), ownStatements.evaluation())) {
+            .buildIndex(table, descriptor, executor.memoryBudget(), ownStatements.evaluation())) {
       return;
     }
     var _ =

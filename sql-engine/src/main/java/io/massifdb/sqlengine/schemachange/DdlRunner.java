@@ -12,10 +12,11 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.Authorizer;
+import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.prepared.Arguments;
-import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
-import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -44,11 +45,12 @@ import java.util.TreeSet;
  */
 public final class DdlRunner {
 
-  private final Session session;
+  private final SessionContext session;
   private final SqlServices services;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
-  private final StatementRunner statements;
+  private final Attempts attempts;
+  private final PlanExecutor executor;
   private final DdlContexts contexts;
   private final DdlDispatcher dispatcher;
   private final DdlFences fences;
@@ -59,23 +61,25 @@ public final class DdlRunner {
   private long rowsWritten;
 
   public DdlRunner(
-      Session session,
+      SessionContext session,
       SqlServices services,
       MessageWriter writer,
       SessionTransaction transaction,
-      StatementRunner statements,
+      Attempts attempts,
+      PlanExecutor executor,
       DdlContexts contexts) {
     this.session = session;
     this.services = services;
     this.writer = writer;
     this.transaction = transaction;
-    this.statements = statements;
+    this.attempts = attempts;
+    this.executor = executor;
     this.contexts = contexts;
-    this.dispatcher = new DdlDispatcher(transaction, statements, services.random());
+    this.dispatcher = new DdlDispatcher(transaction, executor, services.random());
     this.fences = new DdlFences(session, transaction);
-    this.rows = new DdlRows(session, services, transaction, statements, contexts);
+    this.rows = new DdlRows(session, services, transaction, executor, contexts);
     this.databaseUse =
-        new DatabaseUse(services.backends(), services.clock(), session::checkCancelled);
+        new DatabaseUse(services.backends(), services.clock(), session.interruption()::check);
   }
 
   public void run(ParsedStatement parsed, Arguments arguments) {
@@ -100,7 +104,7 @@ public final class DdlRunner {
   private void changeCatalog(Statement statement, String sql, Arguments arguments) {
     transaction.open().beginStatement();
     CatalogSnapshot before = transaction.catalogForChange();
-    session.sessionUser().requireRole(before);
+    session.user().requireRole(before);
     DdlContext context = contexts.of(before);
     Authorizer.check(statement, () -> context);
     SchemaChange change =
@@ -141,7 +145,7 @@ public final class DdlRunner {
     }
     transaction.change(before, after, work);
     if (statement instanceof Statement.CreateTable || statement instanceof Statement.Alter) {
-      StoredExpressions.check(before, contexts.of(after), statements.own()::planOnly);
+      StoredExpressions.check(before, contexts.of(after), executor.own()::planOnly);
     }
     rows.adapt(change, before, own, knownEmpty);
     rowsWritten = rows.fillFromQuery(statement, arguments, before);
@@ -152,7 +156,7 @@ public final class DdlRunner {
    * it.
    */
   private boolean isAlone(Statement statement) {
-    return session.isAloneInTransaction()
+    return attempts.isAlone()
         && !(statement
             instanceof Statement.Reindex) // the old index goes only if the new one is built
         && !(statement instanceof Statement.Alter alter
@@ -194,7 +198,7 @@ public final class DdlRunner {
   }
 
   private void split(Statement.Alter alter) {
-    SplitPoints points = new SplitPoints(session, statements);
+    SplitPoints points = new SplitPoints(session.searchPath(), executor);
     contexts.authorize(alter);
     if (alter.actions().getFirst() instanceof Statement.AlterAction.Unsplit(var which)) {
       if (which.isEmpty()) {

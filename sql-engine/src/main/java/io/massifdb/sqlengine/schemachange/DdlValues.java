@@ -8,16 +8,16 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
-import io.massifdb.sqlengine.session.InternalExecutor;
-import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What DDL asks of the planner, under the catalog and the search path of a session. */
 record DdlValues(
-    Session session,
+    SessionContext session,
     SessionTransaction transaction,
     StatementPlanner planner,
     InternalExecutor ownStatements)

@@ -8,8 +8,8 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.copy.TableLoad;
+import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
-import io.massifdb.sqlengine.session.StatementRunner;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
  * no statement can name both: a query under one catalog feeds an INSERT under another.
  */
 final class RowCopy {
-  private final StatementRunner statements;
+  private final PlanExecutor executor;
   private final List<String> names = new ArrayList<>();
   private final List<String> selected = new ArrayList<>();
   private final List<String> inserted = new ArrayList<>();
 
-  RowCopy(StatementRunner statements) {
-    this.statements = statements;
+  RowCopy(PlanExecutor executor) {
+    this.executor = executor;
   }
 
   /**
@@ -53,7 +53,7 @@ final class RowCopy {
       CatalogSnapshot targetCatalog,
       TableDescriptor target) {
     PlannedStatement query =
-        statements
+        executor
             .plans()
             .under(
                 sourceCatalog.with(source),
@@ -73,10 +73,10 @@ final class RowCopy {
                 String.join(", ", inserted));
     CatalogSnapshot unchecked =
         targetCatalog.with(target.withChecks(List.of()).withForeignKeys(List.of()));
-    PhysicalPlan insert = statements.plans().under(unchecked, sql, types).plan();
-    try (TableLoad load = new TableLoad(statements, (PhysicalPlan.Insert) insert);
+    PhysicalPlan insert = executor.plans().under(unchecked, sql, types).plan();
+    try (TableLoad load = new TableLoad(executor, (PhysicalPlan.Insert) insert);
         ResultCursor rows =
-            statements.open(query, statements.evaluation(List.of()), /* guards= */ true)) {
+            executor.open(query, executor.evaluation(List.of()), /* guards= */ true)) {
       for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
         load.add(batch);
       }

@@ -8,11 +8,11 @@ import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.execution.PlanExecutor;
 import java.util.List;
 
 /** Writes the rows of a table whose key changes, inside the transaction of the change. */
-record RowRewrite(StatementRunner statements, SchemaChange.Rewrite rewrite) {
+record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
   /** What else computes rows would read columns that the rewritten ones no longer have. */
   static void requireAlone(SchemaChange change) {
     boolean others =
@@ -30,7 +30,7 @@ record RowRewrite(StatementRunner statements, SchemaChange.Rewrite rewrite) {
   void run(CatalogSnapshot before, CatalogSnapshot after) {
     TableDescriptor old = rewrite.old();
     TableDescriptor table = after.table(old.id()).orElseThrow();
-    RowCopy copy = new RowCopy(statements);
+    RowCopy copy = new RowCopy(executor);
     for (ColumnDescriptor column : written(table, old)) {
       String oldName = Names.quoted(old.column(column.id()).name());
       copy.set(column.name(), rewrite.values().getOrDefault(column.id(), oldName));

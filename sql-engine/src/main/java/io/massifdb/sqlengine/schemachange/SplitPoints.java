@@ -10,8 +10,8 @@ import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.text.TextParser;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.sqlengine.session.Session;
-import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.settings.SearchPath;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,16 +26,16 @@ import org.jspecify.annotations.Nullable;
  * of the primary key, constants only.
  */
 final class SplitPoints {
-  private final Session session;
-  private final StatementRunner statements;
+  private final SearchPath searchPath;
+  private final PlanExecutor executor;
 
-  SplitPoints(Session session, StatementRunner statements) {
-    this.session = session;
-    this.statements = statements;
+  SplitPoints(SearchPath searchPath, PlanExecutor executor) {
+    this.searchPath = searchPath;
+    this.executor = executor;
   }
 
   List<Key> of(Statement.Alter alter) {
-    TableDescriptor table = session.searchPath().table(alter.name());
+    TableDescriptor table = searchPath.table(alter.name());
     IndexLayout primary = TableLayout.of(table, "").primary();
     List<Key> keys = new ArrayList<>();
     Class<?> kind = alter.actions().getFirst().getClass();
@@ -53,8 +53,7 @@ final class SplitPoints {
 
   /** Where all keys of the table lie. */
   KeySpan all(Statement.Alter alter) {
-    return KeySpan.prefix(
-        new Key(KeyCodec.tablePrefix(session.searchPath().table(alter.name()).id())));
+    return KeySpan.prefix(new Key(KeyCodec.tablePrefix(searchPath.table(alter.name()).id())));
   }
 
   private static List<List<SqlNode>> points(Statement.AlterAction action) {
@@ -80,7 +79,7 @@ final class SplitPoints {
     for (int i = 0; i < point.size(); i++) {
       values.add(
           TextParser.parse(
-              text(point.get(i)), columns.get(i).type(), statements.evaluation(List.of())));
+              text(point.get(i)), columns.get(i).type(), executor.evaluation(List.of())));
     }
     return new Key(
         KeyCodec.encode(

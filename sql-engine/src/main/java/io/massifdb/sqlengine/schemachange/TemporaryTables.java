@@ -5,8 +5,8 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Names;
-import io.massifdb.sqlengine.session.InternalExecutor;
-import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.execution.InternalExecutor;
+import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.settings.SearchPath;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -19,13 +19,13 @@ import java.util.Set;
  * that {@link SearchPath} puts in front.
  */
 public final class TemporaryTables {
-  private final Session session;
+  private final SessionContext session;
   private final SqlServices services;
   private final SessionTransaction transaction;
   private final InternalExecutor statements;
 
   public TemporaryTables(
-      Session session,
+      SessionContext session,
       SqlServices services,
       SessionTransaction transaction,
       InternalExecutor statements) {
@@ -68,7 +68,7 @@ public final class TemporaryTables {
       return;
     }
     IndexSteps.Change change =
-        new IndexSteps(services, statements.evaluation(), session::checkCancelled)
+        new IndexSteps(services, statements.evaluation(), session.interruption()::check)
             .inOwnTransaction(this::without);
     if (change != null) {
       services.catalog().publish(change.before(), change.after(), Set.of(), List.of(), () -> {});

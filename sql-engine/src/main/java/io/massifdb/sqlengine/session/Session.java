@@ -1,13 +1,7 @@
 package io.massifdb.sqlengine.session;
 
-import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.CatalogTypes;
-import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.system.CatalogFunctionPort;
 import io.massifdb.expression.ignored.IgnoredNotice;
-import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.pgwire.MessageWriter;
@@ -15,33 +9,17 @@ import io.massifdb.pgwire.SessionPort;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.sqlengine.audit.AuditLog;
 import io.massifdb.sqlengine.audit.SessionAudit;
-import io.massifdb.sqlengine.authorization.Authorizer;
-import io.massifdb.sqlengine.authorization.ErrorDetails;
-import io.massifdb.sqlengine.backend.SessionSignals;
 import io.massifdb.sqlengine.backend.ShownActivity;
-import io.massifdb.sqlengine.backend.StatementProgress;
 import io.massifdb.sqlengine.copy.CopySubprotocol;
 import io.massifdb.sqlengine.cursor.Portals;
-import io.massifdb.sqlengine.largeobject.SessionLargeObjects;
-import io.massifdb.sqlengine.notification.SessionNotifications;
 import io.massifdb.sqlengine.prepared.ExtendedQueries;
-import io.massifdb.sqlengine.prepared.PreparedStatement;
-import io.massifdb.sqlengine.sequence.SessionSequences;
-import io.massifdb.sqlengine.settings.DefaultSettings;
-import io.massifdb.sqlengine.settings.SearchPath;
-import io.massifdb.sqlengine.settings.SessionSettings;
-import io.massifdb.sqlengine.settings.SessionStart;
+import io.massifdb.sqlengine.schemachange.TemporaryTables;
 import io.massifdb.sqlengine.settings.Timeouts;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.RetryUndo;
-import io.massifdb.sqlengine.transaction.SessionLocks;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.sqlengine.transaction.TransactionTokens;
-import io.massifdb.sqlfrontend.system.SystemContext;
 import io.massifdb.sqlfrontend.system.SystemState;
-import io.massifdb.sqlfrontend.system.function.CatalogFunctionImplementations;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -49,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's conversation. It owns the session's state and implements {@link SessionPort} by
- * delegating to {@link SimpleQueries}, {@link ExtendedQueries} and {@link CopySubprotocol}. They
- * leave each statement to {@link StatementRunner} inside the {@link SessionTransaction}.
+ * One client's conversation. It implements {@link SessionPort} by delegating to {@link
+ * SimpleQueries}, {@link ExtendedQueries} and {@link CopySubprotocol}. They leave each statement to
+ * {@link StatementRunner}. {@link SessionWiring} builds these parts.
  *
  * <p>Confined to its connection's thread, except {@link #cancel}, {@link #terminate} and {@link
  * #activity}.
@@ -63,30 +41,18 @@ public final class Session implements SessionPort {
   private final MessageWriter writer;
   private final int processId;
   private final int secretKey;
-  private final SessionUser user;
-  private final long databaseId;
-  private final SessionSettings settings;
-  private final List<IgnoredNotice> startupNotices;
+  private final SessionStartup startup;
+  private final SessionContext context;
   private final SessionTransaction transaction;
-  private final StatementRunner runner;
-  private final SessionSequences sequences;
-  private final SessionLocks locks;
-  private final SessionRandom random;
-  private final SessionLargeObjects largeObjects;
-  private final SessionNotifications notifications;
-  private final SessionSignals signals;
-  private final SessionState state;
-  private final String login;
   private final ShownActivity activity;
-  private final Map<String, PreparedStatement> statements = new LinkedHashMap<>();
-  private final Portals portals = new Portals();
-  private final RetryUndo round = new RetryUndo(statements);
-  private final Timeouts timeouts;
-  private final TransactionTokens tokens;
-  private final SearchPath searchPath;
   private final Interruption interruption;
+  private final Portals portals;
+  private final RetryUndo round;
   private final SessionAdmission admission;
   private final Attempts attempts;
+  private final Timeouts timeouts;
+  private final SessionResources resources;
+  private final TemporaryTables temporary;
   private final CopySubprotocol copy;
   private final SimpleQueries simple;
   private final ExtendedQueries extended;
@@ -107,103 +73,22 @@ public final class Session implements SessionPort {
     this.writer = writer;
     this.processId = processId;
     this.secretKey = secretKey;
-    this.login = parameters.getOrDefault("user", "massif");
-    Login identity = Login.of(login, authentication, services.catalog().latest());
-    String database = parameters.getOrDefault("database", login);
-    this.databaseId =
-        services
-            .catalog()
-            .latest()
-            .database(database)
-            .orElseThrow(() ->
-                new SqlException(
-                    SqlState.INVALID_CATALOG_NAME, "database \"" + database + "\" does not exist"))
-            .id();
-    this.settings = new SessionSettings();
-    settings.fix("is_superuser", identity.superuser() ? "on" : "off");
-    SessionStart start =
-        new SessionStart(
-            settings,
-            DefaultSettings.of(services.catalog().latest(), databaseId, login),
-            parameters);
-    start.settings();
-    writer.filterNotices(settings::wantsNotice);
-    this.activity = new ShownActivity(this::nowMicros, settings.get("application_name"));
-    settings.onChange(this::settingChanged);
-    this.transaction =
-        new SessionTransaction(services.transactions(), services.catalog(), settings);
-    this.user = new SessionUser(identity, settings, this::catalogOfRights);
-    requireConnect(database);
-    start.role(user);
-    this.startupNotices = start.notices();
-    this.searchPath = new SearchPath(transaction, databaseId, settings, user);
-    this.interruption = new Interruption(services.clock(), transaction::cancel);
-    this.admission = new SessionAdmission(services.admission(), interruption);
-    this.attempts =
-        new Attempts(
-            services,
-            writer,
-            transaction,
-            portals,
-            interruption,
-            this::finishImplicit,
-            error -> ErrorDetails.visible(error, databaseId, user::rights));
-    this.random = new SessionRandom(services.random());
-    this.timeouts = new Timeouts(settings);
-    this.tokens = new TransactionTokens(settings, transaction, writer::parameterStatus);
-    this.sequences =
-        new SessionSequences(
-            services.sequences(),
-            transaction,
-            () -> settings.get("transaction_read_only").equals("on"),
-            user::rights,
-            searchPath::temporarySchema);
-    this.locks = new SessionLocks(transaction, services.transactions(), databaseId);
-    this.largeObjects =
-        new SessionLargeObjects(transaction, user, databaseId, services.catalog()::newId);
-    this.signals = new SessionSignals(this, services.backends(), writer);
-    this.notifications = new SessionNotifications(services, transaction, databaseId, processId);
-    this.state =
-        new SessionState(
-            services.system(),
-            this::nowMicros,
-            statements,
-            portals.all(),
-            largeObjects::all,
-            sequences,
-            settings,
-            this::report);
-    this.runner = new StatementRunner(this, services, writer, transaction);
-    StatementLifecycle lifecycle =
-        new StatementLifecycle(
-            this,
-            services,
-            writer,
-            transaction,
-            interruption,
-            attempts,
-            activity,
-            timeouts,
-            tokens,
-            round);
-    this.copy =
-        new CopySubprotocol(
-            this, writer, transaction, runner, lifecycle, interruption, attempts, activity);
-    this.simple = new SimpleQueries(this, writer, transaction, runner, lifecycle, copy);
-    this.extended =
-        new ExtendedQueries(this, services, writer, transaction, runner, lifecycle, copy, round);
-  }
-
-  /** Today's, even if the transaction reads the past. */
-  private CatalogSnapshot catalogOfRights() {
-    return transaction.readsPast() || transaction.status() == SessionTransaction.Status.IDLE
-        ? services.catalog().latest()
-        : transaction.catalog();
-  }
-
-  private void requireConnect(String database) {
-    Authorizer.checkConnect(
-        user.rights(), database, services.catalog().latest().database(databaseId).orElse(null));
+    this.startup = new SessionStartup(services, writer, processId, parameters, authentication);
+    this.context = startup.context();
+    this.transaction = startup.transaction();
+    this.activity = startup.activity();
+    this.interruption = context.interruption();
+    SessionWiring parts = new SessionWiring(services, writer, processId, startup);
+    this.portals = parts.portals;
+    this.round = parts.round;
+    this.admission = parts.admission;
+    this.attempts = parts.attempts;
+    this.timeouts = parts.timeouts;
+    this.resources = parts.resources;
+    this.temporary = parts.temporary;
+    this.copy = parts.copy;
+    this.simple = parts.simple;
+    this.extended = parts.extended;
   }
 
   // ---- facts
@@ -220,16 +105,12 @@ public final class Session implements SessionPort {
 
   @Override
   public Map<String, String> reportedSettings() {
-    return settings.reported();
+    return context.settings().reported();
   }
 
   @Override
   public List<IgnoredNotice> startupNotices() {
-    return startupNotices;
-  }
-
-  void report(IgnoredNotice notice) {
-    writer.ignored(notice);
+    return startup.notices();
   }
 
   @Override
@@ -237,149 +118,31 @@ public final class Session implements SessionPort {
     return transaction.protocolStatus();
   }
 
-  /** {@code current_user}. */
-  public String user() {
-    return user.current();
-  }
-
-  public SessionUser sessionUser() {
-    return user;
-  }
-
-  public Rights rights() {
-    return user.rights();
-  }
-
-  public long databaseId() {
-    return databaseId;
-  }
-
-  String databaseName() {
-    return transaction.catalog().database(databaseId).map(it -> it.name()).orElse("");
-  }
-
-  public SessionSettings settings() {
-    return settings;
-  }
-
-  SessionLocks advisoryLocks() {
-    round.giveUp();
-    return locks;
-  }
-
-  SessionRandom random() {
-    return random;
-  }
-
-  SessionLargeObjects largeObjects() {
-    return largeObjects;
-  }
-
-  SessionNotifications notifications() {
-    return notifications;
-  }
-
   /** From now on the session records into this log; its connection reports errors to the result. */
   public SessionAudit auditTo(AuditLog log, String client) {
     SessionAudit audit = transaction.audit();
-    audit.start(
-        log,
-        event ->
-            event
-                .with("client", client)
-                .with("user", login)
-                .with("role", user.current())
-                .with(
-                    "database",
-                    services
-                        .catalog()
-                        .latest()
-                        .database(databaseId)
-                        .map(it -> it.name())
-                        .orElse(null))
-                .with("pid", processId));
+    audit.start(log, event -> startup.identify(event, client));
     return audit;
   }
 
   /** Sets read-only settings that describe the server and the connection. */
   public void fixSettings(Map<String, String> values) {
-    values.forEach(settings::fix);
+    values.forEach(context.settings()::fix);
   }
 
   /** {@code action} is run, on a foreign thread, when a notification has come. */
   public void onNotifications(Runnable action) {
-    notifications.onArrival(action);
+    resources.notifications().onArrival(action);
   }
 
   @Override
   public void deliverNotifications() {
-    notifications.deliver(writer);
-  }
-
-  SessionSequences sequences() {
-    return sequences;
-  }
-
-  CatalogFunctionPort catalogFunctions() {
-    return new CatalogFunctionImplementations(systemContext());
-  }
-
-  /** For whom the system tables and catalog functions answer. */
-  public SystemContext systemContext() {
-    return new SystemContext(
-        transaction.catalog(),
-        databaseId,
-        user.current(),
-        searchPath.all(),
-        state,
-        user.isTrusted());
-  }
-
-  /** A named statement was prepared by this text; {@code fromSql}: by PREPARE. */
-  public void notePrepared(String name, String text, boolean fromSql) {
-    state.prepared(name, text, fromSql);
-  }
-
-  public long nowMicros() {
-    return services.clock().wallMillis() * 1000;
-  }
-
-  public Map<String, PreparedStatement> statements() {
-    return statements;
-  }
-
-  public Portals portals() {
-    return portals;
-  }
-
-  public SearchPath searchPath() {
-    return searchPath;
-  }
-
-  /** {@code now()} of the open transaction. */
-  long transactionMicros(long statementMicros) {
-    return transaction.beganMicros(statementMicros);
-  }
-
-  private void settingChanged(String name, String value) {
-    writer.parameterStatus(name, value);
-    if (name.equals("application_name")) {
-      activity.application(value);
-    }
+    resources.notifications().deliver(writer);
   }
 
   /** From any thread: what {@code pg_stat_activity} shows. */
   public SystemState.SessionActivity activity(@Nullable String address, int port) {
-    return activity.show(processId, databaseId, login, address, port);
-  }
-
-  /** Where the running statement reports how far it has come. */
-  public StatementProgress progress() {
-    return activity.progress();
-  }
-
-  SessionSignals signals() {
-    return signals;
+    return activity.show(processId, context.databaseId(), startup.login(), address, port);
   }
 
   // ---- simple queries
@@ -401,25 +164,6 @@ public final class Session implements SessionPort {
     return limit == null ? null : Map.entry(limit.after(), limit.error());
   }
 
-  String transactionStatus(String token) {
-    return TransactionTokens.status(services.transactions(), token);
-  }
-
-  /** A setting is about to be read by its name. */
-  void noteToken(String setting) {
-    if (setting.equalsIgnoreCase(TransactionTokens.TOKEN)) {
-      tokens.note();
-    }
-  }
-
-  /** Commits what is open outside of a block. */
-  public void finishImplicit() {
-    if (transaction.status() == SessionTransaction.Status.IMPLICIT) {
-      holdCursors();
-      runner.commit();
-    }
-  }
-
   @Override
   public void functionCall(FrontendMessage.FunctionCall call) {
     simple.functionCall(call);
@@ -430,15 +174,6 @@ public final class Session implements SessionPort {
   @Override
   public void parse(FrontendMessage.Parse message) {
     extended.parse(message);
-  }
-
-  /** The type that a name of the parser's means. */
-  SqlType resolve(SqlType type) {
-    return CatalogTypes.resolve(type, services.catalog().latest(), databaseId, searchPath.all());
-  }
-
-  PreparedStatement prepare(String sql, int[] oids) {
-    return extended.prepare(sql, oids);
   }
 
   @Override
@@ -473,22 +208,17 @@ public final class Session implements SessionPort {
 
   @Override
   public void sync() {
-    finishRound();
+    attempts.commitImplicit();
     if (!transaction.inBlock()) {
       portals.closeUnheld();
     }
     activity.rests(transaction.protocolStatus());
   }
 
-  /** The transaction commits: cursors WITH HOLD read what is left. */
-  void holdCursors() {
-    portals.forEachToHold(runner::hold);
-  }
-
   @Override
   public void failed() {
     copy.endCopy();
-    sequences.statementEnded();
+    resources.sequences().statementEnded();
     boolean block = transaction.inBlock();
     transaction.fail();
     if (!block || !transaction.hasSavepoints()) {
@@ -528,23 +258,6 @@ public final class Session implements SessionPort {
     }
   }
 
-  void commitBegins() {
-    admission.commitBegins();
-  }
-
-  /** What has been committed is not done a second time. */
-  void committed() {
-    round.giveUp();
-  }
-
-  void finishRound() {
-    try {
-      finishImplicit();
-    } catch (RuntimeException e) {
-      throw attempts.translated(e);
-    }
-  }
-
   // ---- copy
 
   @Override
@@ -560,17 +273,12 @@ public final class Session implements SessionPort {
   @Override
   public void copyDone(boolean lastBeforeSync) {
     copy.copyDone(lastBeforeSync);
-    sequences.statementEnded();
+    resources.sequences().statementEnded();
   }
 
   @Override
   public void copyFail(String message) {
     copy.copyFail(message);
-  }
-
-  /** The running statement is the whole of its transaction. */
-  public boolean isAloneInTransaction() {
-    return attempts.isAlone();
   }
 
   // ---- cancelling and closing
@@ -591,26 +299,18 @@ public final class Session implements SessionPort {
     interruption.terminate();
   }
 
-  public void checkCancelled() {
-    interruption.check();
-  }
-
   @Override
   public void close() {
     interruption.close();
     copy.closeCopy();
     portals.closeAll();
     transaction.rollback();
-    locks.unlockAll();
-    notifications.unlistenAll();
+    resources.close();
     try {
-      runner.dropTemporary();
+      temporary.drop();
     } catch (RuntimeException e) {
-      LOG.warn("temporary tables are left over in schema {}", searchPath.temporarySchema(), e);
+      LOG.warn(
+          "temporary tables are left over in schema {}", context.searchPath().temporarySchema(), e);
     }
-  }
-
-  long transactionId() {
-    return transaction.open().id().begin().value();
   }
 }

@@ -12,31 +12,41 @@ import io.massifdb.expression.zone.TimeZoneSetting;
 import io.massifdb.expression.zone.Zone;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.sqlengine.settings.SearchPath;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.TransactionTokens;
+import io.massifdb.sqlfrontend.system.function.CatalogFunctionImplementations;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What one execution of a statement may see: its parameters, its time, its session. */
-final class SessionEvaluation implements EvaluationContext {
+public final class SessionEvaluation implements EvaluationContext {
   private static final long SLEEP_PIECE_NANOS = 50_000_000;
 
-  private final Session session;
+  private final SessionContext session;
+  private final SessionTransaction transaction;
+  private final SessionResources resources;
+  private final SqlServices services;
   private final List<@Nullable Object> parameters;
-  private final Clock clock;
-  private final RandomSource random;
+
   private final long statementMicros;
   private String zoneName = "";
   private @Nullable Zone zone;
 
-  SessionEvaluation(
-      Session session, List<@Nullable Object> parameters, Clock clock, RandomSource random) {
+  public SessionEvaluation(
+      SessionContext session,
+      SqlServices services,
+      SessionTransaction transaction,
+      SessionResources resources,
+      List<@Nullable Object> parameters) {
     this.session = session;
+    this.services = services;
+    this.transaction = transaction;
+    this.resources = resources;
     this.parameters = parameters;
-    this.clock = clock;
-    this.random = random;
-    this.statementMicros = clock.wallMillis() * 1000;
+
+    this.statementMicros = services.nowMicros();
   }
 
   @Override
@@ -67,27 +77,27 @@ final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public io.massifdb.expression.function.system.Notifications notifications() {
-    return session.notifications();
+    return resources.notifications();
   }
 
   @Override
   public io.massifdb.expression.function.system.AdvisoryLocks advisoryLocks() {
-    return session.advisoryLocks();
+    return resources.advisoryLocks();
   }
 
   @Override
   public io.massifdb.expression.function.system.LargeObjects largeObjects() {
-    return session.largeObjects();
+    return resources.largeObjects();
   }
 
   @Override
   public io.massifdb.expression.function.system.Backends backends() {
-    return session.signals();
+    return resources.signals();
   }
 
   @Override
   public long transactionMicros() {
-    return session.transactionMicros(statementMicros);
+    return transaction.beganMicros(statementMicros);
   }
 
   @Override
@@ -97,21 +107,22 @@ final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public long clockMicros() {
-    return clock.wallMillis() * 1000;
+    return services.nowMicros();
   }
 
   @Override
   public int backendPid() {
-    return session.processId();
+    return resources.processId();
   }
 
   /** In short pieces, so that a cancelled statement ends soon. */
   @Override
   public void sleep(double seconds) {
+    Clock clock = services.clock();
     long rest = (long) Math.min(Math.max(seconds, 0) * 1e9, Long.MAX_VALUE / 2.0);
     long end = clock.monotonicNanos() + rest;
     for (; rest > 0; rest = end - clock.monotonicNanos()) {
-      session.checkCancelled();
+      session.interruption().check();
       try {
         clock.sleep(Duration.ofNanos(Math.min(rest, SLEEP_PIECE_NANOS)));
       } catch (InterruptedException e) {
@@ -119,37 +130,37 @@ final class SessionEvaluation implements EvaluationContext {
         throw new SqlException(SqlState.QUERY_CANCELED, "canceling statement due to user request");
       }
     }
-    session.checkCancelled();
+    session.interruption().check();
   }
 
   @Override
   public double random() {
-    return session.random().next();
+    return resources.random().next();
   }
 
   @Override
   public void setSeed(double seed) {
-    session.random().seed(seed);
+    resources.random().seed(seed);
   }
 
   @Override
   public long randomLong() {
-    return random.nextLong();
+    return services.random().nextLong();
   }
 
   @Override
   public String currentUser() {
-    return session.user();
+    return session.user().current();
   }
 
   @Override
   public String sessionUser() {
-    return session.sessionUser().session();
+    return session.user().session();
   }
 
   @Override
   public String currentDatabase() {
-    return session.databaseName();
+    return transaction.catalog().database(session.databaseId()).map(it -> it.name()).orElse("");
   }
 
   @Override
@@ -160,18 +171,18 @@ final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public @Nullable String setting(String name) {
-    session.noteToken(name);
+    resources.tokens().beforeRead(name);
     return session.settings().find(name) == null ? null : session.settings().show(name);
   }
 
   @Override
   public String changeSetting(String name, @Nullable String value, boolean local) {
     if (SessionUser.isSetting(name)) {
-      session.sessionUser().set(name, value, local);
+      session.user().set(name, value, local);
     } else {
       session.settings().set(name, value, local);
       if (value != null) {
-        IgnoredOptions.setting(name, value).ifPresent(session::report);
+        IgnoredOptions.setting(name, value).ifPresent(resources::report);
       }
     }
     return session.settings().show(name);
@@ -179,22 +190,22 @@ final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public long transactionId() {
-    return session.transactionId();
+    return transaction.open().id().begin().value();
   }
 
   @Override
   public String transactionStatus(String token) {
-    return session.transactionStatus(token);
+    return TransactionTokens.status(services.transactions(), token);
   }
 
   @Override
   public SequenceAccess sequences() {
-    return session.sequences();
+    return resources.sequences();
   }
 
   @Override
   public CatalogFunctionPort catalog() {
-    return session.catalogFunctions();
+    return new CatalogFunctionImplementations(resources.systemContext());
   }
 
   @Override
@@ -204,7 +215,7 @@ final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public void checkCancelled() {
-    session.checkCancelled();
+    session.interruption().check();
     Work.step();
   }
 }

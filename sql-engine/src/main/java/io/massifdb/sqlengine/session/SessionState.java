@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * What system tables show: the node's state, and of the asking session its named statements and
  * cursors. Confined to the session's thread.
  */
-final class SessionState implements SystemState {
+public final class SessionState implements SystemState {
   private final SystemState node;
   private final LongSupplier nowMicros;
   private final SessionSequences sequences;
@@ -59,7 +59,7 @@ final class SessionState implements SystemState {
   }
 
   /** A statement was prepared; {@code fromSql}: by PREPARE. */
-  void prepared(String name, String text, boolean fromSql) {
+  public void prepared(String name, String text, boolean fromSql) {
     if (!name.isEmpty()) {
       origins.put(name, new Origin(text, nowMicros.getAsLong(), fromSql));
       origins.keySet().retainAll(statements.keySet());

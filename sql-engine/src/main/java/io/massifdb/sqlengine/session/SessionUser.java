@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * that he came with, for as long as his session lasts. Confined to the session's thread.
  */
 public final class SessionUser {
-  static final String ROLE = "role";
-  static final String SESSION = "session_authorization";
+  public static final String ROLE = "role";
+  public static final String SESSION = "session_authorization";
   static final String NONE = "none";
 
   private final String login;

@@ -9,8 +9,10 @@ import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.copy.CopySubprotocol;
 import io.massifdb.sqlengine.cursor.Portals;
+import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.prepared.ParameterDecoder;
 import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint;
 import io.massifdb.sqlfrontend.fingerprint.FingerprintLexer;
@@ -27,30 +29,36 @@ final class SimpleQueries {
   /** A shorter text is fingerprinted too quickly to be worth a timer. */
   private static final int LONG_TEXT_CHARS = 1 << 16;
 
-  private final Session session;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final StatementRunner runner;
   private final StatementLifecycle lifecycle;
+  private final Attempts attempts;
+  private final PlanExecutor executor;
   private final CopySubprotocol copy;
   private final Portals portals;
   private final SessionSettings settings;
 
   SimpleQueries(
-      Session session,
       MessageWriter writer,
       SessionTransaction transaction,
       StatementRunner runner,
       StatementLifecycle lifecycle,
-      CopySubprotocol copy) {
-    this.session = session;
+      Attempts attempts,
+      PlanExecutor executor,
+      CopySubprotocol copy,
+      Portals portals,
+      SessionSettings settings) {
+
     this.writer = writer;
     this.transaction = transaction;
     this.runner = runner;
     this.lifecycle = lifecycle;
+    this.attempts = attempts;
+    this.executor = executor;
     this.copy = copy;
-    this.portals = session.portals();
-    this.settings = session.settings();
+    this.portals = portals;
+    this.settings = settings;
   }
 
   void simpleQuery(String sql) {
@@ -90,7 +98,7 @@ final class SimpleQueries {
             runner.runSimple(again ? SqlParser.parseOne(statement.sql()) : statement);
           });
     }
-    session.finishRound();
+    attempts.commitImplicit();
   }
 
   /** The text without its constants; null when it is not one statement over rows, or has none. */
@@ -120,12 +128,12 @@ final class SimpleQueries {
             call.argumentFormats(),
             types,
             writer.encoding(),
-            runner.evaluation(List.of()));
+            executor.evaluation(List.of()));
     lifecycle.attempt(
         sql,
         true,
         _ -> {
-          Object value = runner.call(sql, new ArrayList<>(types), values);
+          Object value = executor.call(sql, new ArrayList<>(types), values);
           writer.functionCallResponse(
               value == null
                   ? null
@@ -135,7 +143,7 @@ final class SimpleQueries {
                           .encoding()
                           .encode(
                               TextFormat.format(
-                                  value, function.result(), runner.evaluation(List.of()))));
+                                  value, function.result(), executor.evaluation(List.of()))));
           if (transaction.inBlock()) {
             transaction.seen();
           }

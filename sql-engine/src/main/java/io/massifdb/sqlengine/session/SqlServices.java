@@ -39,4 +39,8 @@ public record SqlServices(
     Flows flows,
     Admission admission,
     Clock clock,
-    RandomSource random) {}
+    RandomSource random) {
+  public long nowMicros() {
+    return clock.wallMillis() * 1000;
+  }
+}

@@ -6,6 +6,7 @@ import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.backend.ShownActivity;
+import io.massifdb.sqlengine.sequence.SessionSequences;
 import io.massifdb.sqlengine.settings.Timeouts;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.RetryUndo;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What surrounds every statement: timeouts, cancellation, retries, metrics and shown activity. */
 public final class StatementLifecycle {
-  private final Session session;
+  private final SessionSequences sequences;
   private final SqlServices services;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
@@ -30,7 +31,7 @@ public final class StatementLifecycle {
   private final RetryUndo round;
 
   StatementLifecycle(
-      Session session,
+      SessionSequences sequences,
       SqlServices services,
       MessageWriter writer,
       SessionTransaction transaction,
@@ -40,7 +41,7 @@ public final class StatementLifecycle {
       Timeouts timeouts,
       TransactionTokens tokens,
       RetryUndo round) {
-    this.session = session;
+    this.sequences = sequences;
     this.services = services;
     this.writer = writer;
     this.transaction = transaction;
@@ -87,11 +88,11 @@ public final class StatementLifecycle {
       transaction.audit().statementSucceeded();
       tokens.report();
       if (transaction.inBlock()) {
-        var _ = transaction.beganMicros(session.nowMicros());
+        var _ = transaction.beganMicros(services.nowMicros());
       }
     } finally {
       timeout.cancel();
-      session.sequences().statementEnded();
+      sequences.statementEnded();
       services.metrics().statement(failed, services.clock().monotonicNanos() - started);
       interruption.end();
       activity.rests(transaction.protocolStatus());

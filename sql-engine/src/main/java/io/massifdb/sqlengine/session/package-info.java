@@ -1,6 +1,7 @@
 /**
- * One client's conversation: {@link io.massifdb.sqlengine.session.Session} drives a statement from
- * text to rows, owns the transaction, its retries, the settings and the prepared statements.
+ * One client's conversation: {@link io.massifdb.sqlengine.session.Session} answers the protocol's
+ * messages, {@code StatementRunner} dispatches each statement, and {@code SessionWiring} builds the
+ * parts that run it.
  */
 @NullMarked
 package io.massifdb.sqlengine.session;

@@ -1,4 +1,4 @@
-/** Run-time settings with PostgreSQL's rules, the search path, and timeouts. */
+/** Run-time settings with PostgreSQL's rules, SET and SHOW, the search path, and timeouts. */
 @NullMarked
 package io.massifdb.sqlengine.settings;
 

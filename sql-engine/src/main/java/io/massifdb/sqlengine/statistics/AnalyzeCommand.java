@@ -6,7 +6,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.Authorizer;
-import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -17,12 +17,13 @@ import org.apache.calcite.sql.SqlIdentifier;
 
 /** ANALYZE: looks at tables now, of all when none is named. */
 public final class AnalyzeCommand {
-  private final Session session;
+  private final SessionContext session;
   private final SqlServices services;
   private final SessionTransaction transaction;
   private final CatalogSnapshot catalog;
 
-  public AnalyzeCommand(Session session, SqlServices services, SessionTransaction transaction) {
+  public AnalyzeCommand(
+      SessionContext session, SqlServices services, SessionTransaction transaction) {
     this.session = session;
     this.services = services;
     this.transaction = transaction;
@@ -43,7 +44,7 @@ public final class AnalyzeCommand {
       tables.addAll(catalog.tables(session.databaseId()));
     }
     tables.removeIf(TableDescriptor::isView);
-    Rights rights = session.rights();
+    Rights rights = session.user().rights();
     for (TableDescriptor table : tables) {
       if (!Authorizer.mayAnalyze(rights, table)) {
         writer.notice(
@@ -52,10 +53,10 @@ public final class AnalyzeCommand {
             "skipping \"" + table.name() + "\" --- only table or database owner can analyze it");
         continue;
       }
-      transaction.touch(Set.of(table.id()), session::checkCancelled);
+      transaction.touch(Set.of(table.id()), session.interruption()::check);
       services
           .statistics()
-          .put(table.id(), services.sampler().sample(table, session::checkCancelled));
+          .put(table.id(), services.sampler().sample(table, session.interruption()::check));
     }
   }
 

@@ -123,6 +123,15 @@ public final class Attempts {
     }
   }
 
+  /** Commits what is open outside of a block, and translates the error for the client. */
+  public void commitImplicit() {
+    try {
+      commit.run();
+    } catch (RuntimeException e) {
+      throw translated(e);
+    }
+  }
+
   /** The error that the client is told. */
   public RuntimeException translated(RuntimeException failure) {
     SqlException reason = interruption.reason();

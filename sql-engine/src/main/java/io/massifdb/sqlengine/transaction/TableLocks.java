@@ -4,9 +4,9 @@ import io.massifdb.ddl.Names;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
-import io.massifdb.sqlengine.session.Session;
-import io.massifdb.sqlengine.session.StatementRunner;
+import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.validate.Access;
 import java.time.Duration;
@@ -21,18 +21,18 @@ import org.apache.calcite.sql.SqlIdentifier;
  * which keeps readers away too; the weaker ones use it, which keeps fences away.
  */
 public record TableLocks(
-    Session session, Clock clock, SessionTransaction transaction, StatementRunner statements) {
-  public void take(Statement.LockTable lock) {
+    SessionContext session, Clock clock, SessionTransaction transaction, PlanExecutor executor) {
+  void take(Statement.LockTable lock) {
     boolean excludes = excludesWriters(lock.mode());
     Set<Long> tables = new TreeSet<>();
     for (SqlIdentifier name : lock.tables()) {
       // This query finds the tables below views. Authorizer has checked the named relation.
       String table = name.names.stream().map(Names::quoted).collect(Collectors.joining("."));
       PlannedStatement read =
-          statements
+          executor
               .plans()
               .of("SELECT 1 FROM " + table + (excludes ? " FOR UPDATE" : ""), List.of());
-      statements.requireRights(
+      executor.requireRights(
           read.accesses().stream()
               .filter(it -> !(it instanceof Access.OnRelation on && on.owner() == null))
               .toList());
@@ -60,7 +60,7 @@ public record TableLocks(
         Duration.ofMillis(Long.parseLong(session.settings().get("lock_timeout"))).toNanos();
     long begun = clock.monotonicNanos();
     return () -> {
-      session.checkCancelled();
+      session.interruption().check();
       if (nowait || (limit > 0 && clock.monotonicNanos() - begun > limit)) {
         throw new SqlException(SqlState.LOCK_NOT_AVAILABLE, "could not obtain lock on relation");
       }

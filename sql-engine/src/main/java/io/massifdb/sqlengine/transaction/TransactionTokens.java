@@ -35,9 +35,11 @@ public final class TransactionTokens {
     this.reporter = reporter;
   }
 
-  /** The value of {@link #TOKEN} is about to be read. */
-  public void note() {
-    settings.fix(TOKEN, transaction.token());
+  /** Brings {@link #TOKEN} up to date if the caller is about to read that setting. */
+  public void beforeRead(String setting) {
+    if (setting.equalsIgnoreCase(TOKEN)) {
+      settings.fix(TOKEN, transaction.token());
+    }
   }
 
   /** After each statement. */

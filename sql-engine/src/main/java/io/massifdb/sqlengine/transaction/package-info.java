@@ -1,4 +1,7 @@
-/** A session's transaction as SQL sees it: its states, retries, and table and advisory locks. */
+/**
+ * A session's transaction as SQL sees it: its states, commands, commit, retries, and table and
+ * advisory locks.
+ */
 @NullMarked
 package io.massifdb.sqlengine.transaction;
 

@@ -1,4 +1,4 @@
-package io.massifdb.sqlengine.session;
+package io.massifdb.sqlengine.execution;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.execution.ResultCursor;
@@ -19,24 +19,21 @@ import org.jspecify.annotations.Nullable;
  * without asking what the user may do.
  */
 public final class InternalExecutor {
-  private final StatementRunner statements;
+  private final PlanExecutor executor;
   private final SessionPlans plans;
   private final SessionTransaction transaction;
 
-  InternalExecutor(StatementRunner statements, SessionPlans plans, SessionTransaction transaction) {
-    this.statements = statements;
+  InternalExecutor(PlanExecutor executor, SessionPlans plans, SessionTransaction transaction) {
+    this.executor = executor;
     this.plans = plans;
     this.transaction = transaction;
   }
 
   public EvaluationContext evaluation() {
-    return statements.evaluation(List.of());
+    return executor.evaluation(List.of());
   }
 
-  /**
-   * Runs a statement that serves a definition: what it reads must hold at the commit. Returns the
-   * rows.
-   */
+  /** Runs a statement that serves DDL: what it reads must hold at the commit. Returns the rows. */
   public long define(String sql) {
     transaction.ensure();
     return define(sql, transaction.catalog());
@@ -46,9 +43,9 @@ public final class InternalExecutor {
   public long define(String sql, CatalogSnapshot catalog) {
     transaction.ensure();
     try (ResultCursor cursor =
-        statements.open(plans.under(catalog, sql), evaluation(), /* guards= */ true)) {
+        executor.open(plans.under(catalog, sql), evaluation(), /* guards= */ true)) {
       cursor.drain();
-      statements.consequences(cursor.references());
+      executor.consequences(cursor.references());
       return cursor.rowCount();
     }
   }
@@ -64,9 +61,9 @@ public final class InternalExecutor {
   public long runUnwatched(String sql, Arguments arguments, CatalogSnapshot catalog) {
     transaction.ensure();
     try (ResultCursor cursor =
-        statements.open(
+        executor.open(
             plans.under(catalog, sql, arguments.types()),
-            statements.evaluation(arguments.values()),
+            executor.evaluation(arguments.values()),
             /* guards= */ false)) {
       cursor.drain();
       return cursor.rowCount();
@@ -82,8 +79,8 @@ public final class InternalExecutor {
   public @Nullable Object value(String sql, CatalogSnapshot catalog) {
     transaction.ensure();
     PlannedStatement plan = plans.under(catalog, sql);
-    statements.requireRights(plan);
-    try (ResultCursor cursor = statements.open(plan, evaluation(), /* guards= */ false)) {
+    executor.requireRights(plan);
+    try (ResultCursor cursor = executor.open(plan, evaluation(), /* guards= */ false)) {
       Batch batch = cursor.next();
       return batch == null ? null : batch.get(0, 0);
     }
@@ -93,11 +90,11 @@ public final class InternalExecutor {
   public ResultCursor openGuarding(String sql, KeyMatch match) {
     StoredRows stored = match.stored();
     if (stored != null) {
-      return statements.openOver(plans.over(stored, sql), stored.name(), match.keys());
+      return executor.openOver(plans.over(stored, sql), stored.name(), match.keys());
     }
-    return statements.open(
+    return executor.open(
         plans.of(sql, match.parameterTypes()),
-        statements.evaluation(match.parameters()),
+        executor.evaluation(match.parameters()),
         /* guards= */ true);
   }
 

@@ -1,4 +1,4 @@
-package io.massifdb.sqlengine.session;
+package io.massifdb.sqlengine.execution;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -11,6 +11,8 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.MessageWriter.Column;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Rows of a batch as DataRow messages, each column in text or binary form. */
@@ -21,7 +23,7 @@ public final class ResultEncoder {
   private final boolean[] binary;
 
   /** {@code formats}: none for all text, one for all columns, or one for each. */
-  ResultEncoder(
+  public ResultEncoder(
       MessageWriter writer, EvaluationContext evaluation, List<SqlType> types, short[] formats) {
     this.writer = writer;
     this.evaluation = evaluation;
@@ -50,6 +52,22 @@ public final class ResultEncoder {
           SqlState.INVALID_PARAMETER_VALUE, "unsupported format code: " + format);
     }
     return format;
+  }
+
+  /** The columns with the formats that the client asked for. */
+  public static List<Column> withFormats(List<Column> columns, short[] formats) {
+    List<Column> described = new ArrayList<>();
+    for (int i = 0; i < columns.size(); i++) {
+      Column column = columns.get(i);
+      described.add(
+          new Column(
+              column.name(),
+              column.tableOid(),
+              column.columnNumber(),
+              column.type(),
+              format(formats, i, columns.size())));
+    }
+    return described;
   }
 
   /** Writes rows {@code from} (inclusive) to {@code to} of the batch. */

@@ -1,0 +1,166 @@
+package io.massifdb.sqlengine.cursor;
+
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.execution.ResultEncoder;
+import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.prepared.Arguments;
+import io.massifdb.sqlengine.prepared.PreparedStatement;
+import io.massifdb.sqlengine.prepared.StatementDescriber;
+import io.massifdb.sqlengine.prepared.StatementPreparer;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** DECLARE, FETCH, MOVE and CLOSE, and the reading of cursors WITH HOLD before a commit. */
+public final class CursorCommands {
+
+  private final SqlServices services;
+  private final MessageWriter writer;
+  private final SessionTransaction transaction;
+  private final Portals portals;
+  private final StatementPreparer preparer;
+  private final StatementDescriber describer;
+  private final PlanExecutor executor;
+
+  public CursorCommands(
+      SqlServices services,
+      MessageWriter writer,
+      SessionTransaction transaction,
+      Portals portals,
+      StatementPreparer preparer,
+      StatementDescriber describer,
+      PlanExecutor executor) {
+    this.services = services;
+    this.writer = writer;
+    this.transaction = transaction;
+    this.portals = portals;
+    this.preparer = preparer;
+    this.describer = describer;
+    this.executor = executor;
+  }
+
+  public void declare(Statement.DeclareCursor cursor, Arguments arguments) {
+    if (!transaction.inBlock() && !cursor.hold()) {
+      throw new SqlException(
+          SqlState.NO_ACTIVE_SQL_TRANSACTION,
+          "DECLARE CURSOR can only be used in transaction blocks");
+    }
+    if (portals.find(cursor.name()) != null) {
+      throw new SqlException(
+          SqlState.DUPLICATE_CURSOR, "cursor \"" + cursor.name() + "\" already exists");
+    }
+    PreparedStatement prepared =
+        preparer.prepare(SqlParser.parseOne(cursor.querySql()), arguments.types());
+    transaction.ensure();
+    Portal portal =
+        new Portal(prepared, arguments.values(), cursor.binary() ? new short[] {1} : new short[0])
+            .declared(cursor.scroll(), cursor.hold())
+            .createdAt(services.nowMicros());
+    portal.keep(cursorRows(portal, cursor.scroll()));
+    portals.put(cursor.name(), portal);
+    writer.commandComplete("DECLARE CURSOR");
+  }
+
+  public void fetch(Statement.Fetch fetch, Arguments arguments, boolean describeRows) {
+    Portal portal = portals.find(fetch.cursor());
+    if (portal == null) {
+      throw noCursor(fetch.cursor());
+    }
+    transaction.ensure();
+    fetch(portal, fetch, arguments, describeRows);
+  }
+
+  /** FETCH and MOVE: rows of a cursor, with their description and a tag of its own. */
+  private void fetch(
+      Portal portal, Statement.Fetch fetch, Arguments arguments, boolean describeRows) {
+    CursorRows rows = portal.rows();
+    if (rows == null) {
+      rows = cursorRows(portal, portal.scrolls());
+      portal.keep(rows);
+    }
+    List<@Nullable Object[]> found = rows.fetch(fetch.direction(), fetch.count());
+    if (fetch.move()) {
+      transaction.seen();
+      writer.commandComplete("MOVE " + found.size());
+      return;
+    }
+    List<Column> columns = portal.heldColumns();
+    if (columns == null) {
+      ParsedStatement parsed = Objects.requireNonNull(portal.statement().parsed());
+      columns = executor.plans().of(parsed, portal.statement().given()).columns();
+    }
+    // What Bind says goes before the BINARY of the cursor.
+    short[] formats = describeRows ? portal.resultFormats() : arguments.formats();
+    if (describeRows) {
+      writer.rowDescription(ResultEncoder.withFormats(columns, formats));
+    }
+    if (!found.isEmpty()) {
+      new ResultEncoder(
+              writer,
+              executor.evaluation(List.of()),
+              columns.stream().map(Column::type).toList(),
+              formats)
+          .rows(rows.batch(found), 0, found.size());
+    }
+    transaction.seen();
+    writer.commandComplete("FETCH " + found.size());
+  }
+
+  /**
+   * @param name null for CLOSE ALL
+   */
+  public void close(@Nullable String name) {
+    if (name == null) {
+      portals.closeAll();
+      writer.commandComplete("CLOSE CURSOR ALL");
+    } else {
+      if (portals.find(name) == null) {
+        throw noCursor(name);
+      }
+      portals.close(name);
+      writer.commandComplete("CLOSE CURSOR");
+    }
+  }
+
+  /** Reads the remaining rows of the cursors WITH HOLD, because their transaction commits. */
+  public void holdAll() {
+    portals.forEachToHold(this::hold);
+  }
+
+  private void hold(Portal portal) {
+    CursorRows rows = portal.rows();
+    if (rows == null) {
+      rows = cursorRows(portal, portal.scrolls());
+      portal.keep(rows);
+    }
+    if (portal.heldColumns() == null) {
+      portal.holdColumns(describer.columns(portal.statement()));
+    }
+    rows.hold();
+  }
+
+  /** The rows of a cursor that is being declared. */
+  private CursorRows cursorRows(Portal portal, boolean keeps) {
+    ParsedStatement parsed = Objects.requireNonNull(portal.statement().parsed());
+    PlannedStatement plan = executor.plans().of(parsed, portal.statement().given());
+    executor.requireRights(plan);
+    ResultCursor source = executor.open(plan, executor.evaluation(portal.parameters()));
+    transaction.seen(); // a restart of the transaction would lose the cursor
+    return new CursorRows(
+        source, transaction.open().suspendStatement(!plan.readOnly()), plan.types(), keeps);
+  }
+
+  private static SqlException noCursor(String name) {
+    return new SqlException(SqlState.INVALID_CURSOR_NAME, "cursor \"" + name + "\" does not exist");
+  }
+}

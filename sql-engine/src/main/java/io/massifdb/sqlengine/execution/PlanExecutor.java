@@ -1,0 +1,240 @@
+package io.massifdb.sqlengine.execution;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.Executor;
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.TransactionAccess;
+import io.massifdb.execution.bulk.BulkLoad;
+import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.execution.profile.PlanProfile;
+import io.massifdb.execution.write.KeyEvents;
+import io.massifdb.execution.write.ReferenceEvents;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlengine.authorization.AccessCheck;
+import io.massifdb.sqlengine.constraint.ReferentialActions;
+import io.massifdb.sqlengine.copy.BulkLoads;
+import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.plancache.SessionPlans;
+import io.massifdb.sqlengine.prepared.Arguments;
+import io.massifdb.sqlengine.session.SessionContext;
+import io.massifdb.sqlengine.session.SessionEvaluation;
+import io.massifdb.sqlengine.session.SessionResources;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.validate.Access;
+import io.massifdb.txnlayer.Transaction;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens plans in the session's transaction: checks privileges, begins the statement and builds its
+ * execution context. The caller decides what becomes of the rows.
+ */
+public final class PlanExecutor {
+
+  private final SessionContext session;
+  private final SqlServices services;
+  private final SessionTransaction transaction;
+  private final SessionResources resources;
+  private final SessionPlans plans;
+  private final InternalExecutor own;
+  private final BulkLoads bulk;
+
+  public PlanExecutor(
+      SessionContext session,
+      SqlServices services,
+      SessionTransaction transaction,
+      SessionResources resources) {
+    this.session = session;
+    this.services = services;
+    this.transaction = transaction;
+    this.resources = resources;
+    this.plans = new SessionPlans(session, services, transaction);
+    this.own = new InternalExecutor(this, plans, transaction);
+    this.bulk = new BulkLoads(session, services, transaction);
+  }
+
+  public SessionPlans plans() {
+    return plans;
+  }
+
+  public InternalExecutor own() {
+    return own;
+  }
+
+  public BulkLoads bulk() {
+    return bulk;
+  }
+
+  public EvaluationContext evaluation(List<@Nullable Object> parameters) {
+    return new SessionEvaluation(session, services, transaction, resources, parameters);
+  }
+
+  public MemoryBudget memoryBudget() {
+    SessionSettings settings = session.settings();
+    long query = Long.parseLong(settings.get("query_memory_limit")) << 10;
+    long operator = Long.parseLong(settings.get("work_mem")) << 10;
+    // An operator has to go to disk before it, or a few of its kind, reach the query's limit.
+    return new MemoryBudget(Math.min(operator, query / 4), query, services.memory());
+  }
+
+  /** 42501 unless the user may do what the statement does. */
+  public void requireRights(PlannedStatement plan) {
+    requireRights(plan.accesses());
+  }
+
+  public void requireRights(List<Access> accesses) {
+    CatalogSnapshot catalog = transaction.catalog();
+    CatalogSnapshot now = transaction.readsPast() ? services.catalog().latest() : catalog;
+    Rights rights = session.user().rights();
+    AccessCheck.requireOwnTemporary(
+        accesses, catalog, session.searchPath().temporarySchema(), rights);
+    AccessCheck.require(accesses, catalog, now, rights);
+  }
+
+  void requireWritable(PlannedStatement plan) {
+    if (!plan.readOnly() && transaction.isReadOnly()) {
+      throw new SqlException(
+          SqlState.READ_ONLY_SQL_TRANSACTION,
+          plan.plan().isReadOnly()
+              ? "cannot write large objects in a read-only transaction"
+              : "cannot execute " + tagOf(plan.plan()) + " in a read-only transaction");
+    }
+  }
+
+  static String tagOf(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.Insert _ -> "INSERT";
+      case PhysicalPlan.Update _ -> "UPDATE";
+      case PhysicalPlan.Delete _ -> "DELETE";
+      default -> "SELECT FOR UPDATE";
+    };
+  }
+
+  public ResultCursor open(PlannedStatement plan, EvaluationContext evaluation) {
+    return open(plan, evaluation, false);
+  }
+
+  /**
+   * @param guards what is read is validated at commit at every isolation level
+   */
+  public ResultCursor open(PlannedStatement plan, EvaluationContext evaluation, boolean guards) {
+    if (plan.plan() instanceof PhysicalPlan.Insert insert
+        && !(insert.input() instanceof PhysicalPlan.Values)) {
+      return Executor.execute(insert, beginInsert(insert, plan.tables(), evaluation, guards));
+    }
+    beginStatement(plan.tables());
+    return Executor.execute(plan.plan(), context(evaluation, null, guards));
+  }
+
+  /** Opens a statement that keeps a constraint and reads the keys as stored rows of that name. */
+  ResultCursor openOver(PlannedStatement plan, String name, KeyEvents keys) {
+    beginStatement(plan.tables());
+    return Executor.execute(plan.plan(), context(evaluation(List.of()), null, true), name, keys);
+  }
+
+  /** Begins a statement that inserts; its data access is a {@link BulkLoad} where that may be. */
+  public ExecutionContext beginInsert(PhysicalPlan.Insert insert, Set<Long> tables) {
+    return beginInsert(insert, tables, evaluation(List.of()), false);
+  }
+
+  private ExecutionContext beginInsert(
+      PhysicalPlan.Insert insert, Set<Long> tables, EvaluationContext evaluation, boolean guards) {
+    boolean ingests = bulk.mayIngest(insert);
+    beginStatement(tables);
+    ExecutionContext context = context(evaluation, null, guards);
+    return ingests
+        ? context.withData(bulk.load(insert, context.data(), context.memory(), evaluation))
+        : context;
+  }
+
+  Transaction beginStatement(Set<Long> tables) {
+    transaction.noteUse(tables);
+    transaction.touch(tables, session.interruption()::check);
+    Transaction open = transaction.open();
+    open.beginStatement();
+    transaction.applyLockTimeout();
+    return open;
+  }
+
+  private ExecutionContext context(
+      EvaluationContext evaluation, @Nullable PlanProfile profile, boolean guards) {
+    boolean alone = transaction.status() == SessionTransaction.Status.IMPLICIT;
+    return new ExecutionContext(
+        new TransactionAccess(transaction.open(), alone, guards, services.flows()),
+        evaluation,
+        memoryBudget(),
+        services.spill(),
+        services.rowIds(),
+        services.planner().systemTables(),
+        resources::systemContext,
+        profile,
+        new ReferenceEvents());
+  }
+
+  /** Runs the checks and actions of foreign keys after a statement has written its rows. */
+  public void consequences(ReferenceEvents events) {
+    if (!events.isEmpty()) {
+      new ReferentialActions(own, transaction).run(events);
+    }
+  }
+
+  public void noteChanges(long tableId, long rows) {
+    services.statistics().noteChanges(tableId, rows);
+  }
+
+  public void forEachBatch(PlannedStatement plan, Consumer<Batch> sink) {
+    requireRights(plan);
+    requireWritable(plan);
+    try (ResultCursor cursor = open(plan, evaluation(List.of()))) {
+      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+        sink.accept(batch);
+      }
+      consequences(cursor.references());
+    }
+  }
+
+  /** The one value of a call that a client makes outside of a query. */
+  public @Nullable Object call(
+      String sql, List<@Nullable SqlType> types, List<@Nullable Object> parameters) {
+    transaction.ensure();
+    PlannedStatement plan = plans.of(sql, types);
+    requireRights(plan);
+    try (ResultCursor cursor = open(plan, evaluation(parameters))) {
+      Batch batch = cursor.next();
+      return batch == null ? null : batch.get(0, 0);
+    }
+  }
+
+  /**
+   * Runs a plan to its end inside the session's transaction, without output. The profile also
+   * counts the requests of {@code atEnd}.
+   */
+  public void runProfiled(
+      PlannedStatement plan, Arguments arguments, PlanProfile profile, Runnable atEnd) {
+    requireRights(plan);
+    requireWritable(plan);
+    Transaction open = beginStatement(plan.tables());
+    ExecutionContext context = context(evaluation(arguments.values()), profile, false);
+    open.observe(profile::add);
+    try {
+      try (ResultCursor cursor = Executor.execute(plan.plan(), context)) {
+        cursor.drain();
+        consequences(cursor.references());
+      }
+      atEnd.run();
+    } finally {
+      open.observe(null);
+    }
+  }
+}

@@ -1,0 +1,179 @@
+package io.massifdb.sqlengine.execution;
+
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.write.PointWrite;
+import io.massifdb.expression.codec.BatchCodec;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlengine.cursor.Portal;
+import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.prepared.PreparedStatement;
+import io.massifdb.sqlengine.transaction.Attempts;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.TransactionOpener;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.txnlayer.PointWriteResult;
+import io.massifdb.txnlayer.StatementRetryException;
+import io.massifdb.txnlayer.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the query or DML statement of a portal and writes its rows and its command tag. It retries
+ * the statement after a conflict, and sends a point write as one request.
+ */
+public final class PortalRunner {
+  private static final int STATEMENT_RETRIES_MAX = 100;
+
+  private final MessageWriter writer;
+  private final SessionTransaction transaction;
+  private final Attempts attempts;
+  private final TransactionOpener opener;
+  private final PlanExecutor executor;
+
+  public PortalRunner(
+      MessageWriter writer,
+      SessionTransaction transaction,
+      Attempts attempts,
+      TransactionOpener opener,
+      PlanExecutor executor) {
+    this.writer = writer;
+    this.transaction = transaction;
+    this.attempts = attempts;
+    this.opener = opener;
+    this.executor = executor;
+  }
+
+  /** Plans the portal's statement and runs it, from its beginning or from where it stopped. */
+  public void run(Portal portal, ParsedStatement parsed, int maxRows) {
+    opener.begin(parsed);
+    runPlanned(portal, executor.plans().of(portal.statement(), parsed), maxRows, false);
+  }
+
+  /** Runs a plan of a simple query to its end, and describes its rows. */
+  public void runAtOnce(
+      PreparedStatement statement, PlannedStatement plan, List<? extends @Nullable Object> values) {
+    Portal portal = new Portal(statement, new ArrayList<>(values), new short[0]);
+    try {
+      runPlanned(portal, plan, 0, true);
+    } finally {
+      portal.close();
+    }
+  }
+
+  private void runPlanned(Portal portal, PlannedStatement plan, int maxRows, boolean describeRows) {
+    executor.requireRights(plan);
+    executor.requireWritable(plan);
+    if (plan.readOnly() && attempts.isAlone()) {
+      transaction.readOnlyHint();
+      // It never meets a conflict, so its rows need not wait for its end.
+      writer.release();
+    }
+    if (describeRows && plan.givesRows()) {
+      writer.rowDescription(plan.columns());
+    }
+    EvaluationContext evaluation = executor.evaluation(portal.parameters());
+    ResultEncoder encoder =
+        new ResultEncoder(writer, evaluation, plan.types(), portal.resultFormats());
+    if (isWrittenAtOnce(portal, plan, maxRows, evaluation, encoder)) {
+      return;
+    }
+    boolean more = fetchWithRetries(portal, plan, evaluation, encoder, maxRows);
+    ResultCursor ended = portal.cursor();
+    if (more) {
+      transaction.seen();
+      writer.portalSuspended();
+    } else {
+      String tag = ended == null ? "SELECT 0" : ended.commandTag();
+      noteChanges(plan.plan(), ended);
+      portal.finish();
+      writer.commandComplete(tag);
+    }
+    if (transaction.inBlock()) {
+      transaction.seen();
+    }
+  }
+
+  private void noteChanges(PhysicalPlan plan, @Nullable ResultCursor ended) {
+    if (plan instanceof PhysicalPlan.Mutation mutation && ended != null) {
+      executor.noteChanges(mutation.table().tableId(), ended.rowCount());
+    }
+  }
+
+  /**
+   * A statement that is its whole transaction and changes one row by key: done and committed by one
+   * request. False when it is not of that sort; then nothing was done.
+   */
+  private boolean isWrittenAtOnce(
+      Portal portal,
+      PlannedStatement plan,
+      int maxRows,
+      EvaluationContext evaluation,
+      ResultEncoder encoder) {
+    PointWrite write = plan.pointWrite();
+    if (write == null
+        || maxRows != 0
+        || portal.cursor() != null
+        || !attempts.isAlone()
+        || !transaction.isUntouched()) {
+      return false;
+    }
+    PointWrite.Bound bound = write.bind(evaluation);
+    if (bound == null) {
+      return false;
+    }
+    Transaction open = executor.beginStatement(plan.tables());
+    if (!(open.writeAndCommit(bound.key(), bound.program())
+        instanceof PointWriteResult.Done(long rows, byte[] output))) {
+      return false;
+    }
+    List<SqlType> types = write.returningTypes();
+    if (types != null && rows > 0) {
+      Batch returned = BatchCodec.decode(output, types);
+      encoder.rows(returned, 0, returned.size());
+    }
+    portal.finish();
+    writer.commandComplete(PlanExecutor.tagOf(plan.plan()) + " " + rows);
+    return true;
+  }
+
+  /** At READ COMMITTED, and in a first statement, a conflict causes a retry on a new snapshot. */
+  private boolean fetchWithRetries(
+      Portal portal,
+      PlannedStatement plan,
+      EvaluationContext evaluation,
+      ResultEncoder encoder,
+      int maxRows) {
+    long mark = writer.mark();
+    boolean resumed = portal.cursor() != null; // then the client has some of its rows
+    for (int retries = 0; ; retries++) {
+      ResultCursor cursor = portal.cursor();
+      if (cursor == null) {
+        cursor = executor.open(plan, evaluation);
+        portal.open(cursor);
+      }
+      boolean written = false;
+      try {
+        boolean more = portal.fetch(cursor, maxRows, encoder);
+        written = true;
+        if (more) {
+          portal.suspend(transaction.open(), !plan.readOnly());
+        }
+        executor.consequences(cursor.references());
+        return more;
+      } catch (StatementRetryException e) {
+        // Once the rows are written, the conflict is that of a foreign key's statement. A retry of
+        // this statement would not help.
+        if (written || resumed || retries >= STATEMENT_RETRIES_MAX || !writer.rewind(mark)) {
+          throw e;
+        }
+        portal.close();
+        transaction.open().restartStatement();
+      }
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package io.massifdb.sqlengine.prepared;
+
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.cursor.Portal;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.execution.PortalRunner;
+import io.massifdb.sqlengine.session.SessionContext;
+import io.massifdb.sqlengine.session.SessionState;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.StatementKinds;
+import io.massifdb.sqlengine.session.TextRows;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.calcite.sql.SqlLiteral;
+import org.jspecify.annotations.Nullable;
+
+/** PREPARE, EXECUTE and DEALLOCATE. */
+public final class PreparedCommands {
+
+  private final SessionContext session;
+  private final SqlServices services;
+  private final MessageWriter writer;
+  private final TextRows rows;
+  private final SessionTransaction transaction;
+  private final Map<String, PreparedStatement> statements;
+  private final SessionState state;
+  private final StatementPreparer preparer;
+  private final StatementDescriber describer;
+  private final PlanExecutor executor;
+  private final PortalRunner portalRunner;
+
+  public PreparedCommands(
+      SessionContext session,
+      SqlServices services,
+      MessageWriter writer,
+      TextRows rows,
+      SessionTransaction transaction,
+      Map<String, PreparedStatement> statements,
+      SessionState state,
+      StatementPreparer preparer,
+      StatementDescriber describer,
+      PlanExecutor executor,
+      PortalRunner portalRunner) {
+    this.session = session;
+    this.services = services;
+    this.writer = writer;
+    this.rows = rows;
+    this.transaction = transaction;
+    this.statements = statements;
+    this.state = state;
+    this.preparer = preparer;
+    this.describer = describer;
+    this.executor = executor;
+    this.portalRunner = portalRunner;
+  }
+
+  public void prepare(Statement.Prepare prepare, String text) {
+    if (statements.containsKey(prepare.name())) {
+      throw new SqlException(
+          SqlState.DUPLICATE_PREPARED_STATEMENT,
+          "prepared statement \"" + prepare.name() + "\" already exists");
+    }
+    int[] oids = prepare.types().stream().map(this::resolve).mapToInt(SqlType::oid).toArray();
+    statements.put(prepare.name(), preparer.prepare(prepare.sql(), oids));
+    state.prepared(prepare.name(), text, true);
+    writer.commandComplete("PREPARE");
+  }
+
+  /** Looks up a type that the parser knows only by name. */
+  private SqlType resolve(SqlType type) {
+    return CatalogTypes.resolve(
+        type, services.catalog().latest(), session.databaseId(), session.searchPath().all());
+  }
+
+  /**
+   * Runs a prepared query or DML statement and returns null. Returns any other statement, which the
+   * caller runs as a command.
+   */
+  public @Nullable ParsedStatement execute(
+      Statement.Execute execute, Arguments arguments, boolean describeRows) {
+    PreparedStatement prepared = statements.get(execute.name());
+    if (prepared == null) {
+      throw noStatement(execute.name());
+    }
+    ParsedStatement parsed = prepared.parsed();
+    if (parsed == null) {
+      writer.emptyQueryResponse();
+      return null;
+    }
+    List<SqlType> types = prepared.parameterTypes();
+    if (types.size() != execute.arguments().size()) {
+      throw new SqlException(
+          SqlState.SYNTAX_ERROR,
+          "wrong number of parameters for prepared statement \"" + execute.name() + "\"",
+          "Expected %d parameters but got %d.".formatted(types.size(), execute.arguments().size()),
+          null);
+    }
+    List<@Nullable Object> values = new ArrayList<>();
+    for (int i = 0; i < types.size(); i++) {
+      values.add(constant(execute.arguments().get(i), types.get(i)));
+    }
+    transaction.ensure();
+    if (!StatementKinds.isPlanned(parsed.statement())) {
+      return SqlParser.parseOne(prepared.sql());
+    }
+    Portal portal = new Portal(prepared, values, arguments.formats());
+    rows.describe(describer.columns(prepared), describeRows);
+    portalRunner.run(portal, parsed, 0);
+    return null;
+  }
+
+  private @Nullable Object constant(Statement.Expression argument, SqlType type) {
+    if (argument.node() instanceof SqlLiteral literal) {
+      String text = literal.toValue();
+      return text == null ? null : TextParser.parse(text, type, executor.evaluation(List.of()));
+    }
+    return executor
+        .own()
+        .value(
+            "SELECT CAST((" + argument.sql() + ") AS " + type.sqlName() + ")",
+            transaction.catalog());
+  }
+
+  /**
+   * @param name null for DEALLOCATE ALL
+   */
+  public void deallocate(@Nullable String name) {
+    if (name == null) {
+      statements.keySet().removeIf(it -> !it.isEmpty());
+      writer.commandComplete("DEALLOCATE ALL");
+    } else {
+      if (statements.remove(name) == null) {
+        throw noStatement(name);
+      }
+      writer.commandComplete("DEALLOCATE");
+    }
+  }
+
+  private static SqlException noStatement(String name) {
+    return new SqlException(
+        SqlState.INVALID_SQL_STATEMENT_NAME, "prepared statement \"" + name + "\" does not exist");
+  }
+}

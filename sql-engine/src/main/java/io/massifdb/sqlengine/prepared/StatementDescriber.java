@@ -1,0 +1,90 @@
+package io.massifdb.sqlengine.prepared;
+
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.sqlengine.constraint.CheckTableCommand;
+import io.massifdb.sqlengine.cursor.Portal;
+import io.massifdb.sqlengine.cursor.Portals;
+import io.massifdb.sqlengine.execution.ResultEncoder;
+import io.massifdb.sqlengine.explain.Explainer;
+import io.massifdb.sqlengine.plancache.SessionPlans;
+import io.massifdb.sqlengine.schemachange.ShowJobsCommand;
+import io.massifdb.sqlengine.session.StatementKinds;
+import io.massifdb.sqlengine.settings.SettingCommands;
+import io.massifdb.sqlengine.transaction.TransactionOpener;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Finds the columns of a prepared statement's result, and answers Describe. */
+public final class StatementDescriber {
+
+  private final MessageWriter writer;
+  private final TransactionOpener opener;
+  private final SessionPlans plans;
+  private final Map<String, PreparedStatement> statements;
+  private final Portals portals;
+
+  public StatementDescriber(
+      MessageWriter writer,
+      TransactionOpener opener,
+      SessionPlans plans,
+      Map<String, PreparedStatement> statements,
+      Portals portals) {
+    this.writer = writer;
+    this.opener = opener;
+    this.plans = plans;
+    this.statements = statements;
+    this.portals = portals;
+  }
+
+  /** RowDescription or NoData of a prepared statement. */
+  void describe(PreparedStatement statement, short[] formats) {
+    List<Column> columns = opener.withoutBeginning(() -> columns(statement));
+    ParsedStatement parsed = statement.parsed();
+    boolean query = parsed != null && parsed.statement() instanceof Statement.Query;
+    if (columns.isEmpty() && !query) {
+      writer.noData();
+    } else {
+      writer.rowDescription(ResultEncoder.withFormats(columns, formats));
+    }
+  }
+
+  /** Columns of the statement's result; empty when it gives no rows. */
+  public List<Column> columns(PreparedStatement statement) {
+    ParsedStatement parsed = statement.parsed();
+    if (parsed == null) {
+      return List.of();
+    }
+    if (!StatementKinds.isPlanned(parsed.statement())) {
+      return columnsOfCommand(parsed.statement());
+    }
+    opener.begin(parsed);
+    return plans.of(statement, parsed).columns();
+  }
+
+  /** Result columns of a command for Describe; empty when it gives no rows. */
+  private List<Column> columnsOfCommand(Statement statement) {
+    return switch (statement) {
+      case Statement.Show(String name) when name.equals("jobs") -> ShowJobsCommand.columns();
+      case Statement.Show(String name) -> SettingCommands.columns(name);
+      case Statement.CheckTable _ -> CheckTableCommand.columns();
+      case Statement.Explain explain -> List.of(Explainer.column(explain));
+      case Statement.Execute execute -> {
+        PreparedStatement prepared = statements.get(execute.name());
+        yield prepared == null ? List.of() : columns(prepared);
+      }
+      case Statement.Fetch fetch -> {
+        Portal portal = portals.find(fetch.cursor());
+        yield portal == null || fetch.move()
+            ? List.of()
+            : portal.heldColumns() == null
+                ? columns(portal.statement())
+                : Objects.requireNonNull(portal.heldColumns());
+      }
+      default -> List.of();
+    };
+  }
+}

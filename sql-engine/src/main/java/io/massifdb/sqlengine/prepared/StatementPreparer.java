@@ -1,0 +1,94 @@
+package io.massifdb.sqlengine.prepared;
+
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlengine.explain.ExplainText;
+import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.plancache.SessionPlans;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.StatementKinds;
+import io.massifdb.sqlengine.session.StatementLifecycle;
+import io.massifdb.sqlengine.transaction.TransactionOpener;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Parses and plans a statement for later, and so finds the types of its parameters. */
+public final class StatementPreparer {
+
+  private final SqlServices services;
+  private final long databaseId;
+  private final StatementLifecycle lifecycle;
+  private final TransactionOpener opener;
+  private final SessionPlans plans;
+
+  public StatementPreparer(
+      SqlServices services,
+      long databaseId,
+      StatementLifecycle lifecycle,
+      TransactionOpener opener,
+      SessionPlans plans) {
+    this.services = services;
+    this.databaseId = databaseId;
+    this.lifecycle = lifecycle;
+    this.opener = opener;
+    this.plans = plans;
+  }
+
+  PreparedStatement prepare(String sql, int[] oids) {
+    List<@Nullable SqlType> given = new ArrayList<>();
+    for (int oid : oids) {
+      given.add(oid == 0 || oid == SqlType.UNKNOWN.oid() ? null : type(oid));
+    }
+    List<ParsedStatement> parsed = SqlParser.parse(sql);
+    if (parsed.isEmpty()) {
+      return new PreparedStatement(sql, null, given, List.of());
+    }
+    if (parsed.size() > 1) {
+      throw new SqlException(
+          SqlState.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");
+    }
+    ParsedStatement statement = parsed.getFirst();
+    lifecycle.admit(statement.statement());
+    lifecycle.parsedNotices(statement);
+    return prepare(statement, given);
+  }
+
+  /** Null when there is none: then the statement says which type it is. */
+  private @Nullable SqlType type(int oid) {
+    SqlType type = SqlType.fromOid(oid, -1);
+    return type == null ? CatalogTypes.byOid(oid, services.catalog().latest(), databaseId) : type;
+  }
+
+  public PreparedStatement prepare(ParsedStatement parsed, List<@Nullable SqlType> given) {
+    if (!StatementKinds.isPlanned(parsed.statement())) {
+      return new PreparedStatement(parsed.sql(), parsed, given, parametersOfCommand(parsed, given));
+    }
+    PlannedStatement plan =
+        opener.withoutBeginning(() -> {
+          opener.begin(parsed);
+          return plans.of(parsed, given);
+        });
+    return new PreparedStatement(
+        parsed.sql(), parsed, given, plan.parameterTypes(), plan.columns());
+  }
+
+  private List<SqlType> parametersOfCommand(ParsedStatement parsed, List<@Nullable SqlType> given) {
+    String query =
+        switch (parsed.statement()) {
+          case Statement.Explain explain when StatementKinds.isPlanned(explain.statement()) ->
+              ExplainText.withoutExplain(parsed.sql());
+          case Statement.DeclareCursor cursor -> cursor.querySql();
+          case Statement.CreateTableAs create when !create.materializedView() -> create.querySql();
+          default -> null;
+        };
+    return query == null || parsed.parameterCount() == 0
+        ? List.of()
+        : prepare(SqlParser.parseOne(query), given).parameterTypes();
+  }
+}

@@ -1,0 +1,74 @@
+package io.massifdb.sqlengine.session;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.cursor.Portals;
+import io.massifdb.sqlengine.prepared.PreparedStatement;
+import io.massifdb.sqlengine.schemachange.TemporaryTables;
+import io.massifdb.sqlengine.transaction.SessionCommit;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.Locale;
+import java.util.Map;
+
+/** DISCARD: returns a session, or a part of it, to its state at the start. */
+final class DiscardCommand {
+
+  private final SessionContext session;
+  private final MessageWriter writer;
+  private final SessionTransaction transaction;
+  private final SessionResources resources;
+  private final Map<String, PreparedStatement> statements;
+  private final Portals portals;
+  private final SessionCommit commit;
+  private final TemporaryTables temporary;
+
+  DiscardCommand(
+      SessionContext session,
+      MessageWriter writer,
+      SessionTransaction transaction,
+      SessionResources resources,
+      Map<String, PreparedStatement> statements,
+      Portals portals,
+      SessionCommit commit,
+      TemporaryTables temporary) {
+    this.session = session;
+    this.writer = writer;
+    this.transaction = transaction;
+    this.resources = resources;
+    this.statements = statements;
+    this.portals = portals;
+    this.commit = commit;
+    this.temporary = temporary;
+  }
+
+  void run(String what) {
+    if (what.equals("all")) {
+      if (transaction.inBlock()) {
+        throw new SqlException(
+            SqlState.ACTIVE_SQL_TRANSACTION, "DISCARD ALL cannot run inside a transaction block");
+      }
+      transaction.ensure();
+      portals.closeAll();
+      statements.clear();
+      session.settings().resetAll();
+      session.user().setSession(null, false);
+      resources.advisoryLocks().unlockAll();
+      resources.notifications().unlistenAll();
+    }
+    if (what.equals("all") || what.equals("sequences")) {
+      resources.sequences().discard();
+    }
+    if (what.equals("all") || what.equals("temp") || what.equals("temporary")) {
+      if (transaction.inBlock()) {
+        throw new SqlException(
+            SqlState.ACTIVE_SQL_TRANSACTION, "DISCARD TEMP cannot run inside a transaction block");
+      }
+      if (transaction.status() == SessionTransaction.Status.IMPLICIT) {
+        commit.commit();
+      }
+      temporary.drop();
+    }
+    writer.commandComplete("DISCARD " + what.toUpperCase(Locale.ROOT));
+  }
+}

@@ -1,0 +1,143 @@
+package io.massifdb.sqlengine.session;
+
+import io.massifdb.expression.ignored.IgnoredNotice;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.backend.SessionSignals;
+import io.massifdb.sqlengine.cursor.Portals;
+import io.massifdb.sqlengine.largeobject.SessionLargeObjects;
+import io.massifdb.sqlengine.notification.SessionNotifications;
+import io.massifdb.sqlengine.prepared.PreparedStatement;
+import io.massifdb.sqlengine.sequence.SessionSequences;
+import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlengine.transaction.RetryUndo;
+import io.massifdb.sqlengine.transaction.SessionLocks;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.TransactionTokens;
+import io.massifdb.sqlfrontend.system.SystemContext;
+import java.util.Map;
+
+/**
+ * What SQL functions and commands use of a session besides its tables: sequence values, advisory
+ * locks, large objects, notifications, signals, and the state that system tables show.
+ */
+public final class SessionResources {
+
+  private final SessionContext session;
+
+  private final MessageWriter writer;
+  private final SessionTransaction transaction;
+  private final int processId;
+  private final RetryUndo round;
+  private final SessionSequences sequences;
+  private final SessionLocks locks;
+  private final SessionRandom random;
+  private final SessionLargeObjects largeObjects;
+  private final SessionNotifications notifications;
+  private final SessionSignals signals;
+  private final TransactionTokens tokens;
+  private final SessionState state;
+
+  SessionResources(
+      SessionContext session,
+      SqlServices services,
+      MessageWriter writer,
+      SessionTransaction transaction,
+      int processId,
+      RetryUndo round,
+      Map<String, PreparedStatement> statements,
+      Portals portals) {
+    this.session = session;
+
+    this.writer = writer;
+    this.transaction = transaction;
+    this.processId = processId;
+    this.round = round;
+    SessionSettings settings = session.settings();
+    SessionUser user = session.user();
+    long databaseId = session.databaseId();
+    this.random = new SessionRandom(services.random());
+
+    this.tokens = new TransactionTokens(settings, transaction, writer::parameterStatus);
+    this.sequences =
+        new SessionSequences(
+            services.sequences(),
+            transaction,
+            () -> settings.get("transaction_read_only").equals("on"),
+            user::rights,
+            session.searchPath()::temporarySchema);
+    this.locks = new SessionLocks(transaction, services.transactions(), databaseId);
+    this.largeObjects =
+        new SessionLargeObjects(transaction, user, databaseId, services.catalog()::newId);
+    this.signals = new SessionSignals(user, services.backends(), writer);
+    this.notifications = new SessionNotifications(services, transaction, databaseId, processId);
+    this.state =
+        new SessionState(
+            services.system(),
+            services::nowMicros,
+            statements,
+            portals.all(),
+            largeObjects::all,
+            sequences,
+            settings,
+            writer::ignored);
+  }
+
+  int processId() {
+    return processId;
+  }
+
+  SessionSequences sequences() {
+    return sequences;
+  }
+
+  SessionRandom random() {
+    return random;
+  }
+
+  SessionLargeObjects largeObjects() {
+    return largeObjects;
+  }
+
+  SessionNotifications notifications() {
+    return notifications;
+  }
+
+  SessionSignals signals() {
+    return signals;
+  }
+
+  TransactionTokens tokens() {
+    return tokens;
+  }
+
+  SessionState state() {
+    return state;
+  }
+
+  /** A rollback does not release advisory locks, so whoever uses them makes the round final. */
+  SessionLocks advisoryLocks() {
+    round.giveUp();
+    return locks;
+  }
+
+  /** For whom the system tables and catalog functions answer. */
+  public SystemContext systemContext() {
+    return new SystemContext(
+        transaction.catalog(),
+        session.databaseId(),
+        session.user().current(),
+        session.searchPath().all(),
+        state,
+        session.user().isTrusted());
+  }
+
+  void report(IgnoredNotice notice) {
+    writer.ignored(notice);
+  }
+
+  /** Releases the advisory locks and stops listening, at the end of the session. */
+  void close() {
+    locks.unlockAll();
+    notifications.unlistenAll();
+  }
+}

@@ -1,0 +1,133 @@
+package io.massifdb.sqlengine.session;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.ignored.IgnoredNotice;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.auth.Authentication;
+import io.massifdb.sqlengine.audit.AuditEvent;
+import io.massifdb.sqlengine.authorization.Authorizer;
+import io.massifdb.sqlengine.backend.ShownActivity;
+import io.massifdb.sqlengine.settings.DefaultSettings;
+import io.massifdb.sqlengine.settings.SearchPath;
+import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlengine.settings.SessionStart;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Turns a client's start-up message into a session: finds the role and the database, applies the
+ * settings, and checks the CONNECT privilege.
+ *
+ * <p>Throws 28000 when the authenticated role is gone, 3D000 when there is no such database.
+ */
+final class SessionStartup {
+
+  private final SqlServices services;
+  private final MessageWriter writer;
+  private final int processId;
+  private final String login;
+  private final List<IgnoredNotice> notices;
+  private final ShownActivity activity;
+  private final SessionTransaction transaction;
+  private final SessionContext context;
+
+  SessionStartup(
+      SqlServices services,
+      MessageWriter writer,
+      int processId,
+      Map<String, String> parameters,
+      Authentication authentication) {
+    this.services = services;
+    this.writer = writer;
+    this.processId = processId;
+    this.login = parameters.getOrDefault("user", "massif");
+    Login identity = Login.of(login, authentication, services.catalog().latest());
+    String database = parameters.getOrDefault("database", login);
+    long databaseId =
+        services
+            .catalog()
+            .latest()
+            .database(database)
+            .orElseThrow(() ->
+                new SqlException(
+                    SqlState.INVALID_CATALOG_NAME, "database \"" + database + "\" does not exist"))
+            .id();
+    SessionSettings settings = new SessionSettings();
+    settings.fix("is_superuser", identity.superuser() ? "on" : "off");
+    SessionStart start =
+        new SessionStart(
+            settings,
+            DefaultSettings.of(services.catalog().latest(), databaseId, login),
+            parameters);
+    start.settings();
+    this.notices = start.notices();
+    writer.filterNotices(settings::wantsNotice);
+    this.activity = new ShownActivity(services::nowMicros, settings.get("application_name"));
+    settings.onChange(this::settingChanged);
+    this.transaction =
+        new SessionTransaction(services.transactions(), services.catalog(), settings);
+    SessionUser user = new SessionUser(identity, settings, this::catalogOfRights);
+    Authorizer.checkConnect(
+        user.rights(), database, services.catalog().latest().database(databaseId).orElse(null));
+    start.role(user);
+    SearchPath searchPath = new SearchPath(transaction, databaseId, settings, user);
+    Interruption interruption = new Interruption(services.clock(), transaction::cancel);
+    this.context =
+        new SessionContext(
+            databaseId, user, settings, searchPath, interruption, activity.progress());
+  }
+
+  /** Privileges come from today's catalog, even if the transaction reads the past. */
+  private CatalogSnapshot catalogOfRights() {
+    return transaction.readsPast() || transaction.status() == SessionTransaction.Status.IDLE
+        ? services.catalog().latest()
+        : transaction.catalog();
+  }
+
+  private void settingChanged(String name, String value) {
+    writer.parameterStatus(name, value);
+    if (name.equals("application_name")) {
+      activity.application(value);
+    }
+  }
+
+  String login() {
+    return login;
+  }
+
+  List<IgnoredNotice> notices() {
+    return notices;
+  }
+
+  ShownActivity activity() {
+    return activity;
+  }
+
+  SessionTransaction transaction() {
+    return transaction;
+  }
+
+  SessionContext context() {
+    return context;
+  }
+
+  /** Adds to an audit event who the session is at this moment. */
+  AuditEvent identify(AuditEvent event, String client) {
+    return event
+        .with("client", client)
+        .with("user", login)
+        .with("role", context.user().current())
+        .with(
+            "database",
+            services
+                .catalog()
+                .latest()
+                .database(context.databaseId())
+                .map(it -> it.name())
+                .orElse(null))
+        .with("pid", processId);
+  }
+}

@@ -1,0 +1,203 @@
+package io.massifdb.sqlengine.session;
+
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.authorization.ErrorDetails;
+import io.massifdb.sqlengine.constraint.DeferredChecks;
+import io.massifdb.sqlengine.copy.CopyRunner;
+import io.massifdb.sqlengine.copy.CopySubprotocol;
+import io.massifdb.sqlengine.cursor.CursorCommands;
+import io.massifdb.sqlengine.cursor.Portals;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.execution.PortalRunner;
+import io.massifdb.sqlengine.explain.ExplainCommand;
+import io.massifdb.sqlengine.prepared.ExtendedQueries;
+import io.massifdb.sqlengine.prepared.PreparedCommands;
+import io.massifdb.sqlengine.prepared.PreparedStatement;
+import io.massifdb.sqlengine.prepared.StatementDescriber;
+import io.massifdb.sqlengine.prepared.StatementPreparer;
+import io.massifdb.sqlengine.schemachange.DdlCommit;
+import io.massifdb.sqlengine.schemachange.DdlContexts;
+import io.massifdb.sqlengine.schemachange.DdlRunner;
+import io.massifdb.sqlengine.schemachange.ShowJobsCommand;
+import io.massifdb.sqlengine.schemachange.TemporaryTables;
+import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlengine.settings.SettingCommands;
+import io.massifdb.sqlengine.settings.Timeouts;
+import io.massifdb.sqlengine.transaction.Attempts;
+import io.massifdb.sqlengine.transaction.RetryUndo;
+import io.massifdb.sqlengine.transaction.SessionCommit;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.TableLocks;
+import io.massifdb.sqlengine.transaction.TransactionCommands;
+import io.massifdb.sqlengine.transaction.TransactionOpener;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Builds the parts of a session and connects them. {@link Session} calls those that are fields. */
+final class SessionWiring {
+  final Portals portals = new Portals();
+  final RetryUndo round;
+  final SessionAdmission admission;
+  final Attempts attempts;
+  final Timeouts timeouts;
+  final SessionResources resources;
+  final TemporaryTables temporary;
+  final CopySubprotocol copy;
+  final SimpleQueries simple;
+  final ExtendedQueries extended;
+  private final SessionCommit commit;
+
+  SessionWiring(SqlServices services, MessageWriter writer, int processId, SessionStartup startup) {
+    SessionContext session = startup.context();
+    SessionTransaction transaction = startup.transaction();
+    SessionSettings settings = session.settings();
+    Interruption interruption = session.interruption();
+    long databaseId = session.databaseId();
+    Map<String, PreparedStatement> statements = new LinkedHashMap<>();
+
+    // What surrounds a statement.
+    round = new RetryUndo(statements);
+    admission = new SessionAdmission(services.admission(), interruption);
+    attempts =
+        new Attempts(
+            services,
+            writer,
+            transaction,
+            portals,
+            interruption,
+            this::commitImplicit,
+            error -> ErrorDetails.visible(error, databaseId, session.user()::rights));
+    timeouts = new Timeouts(settings);
+    resources =
+        new SessionResources(
+            session, services, writer, transaction, processId, round, statements, portals);
+    var lifecycle =
+        new StatementLifecycle(
+            resources.sequences(),
+            services,
+            writer,
+            transaction,
+            interruption,
+            attempts,
+            startup.activity(),
+            timeouts,
+            resources.tokens(),
+            round);
+
+    // Queries and DML.
+    var executor = new PlanExecutor(session, services, transaction, resources);
+    var opener = new TransactionOpener(transaction, executor);
+    var portalRunner = new PortalRunner(writer, transaction, attempts, opener, executor);
+    var preparer = new StatementPreparer(services, databaseId, lifecycle, opener, executor.plans());
+    var describer = new StatementDescriber(writer, opener, executor.plans(), statements, portals);
+    var cursors =
+        new CursorCommands(services, writer, transaction, portals, preparer, describer, executor);
+
+    // DDL and the commit.
+    var contexts = new DdlContexts(session, services, transaction, executor.own());
+    var ddl = new DdlRunner(session, services, writer, transaction, attempts, executor, contexts);
+    var deferred = new DeferredChecks(executor.own(), transaction, databaseId);
+    temporary = new TemporaryTables(session, services, transaction, executor.own());
+    commit =
+        new SessionCommit(
+            session,
+            services,
+            transaction,
+            round,
+            admission::commitBegins,
+            cursors,
+            temporary,
+            deferred,
+            new DdlCommit(session, services, transaction, executor),
+            resources.notifications());
+
+    // Commands.
+    var rows = new TextRows(writer);
+    var copyRunner = new CopyRunner(session, writer, transaction, executor);
+    var commands =
+        new CommandRunner(
+            writer,
+            transaction,
+            resources,
+            contexts,
+            new TransactionCommands(
+                writer,
+                transaction,
+                settings,
+                opener,
+                commit,
+                portals,
+                cursors,
+                deferred,
+                new TableLocks(session, services.clock(), transaction, executor)),
+            new SettingCommands(
+                writer, rows, transaction, settings, session.user(), resources.tokens()),
+            new PreparedCommands(
+                session,
+                services,
+                writer,
+                rows,
+                transaction,
+                statements,
+                resources.state(),
+                preparer,
+                describer,
+                executor,
+                portalRunner),
+            cursors,
+            new MaintenanceCommands(
+                session,
+                services,
+                writer,
+                rows,
+                transaction,
+                attempts,
+                resources,
+                executor,
+                contexts),
+            new ExplainCommand(services, writer, rows, transaction, attempts, executor, commit),
+            new DiscardCommand(
+                session, writer, transaction, resources, statements, portals, commit, temporary),
+            new ShowJobsCommand(services, writer, rows, session.user()),
+            copyRunner);
+
+    // The protocol.
+    var runner =
+        new StatementRunner(writer, transaction, opener, executor, portalRunner, ddl, commands);
+    copy =
+        new CopySubprotocol(
+            commit,
+            writer,
+            transaction,
+            copyRunner,
+            lifecycle,
+            interruption,
+            attempts,
+            startup.activity());
+    simple =
+        new SimpleQueries(
+            writer, transaction, runner, lifecycle, attempts, executor, copy, portals, settings);
+    extended =
+        new ExtendedQueries(
+            services,
+            writer,
+            transaction,
+            runner,
+            preparer,
+            describer,
+            executor,
+            lifecycle,
+            copy,
+            round,
+            statements,
+            portals,
+            resources.state());
+  }
+
+  /**
+   * {@link Attempts} calls the commit, which is built later because its parts need the attempts.
+   */
+  private void commitImplicit() {
+    commit.commitImplicit();
+  }
+}

@@ -1,0 +1,106 @@
+package io.massifdb.sqlengine.transaction;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.sqlengine.authorization.ErrorDetails;
+import io.massifdb.sqlengine.constraint.DeferredChecks;
+import io.massifdb.sqlengine.cursor.CursorCommands;
+import io.massifdb.sqlengine.notification.NotificationRequests;
+import io.massifdb.sqlengine.notification.SessionNotifications;
+import io.massifdb.sqlengine.schemachange.DdlCommit;
+import io.massifdb.sqlengine.schemachange.TemporaryTables;
+import io.massifdb.sqlengine.session.SessionContext;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.StatementErrors;
+import io.massifdb.txnlayer.ConditionFailedException;
+import java.util.List;
+
+/**
+ * Commits the session's transaction, with all that must come before and after: held cursors, ON
+ * COMMIT of temporary tables, deferred checks, DDL and notifications.
+ */
+public final class SessionCommit {
+
+  private final SessionContext session;
+  private final SqlServices services;
+  private final SessionTransaction transaction;
+  private final RetryUndo round;
+  private final Runnable commitBegins;
+  private final CursorCommands cursors;
+  private final TemporaryTables temporary;
+  private final DeferredChecks deferred;
+  private final DdlCommit ddl;
+  private final SessionNotifications notifications;
+
+  public SessionCommit(
+      SessionContext session,
+      SqlServices services,
+      SessionTransaction transaction,
+      RetryUndo round,
+      Runnable commitBegins,
+      CursorCommands cursors,
+      TemporaryTables temporary,
+      DeferredChecks deferred,
+      DdlCommit ddl,
+      SessionNotifications notifications) {
+    this.session = session;
+    this.services = services;
+    this.transaction = transaction;
+    this.round = round;
+    this.commitBegins = commitBegins;
+    this.cursors = cursors;
+    this.temporary = temporary;
+    this.deferred = deferred;
+    this.ddl = ddl;
+    this.notifications = notifications;
+  }
+
+  /** Commits what is open outside of a block. */
+  public void commitImplicit() {
+    if (transaction.status() == SessionTransaction.Status.IMPLICIT) {
+      cursors.holdAll();
+      commit();
+    }
+  }
+
+  /** Commits, and finishes the work that DDL left for after the commit. */
+  public void commit() {
+    // A failed commit undoes SET LOCAL ROLE, so its error is filtered for the role noted here.
+    String user = session.user().current();
+    boolean trusted = session.user().isTrusted();
+    try {
+      commitAndPublish();
+    } catch (SqlException | ConditionFailedException e) {
+      CatalogSnapshot catalog = services.catalog().latest();
+      throw ErrorDetails.visible(
+          StatementErrors.sql(e, catalog, EvaluationContext.NONE),
+          session.databaseId(),
+          () -> Rights.of(catalog, user, trusted));
+    }
+  }
+
+  private void commitAndPublish() {
+    commitBegins.run();
+    List<NotificationRequests.Request> requests;
+    boolean readOnly = transaction.isReadOnly();
+    try {
+      temporary.beforeCommit();
+      deferred.run();
+      ddl.beforeCommit();
+      requests = transaction.notifications().all();
+      notifications.beforeCommit(requests);
+    } catch (RuntimeException e) {
+      transaction.rollback();
+      throw e;
+    }
+    SessionTransaction.Committed committed = transaction.commit();
+    round.giveUp(); // a retry of the round would do the committed work again
+
+    if (committed.catalog() != null) {
+      ddl.afterCommit(committed);
+    }
+    notifications.afterCommit(requests, readOnly);
+  }
+}

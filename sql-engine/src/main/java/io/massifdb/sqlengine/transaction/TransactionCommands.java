@@ -1,0 +1,155 @@
+package io.massifdb.sqlengine.transaction;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.constraint.DeferredChecks;
+import io.massifdb.sqlengine.cursor.CursorCommands;
+import io.massifdb.sqlengine.cursor.Portals;
+import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlfrontend.tree.AsOf;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/** BEGIN, COMMIT, ROLLBACK, savepoints, SET TRANSACTION, SET CONSTRAINTS and LOCK TABLE. */
+public final class TransactionCommands {
+
+  private final MessageWriter writer;
+  private final SessionTransaction transaction;
+  private final SessionSettings settings;
+  private final TransactionOpener opener;
+  private final SessionCommit sessionCommit;
+  private final Portals portals;
+  private final CursorCommands cursors;
+  private final DeferredChecks deferredChecks;
+  private final TableLocks tableLocks;
+
+  public TransactionCommands(
+      MessageWriter writer,
+      SessionTransaction transaction,
+      SessionSettings settings,
+      TransactionOpener opener,
+      SessionCommit sessionCommit,
+      Portals portals,
+      CursorCommands cursors,
+      DeferredChecks deferredChecks,
+      TableLocks tableLocks) {
+    this.writer = writer;
+    this.transaction = transaction;
+    this.settings = settings;
+    this.opener = opener;
+    this.sessionCommit = sessionCommit;
+    this.portals = portals;
+    this.cursors = cursors;
+    this.deferredChecks = deferredChecks;
+    this.tableLocks = tableLocks;
+  }
+
+  public void begin(Statement.Begin statement, @Nullable AsOf asOf) {
+    if (transaction.inBlock()) {
+      writer.notice("WARNING", "25001", "there is already a transaction in progress");
+    } else {
+      transaction.beginBlock(statement.modes());
+      readPast(asOf);
+    }
+    writer.commandComplete(statement.started() ? "START TRANSACTION" : "BEGIN");
+  }
+
+  private void readPast(@Nullable AsOf asOf) {
+    if (asOf != null) {
+      opener.readPast(asOf);
+      // Now, so that a wrong time is this statement's error.
+      transaction.open();
+    }
+  }
+
+  /** COMMIT or ROLLBACK; outside of a block, of what stands before it in the same query text. */
+  public void end(boolean commit, boolean chain) {
+    if (chain) {
+      requireBlock(commit ? "COMMIT AND CHAIN" : "ROLLBACK AND CHAIN");
+    } else if (!transaction.inBlock()) {
+      writer.notice("WARNING", "25P01", "there is no transaction in progress");
+    }
+    Statement.TransactionModes modes = transaction.modes();
+    if (commit && transaction.status() != SessionTransaction.Status.FAILED) {
+      cursors.holdAll();
+      portals.closeUnheld();
+      sessionCommit.commit();
+      writer.commandComplete("COMMIT");
+    } else {
+      portals.closeUnheld();
+      transaction.rollback();
+      writer.commandComplete("ROLLBACK");
+    }
+    if (chain) {
+      transaction.beginBlock(modes);
+    }
+  }
+
+  public void savepoint(String name) {
+    requireBlock("SAVEPOINT");
+    transaction.savepoint(name);
+    writer.commandComplete("SAVEPOINT");
+  }
+
+  public void release(String name) {
+    requireBlock("RELEASE SAVEPOINT");
+    transaction.release(name);
+    writer.commandComplete("RELEASE");
+  }
+
+  public void rollbackTo(String name) {
+    requireBlock("ROLLBACK TO SAVEPOINT");
+    transaction.rollbackTo(name);
+    writer.commandComplete("ROLLBACK");
+  }
+
+  public void setTransaction(Statement.SetTransaction set, @Nullable AsOf asOf) {
+    Statement.TransactionModes modes = set.modes();
+    if (set.session()) {
+      if (asOf != null) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED, "AS OF SYSTEM TIME concerns one transaction");
+      }
+      transaction.ensure();
+      String isolation = modes.isolation();
+      Boolean readOnly = modes.readOnly();
+      if (isolation != null) {
+        settings.set("default_transaction_isolation", isolation, false);
+      }
+      if (readOnly != null) {
+        settings.set("default_transaction_read_only", readOnly ? "on" : "off", false);
+      }
+    } else if (transaction.inBlock()) {
+      transaction.setModes(modes);
+      readPast(asOf);
+    } else {
+      writer.notice("WARNING", "25P01", "SET TRANSACTION can only be used in transaction blocks");
+    }
+    writer.commandComplete("SET");
+  }
+
+  public void setConstraints(List<SqlIdentifier> names, boolean deferred) {
+    if (transaction.inBlock()) {
+      deferredChecks.set(names.stream().map(it -> it.names.getLast()).toList(), deferred);
+    } else {
+      writer.notice("WARNING", "25P01", "SET CONSTRAINTS can only be used in transaction blocks");
+    }
+    writer.commandComplete("SET CONSTRAINTS");
+  }
+
+  public void lockTable(Statement.LockTable lock) {
+    requireBlock("LOCK TABLE");
+    tableLocks.take(lock);
+    writer.commandComplete("LOCK TABLE");
+  }
+
+  private void requireBlock(String command) {
+    if (!transaction.inBlock()) {
+      throw new SqlException(
+          SqlState.NO_ACTIVE_SQL_TRANSACTION, command + " can only be used in transaction blocks");
+    }
+  }
+}
