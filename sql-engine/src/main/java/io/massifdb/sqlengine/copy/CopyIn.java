@@ -15,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** COPY FROM STDIN under way: records become batches of values for a {@link TableLoad}. */
-public final class CopyIn implements CopyReader.Sink, AutoCloseable {
+final class CopyIn implements CopyReader.Sink, AutoCloseable {
   /** A batch of wide rows ends early. */
   private static final int BATCH_BYTES_MAX = 4 << 20;
 

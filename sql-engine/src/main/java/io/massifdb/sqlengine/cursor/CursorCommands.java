@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** DECLARE, FETCH, MOVE and CLOSE, and the reading of cursors WITH HOLD before a commit. */
 public final class CursorCommands {
-
   private final SqlServices services;
   private final MessageWriter writer;
   private final SessionTransaction transaction;

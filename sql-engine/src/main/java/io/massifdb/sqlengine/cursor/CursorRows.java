@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * more behind the last. Rows that were read are kept, so that it can go back, unless NO SCROLL was
  * said.
  */
-public final class CursorRows {
+final class CursorRows {
   private final List<SqlType> types;
   private final StatementView view;
   private boolean keeps;
@@ -31,7 +31,7 @@ public final class CursorRows {
   private long position;
   private boolean complete;
 
-  public CursorRows(ResultCursor source, StatementView view, List<SqlType> types, boolean keeps) {
+  CursorRows(ResultCursor source, StatementView view, List<SqlType> types, boolean keeps) {
     this.source = source;
     this.view = view;
     this.types = types;
@@ -39,7 +39,7 @@ public final class CursorRows {
   }
 
   /** The rows that FETCH gives; the cursor moves on. */
-  public List<@Nullable Object[]> fetch(String direction, long count) {
+  List<@Nullable Object[]> fetch(String direction, long count) {
     return switch (direction) {
       case "forward" -> count < 0 ? backward(-count) : forward(count);
       case "backward" -> count < 0 ? forward(-count) : backward(count);
@@ -146,7 +146,7 @@ public final class CursorRows {
   }
 
   /** Reads all that is left: the cursor does not need its transaction any more. */
-  public void hold() {
+  void hold() {
     boolean scrolls = keeps;
     keeps = true;
     readAll();
@@ -189,7 +189,7 @@ public final class CursorRows {
   }
 
   /** Rows as a batch for the encoder. */
-  public Batch batch(List<@Nullable Object[]> some) {
+  Batch batch(List<@Nullable Object[]> some) {
     Vector[] columns = Batch.vectors(types, Math.max(1, some.size()));
     for (@Nullable Object[] row : some) {
       for (int column = 0; column < columns.length; column++) {

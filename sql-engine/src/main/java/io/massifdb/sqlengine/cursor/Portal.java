@@ -34,7 +34,7 @@ public final class Portal {
   }
 
   /** As DECLARE said. */
-  public Portal declared(boolean toScroll, boolean toHold) {
+  Portal declared(boolean toScroll, boolean toHold) {
     scrolls = toScroll;
     holds = toHold;
     return this;
@@ -57,11 +57,11 @@ public final class Portal {
     return holds;
   }
 
-  public @Nullable CursorRows rows() {
+  @Nullable CursorRows rows() {
     return rows;
   }
 
-  public void keep(CursorRows opened) {
+  void keep(CursorRows opened) {
     rows = opened;
   }
 
@@ -70,7 +70,7 @@ public final class Portal {
     return heldColumns;
   }
 
-  public void holdColumns(List<Column> columns) {
+  void holdColumns(List<Column> columns) {
     heldColumns = columns;
   }
 

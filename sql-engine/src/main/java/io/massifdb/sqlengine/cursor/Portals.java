@@ -58,7 +58,7 @@ public final class Portals {
   }
 
   /** Those WITH HOLD whose rows were not read yet, before their transaction commits. */
-  public void forEachToHold(Consumer<Portal> reader) {
+  void forEachToHold(Consumer<Portal> reader) {
     for (Portal portal : open.values()) {
       if (portal.holds() && portal.heldColumns() == null) {
         reader.accept(portal);

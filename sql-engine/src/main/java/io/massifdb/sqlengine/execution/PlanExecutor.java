@@ -41,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  * execution context. The caller decides what becomes of the rows.
  */
 public final class PlanExecutor {
-
   private final SessionContext session;
   private final SqlServices services;
   private final SessionTransaction transaction;

@@ -14,7 +14,6 @@ import java.util.List;
 
 /** Runs an EXPLAIN statement and writes the lines that {@link Explainer} makes. */
 public final class ExplainCommand {
-
   private final SqlServices services;
   private final MessageWriter writer;
   private final TextRows rows;

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The extended query protocol: Parse, Bind, Describe and Execute on statements and portals. */
 public final class ExtendedQueries {
-
   private final SqlServices services;
   private final MessageWriter writer;
   private final SessionTransaction transaction;

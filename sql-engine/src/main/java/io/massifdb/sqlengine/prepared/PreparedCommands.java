@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** PREPARE, EXECUTE and DEALLOCATE. */
 public final class PreparedCommands {
-
   private final SessionContext session;
   private final SqlServices services;
   private final MessageWriter writer;

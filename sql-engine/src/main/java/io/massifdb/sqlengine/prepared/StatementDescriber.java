@@ -20,7 +20,6 @@ import java.util.Objects;
 
 /** Finds the columns of a prepared statement's result, and answers Describe. */
 public final class StatementDescriber {
-
   private final MessageWriter writer;
   private final TransactionOpener opener;
   private final SessionPlans plans;

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses and plans a statement for later, and so finds the types of its parameters. */
 public final class StatementPreparer {
-
   private final SqlServices services;
   private final long databaseId;
   private final StatementLifecycle lifecycle;

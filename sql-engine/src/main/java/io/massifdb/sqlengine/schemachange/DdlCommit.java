@@ -17,7 +17,6 @@ import java.util.List;
  * catalog, restarting sequences and running index jobs.
  */
 public final class DdlCommit {
-
   private final SessionContext session;
   private final SqlServices services;
   private final SessionTransaction transaction;

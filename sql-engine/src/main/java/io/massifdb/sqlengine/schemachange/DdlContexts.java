@@ -12,7 +12,6 @@ import io.massifdb.sqlfrontend.tree.Statement;
 
 /** Tells DDL and commands who runs them, and under which catalog they resolve names. */
 public final class DdlContexts {
-
   private final SessionContext session;
   private final SqlServices services;
   private final SessionTransaction transaction;

@@ -22,7 +22,6 @@ import java.util.function.UnaryOperator;
 
 /** Hands a DDL statement to the method of {@link DdlStatements} that computes its change. */
 final class DdlDispatcher {
-
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
   private final RandomSource random;

@@ -13,7 +13,6 @@ import java.util.TreeSet;
 
 /** Decides which tables a DDL statement must have to itself, and fences them. */
 final class DdlFences {
-
   private final SessionContext session;
   private final SessionTransaction transaction;
 

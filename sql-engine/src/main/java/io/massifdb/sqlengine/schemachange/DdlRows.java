@@ -27,7 +27,6 @@ import java.util.stream.Collectors;
  * columns and indexes, validates constraints, and fills a table from its query.
  */
 final class DdlRows {
-
   private final SessionContext session;
   private final SqlServices services;
   private final SessionTransaction transaction;

@@ -44,7 +44,6 @@ import java.util.TreeSet;
  * </ul>
  */
 public final class DdlRunner {
-
   private final SessionContext session;
   private final SqlServices services;
   private final MessageWriter writer;

@@ -14,7 +14,6 @@ import java.util.Locale;
 
 /** SHOW JOBS: lists the schema change jobs that the user may see. */
 public final class ShowJobsCommand {
-
   private final SqlServices services;
   private final MessageWriter writer;
   private final TextRows rows;

@@ -23,7 +23,6 @@ import org.apache.calcite.sql.SqlIdentifier;
  * it.
  */
 final class CommandRunner {
-
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final SessionResources resources;

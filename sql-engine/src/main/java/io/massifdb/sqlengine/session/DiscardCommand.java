@@ -13,7 +13,6 @@ import java.util.Map;
 
 /** DISCARD: returns a session, or a part of it, to its state at the start. */
 final class DiscardCommand {
-
   private final SessionContext session;
   private final MessageWriter writer;
   private final SessionTransaction transaction;

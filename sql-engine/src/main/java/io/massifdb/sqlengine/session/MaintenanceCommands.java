@@ -13,7 +13,6 @@ import io.massifdb.sqlfrontend.tree.Statement;
 
 /** ANALYZE, VACUUM, CHECK TABLE, and the upkeep commands that only check their targets. */
 final class MaintenanceCommands {
-
   private final SessionContext session;
   private final SqlServices services;
   private final MessageWriter writer;

@@ -41,7 +41,7 @@ public final class Session implements SessionPort {
   private final MessageWriter writer;
   private final int processId;
   private final int secretKey;
-  private final SessionStartup startup;
+  private final SessionOpening opening;
   private final SessionContext context;
   private final SessionTransaction transaction;
   private final ShownActivity activity;
@@ -73,12 +73,12 @@ public final class Session implements SessionPort {
     this.writer = writer;
     this.processId = processId;
     this.secretKey = secretKey;
-    this.startup = new SessionStartup(services, writer, processId, parameters, authentication);
-    this.context = startup.context();
-    this.transaction = startup.transaction();
-    this.activity = startup.activity();
+    this.opening = new SessionOpening(services, writer, processId, parameters, authentication);
+    this.context = opening.context();
+    this.transaction = opening.transaction();
+    this.activity = opening.activity();
     this.interruption = context.interruption();
-    SessionWiring parts = new SessionWiring(services, writer, processId, startup);
+    SessionWiring parts = new SessionWiring(services, writer, processId, opening);
     this.portals = parts.portals;
     this.round = parts.round;
     this.admission = parts.admission;
@@ -110,7 +110,7 @@ public final class Session implements SessionPort {
 
   @Override
   public List<IgnoredNotice> startupNotices() {
-    return startup.notices();
+    return opening.notices();
   }
 
   @Override
@@ -121,7 +121,7 @@ public final class Session implements SessionPort {
   /** From now on the session records into this log; its connection reports errors to the result. */
   public SessionAudit auditTo(AuditLog log, String client) {
     SessionAudit audit = transaction.audit();
-    audit.start(log, event -> startup.identify(event, client));
+    audit.start(log, event -> opening.identify(event, client));
     return audit;
   }
 
@@ -142,7 +142,7 @@ public final class Session implements SessionPort {
 
   /** From any thread: what {@code pg_stat_activity} shows. */
   public SystemState.SessionActivity activity(@Nullable String address, int port) {
-    return activity.show(processId, context.databaseId(), startup.login(), address, port);
+    return activity.show(processId, context.databaseId(), opening.login(), address, port);
   }
 
   // ---- simple queries

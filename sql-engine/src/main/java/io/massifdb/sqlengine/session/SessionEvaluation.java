@@ -29,7 +29,6 @@ public final class SessionEvaluation implements EvaluationContext {
   private final SessionResources resources;
   private final SqlServices services;
   private final List<@Nullable Object> parameters;
-
   private final long statementMicros;
   private String zoneName = "";
   private @Nullable Zone zone;
@@ -45,7 +44,6 @@ public final class SessionEvaluation implements EvaluationContext {
     this.transaction = transaction;
     this.resources = resources;
     this.parameters = parameters;
-
     this.statementMicros = services.nowMicros();
   }
 

@@ -21,9 +21,7 @@ import java.util.Map;
  * locks, large objects, notifications, signals, and the state that system tables show.
  */
 public final class SessionResources {
-
   private final SessionContext session;
-
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final int processId;
@@ -47,7 +45,6 @@ public final class SessionResources {
       Map<String, PreparedStatement> statements,
       Portals portals) {
     this.session = session;
-
     this.writer = writer;
     this.transaction = transaction;
     this.processId = processId;
@@ -56,7 +53,6 @@ public final class SessionResources {
     SessionUser user = session.user();
     long databaseId = session.databaseId();
     this.random = new SessionRandom(services.random());
-
     this.tokens = new TransactionTokens(settings, transaction, writer::parameterStatus);
     this.sequences =
         new SessionSequences(

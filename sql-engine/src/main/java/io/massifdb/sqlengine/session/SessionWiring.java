@@ -47,9 +47,9 @@ final class SessionWiring {
   final ExtendedQueries extended;
   private final SessionCommit commit;
 
-  SessionWiring(SqlServices services, MessageWriter writer, int processId, SessionStartup startup) {
-    SessionContext session = startup.context();
-    SessionTransaction transaction = startup.transaction();
+  SessionWiring(SqlServices services, MessageWriter writer, int processId, SessionOpening opening) {
+    SessionContext session = opening.context();
+    SessionTransaction transaction = opening.transaction();
     SessionSettings settings = session.settings();
     Interruption interruption = session.interruption();
     long databaseId = session.databaseId();
@@ -79,7 +79,7 @@ final class SessionWiring {
             transaction,
             interruption,
             attempts,
-            startup.activity(),
+            opening.activity(),
             timeouts,
             resources.tokens(),
             round);
@@ -173,7 +173,7 @@ final class SessionWiring {
             lifecycle,
             interruption,
             attempts,
-            startup.activity());
+            opening.activity());
     simple =
         new SimpleQueries(
             writer, transaction, runner, lifecycle, attempts, executor, copy, portals, settings);

@@ -4,7 +4,6 @@ import io.massifdb.sqlfrontend.tree.Statement;
 
 /** Sorts statements by who runs them: the planner, the DDL runner, or else the command runner. */
 public final class StatementKinds {
-
   private StatementKinds() {}
 
   /** True for queries and DML, which go through the planner. */

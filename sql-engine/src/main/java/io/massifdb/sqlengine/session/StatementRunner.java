@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * PortalRunner}, DDL to {@link DdlRunner} and all else to {@link CommandRunner}.
  */
 public final class StatementRunner {
-
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final TransactionOpener opener;

@@ -8,7 +8,6 @@ import java.util.List;
 
 /** Writes the result of a command whose columns are all text. */
 public final class TextRows {
-
   private final MessageWriter writer;
 
   TextRows(MessageWriter writer) {

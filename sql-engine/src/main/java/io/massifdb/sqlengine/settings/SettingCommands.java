@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** SET, RESET and SHOW. */
 public final class SettingCommands {
-
   private final MessageWriter writer;
   private final TextRows rows;
   private final SessionTransaction transaction;

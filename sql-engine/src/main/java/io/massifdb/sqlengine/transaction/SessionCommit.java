@@ -22,7 +22,6 @@ import java.util.List;
  * COMMIT of temporary tables, deferred checks, DDL and notifications.
  */
 public final class SessionCommit {
-
   private final SessionContext session;
   private final SqlServices services;
   private final SessionTransaction transaction;
@@ -97,7 +96,6 @@ public final class SessionCommit {
     }
     SessionTransaction.Committed committed = transaction.commit();
     round.giveUp(); // a retry of the round would do the committed work again
-
     if (committed.catalog() != null) {
       ddl.afterCommit(committed);
     }

@@ -163,7 +163,7 @@ public final class SessionTransaction {
   }
 
   /** BEGIN; statements of the same query text before it become part of the block. */
-  public void beginBlock(TransactionModes modes) {
+  void beginBlock(TransactionModes modes) {
     ensure();
     status = Status.BLOCK;
     setModes(modes);
@@ -191,7 +191,7 @@ public final class SessionTransaction {
   }
 
   /** For the next transaction of a chain. */
-  public TransactionModes modes() {
+  TransactionModes modes() {
     return new TransactionModes(settings.get("transaction_isolation"), readOnly, null);
   }
 
@@ -228,7 +228,7 @@ public final class SessionTransaction {
    * The whole transaction reads as of a time in the past: rows and catalog. Only as long as it has
    * read nothing; from then on it is read-only.
    */
-  public void readPast(AsOf clause, LongUnaryOperator chosen) {
+  void readPast(AsOf clause, LongUnaryOperator chosen) {
     if (status == Status.IMPLICIT && clause.equals(pastClause)) {
       return; // the same statement, described before
     }

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** BEGIN, COMMIT, ROLLBACK, savepoints, SET TRANSACTION, SET CONSTRAINTS and LOCK TABLE. */
 public final class TransactionCommands {
-
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final SessionSettings settings;

@@ -11,7 +11,6 @@ import java.util.function.Supplier;
 
 /** Opens the transaction that a statement needs, in the past if it says AS OF SYSTEM TIME. */
 public final class TransactionOpener {
-
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
 

@@ -23,8 +23,7 @@ import java.util.Map;
  *
  * <p>Throws 28000 when the authenticated role is gone, 3D000 when there is no such database.
  */
-final class SessionStartup {
-
+final class SessionOpening {
   private final SqlServices services;
   private final MessageWriter writer;
   private final int processId;
@@ -34,7 +33,7 @@ final class SessionStartup {
   private final SessionTransaction transaction;
   private final SessionContext context;
 
-  SessionStartup(
+  SessionOpening(
       SqlServices services,
       MessageWriter writer,
       int processId,
