@@ -1,5 +1,5 @@
-/** CREATE INDEX and REINDEX. */
- * CREATE INDEX and REINDEX: the descriptors and ids of new indexes.
+/** CREATE INDEX and REINDEX: the descriptors and ids of new indexes. */
+@NullMarked
 package io.massifdb.ddl.index;
 
 import org.jspecify.annotations.NullMarked;

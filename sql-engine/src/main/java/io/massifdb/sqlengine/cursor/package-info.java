@@ -1,4 +1,4 @@
-/** Portals, declared cursors and their commands. */
+/** Portals of the protocol, declared cursors, and their commands. */
 @NullMarked
 package io.massifdb.sqlengine.cursor;
 

@@ -1,5 +1,5 @@
-/** GROUP BY and DISTINCT. */
- * Hash aggregation for GROUP BY and DISTINCT, in one phase or two.
+/** Hash aggregation for GROUP BY and DISTINCT, in one phase or two. */
+@NullMarked
 package io.massifdb.execution.operator.aggregate;
 
 import org.jspecify.annotations.NullMarked;

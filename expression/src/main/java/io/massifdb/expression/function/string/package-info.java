@@ -1,5 +1,5 @@
-/** Functions on text and bytea. */
- * Functions on text and bytea, including encodings and digests.
+/** Functions on text and bytea, including encodings and digests. */
+@NullMarked
 package io.massifdb.expression.function.string;
 
 import org.jspecify.annotations.NullMarked;
