@@ -84,6 +84,7 @@ public final class DdlRunner {
   public void run(ParsedStatement parsed, Arguments arguments) {
     arguments.requireFor(parsed);
     transaction.ensure();
+    rowsWritten = -1;
     if (transaction.isReadOnly()) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
@@ -91,7 +92,6 @@ public final class DdlRunner {
               + DdlTags.of(parsed.statement(), rowsWritten)
               + " in a read-only transaction");
     }
-    rowsWritten = -1;
     switch (parsed.statement()) {
       case Statement.Truncate truncate -> truncate(truncate);
       case Statement.Alter alter when isSplit(alter) -> split(alter);

@@ -62,7 +62,6 @@ final class SessionOpening {
             DefaultSettings.of(services.catalog().latest(), databaseId, login),
             parameters);
     start.settings();
-    this.notices = start.notices();
     writer.filterNotices(settings::wantsNotice);
     this.activity = new ShownActivity(services::nowMicros, settings.get("application_name"));
     settings.onChange(this::settingChanged);
@@ -72,6 +71,7 @@ final class SessionOpening {
     Authorizer.checkConnect(
         user.rights(), database, services.catalog().latest().database(databaseId).orElse(null));
     start.role(user);
+    this.notices = start.notices();
     SearchPath searchPath = new SearchPath(transaction, databaseId, settings, user);
     Interruption interruption = new Interruption(services.clock(), transaction::cancel);
     this.context =
