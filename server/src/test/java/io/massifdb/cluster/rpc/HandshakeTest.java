@@ -96,7 +96,7 @@ class HandshakeTest {
       try (Socket accepted = old.accept()) {
         assertThat(accepted.getInputStream().read()).isNotNegative();
       }
-      assertFails(answer, "may run format version 1");
+      assertFails(answer, "give --certs on both sides");
     }
   }
 
