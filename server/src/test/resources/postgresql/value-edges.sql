@@ -101,3 +101,13 @@ select setseed(2);
 select pg_sleep_for('2 ms'), pg_sleep_until('2000-01-01'), pg_sleep_for('-1 day');
 -- section: parts of text
 select substr(s, 1, 2), substr(s, 2, 2), substr(s, 4, 2147483647), substr(s, 9, 1), substr(s, 2, 0), substr(s, 0, 2) from (values ('aé€😀b'), (''), (null), ('😀')) v(s);
+-- section: untyped operands beside arrays
+SELECT ARRAY[1] || '{2}', '{0}' || ARRAY[1], ARRAY['a'] || '{b,c}', ARRAY[[1]] || '{2}';
+SELECT NULL || ARRAY[1], ARRAY[1] || NULL, ARRAY[1] || 2, 0 || ARRAY[1];
+SELECT ARRAY[1] || '2';
+CREATE TABLE tagged (tags text[]);
+INSERT INTO tagged VALUES ('{a}');
+PREPARE add_tags AS UPDATE tagged SET tags = tags || $1 RETURNING tags;
+EXECUTE add_tags('{b}');
+DEALLOCATE add_tags;
+DROP TABLE tagged;

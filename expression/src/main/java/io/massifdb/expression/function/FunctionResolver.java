@@ -6,6 +6,7 @@ import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -219,11 +220,8 @@ final class FunctionResolver {
     if (shared == null) {
       return candidates;
     }
-    SqlType known = shared;
-    List<Candidate> kept =
-        candidates.stream()
-            .filter(one -> one.types().stream().allMatch(to -> Casts.isImplicit(known, to)))
-            .toList();
+    List<SqlType> assumed = Collections.nCopies(actual.size(), shared);
+    List<Candidate> kept = candidates.stream().filter(one -> bind(one, assumed) != null).toList();
     return kept.size() == 1 ? kept : candidates;
   }
 
