@@ -36,7 +36,7 @@ public final class SharedRefresh {
       refresh.run();
       running.set(null);
       outcome.complete(null);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       running.set(null);
       outcome.completeExceptionally(e);
     }

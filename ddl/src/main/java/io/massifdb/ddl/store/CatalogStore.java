@@ -239,6 +239,9 @@ public final class CatalogStore implements AutoCloseable {
       }
     }
     if (outcome.isCompletedExceptionally()) {
+      if (outcome.exceptionNow() instanceof Error error) {
+        throw error;
+      }
       throw (RuntimeException) outcome.exceptionNow();
     }
   }
