@@ -3,6 +3,7 @@ package io.massifdb.catalog.descriptor;
 import static java.util.Objects.requireNonNull;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /// A CHECK constraint: an expression over the row that must not be false.
 ///
@@ -21,14 +22,38 @@ public record CheckConstraint(
   }
 
   public CheckConstraint withName(String newName) {
-    return new CheckConstraint(newName, expressionSql, columnIds, validated);
+    return edit(copy -> copy.name = newName);
   }
 
   public CheckConstraint withExpression(String newExpressionSql) {
-    return new CheckConstraint(name, newExpressionSql, columnIds, validated);
+    return edit(copy -> copy.expressionSql = newExpressionSql);
   }
 
   public CheckConstraint withValidated(boolean newValidated) {
-    return new CheckConstraint(name, expressionSql, columnIds, newValidated);
+    return edit(copy -> copy.validated = newValidated);
+  }
+
+  private CheckConstraint edit(Consumer<Builder> change) {
+    Builder copy = new Builder(this);
+    change.accept(copy);
+    return copy.build();
+  }
+
+  private static final class Builder {
+    String name;
+    String expressionSql;
+    List<Integer> columnIds;
+    boolean validated;
+
+    Builder(CheckConstraint from) {
+      name = from.name;
+      expressionSql = from.expressionSql;
+      columnIds = from.columnIds;
+      validated = from.validated;
+    }
+
+    CheckConstraint build() {
+      return new CheckConstraint(name, expressionSql, columnIds, validated);
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.massifdb.catalog.descriptor;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.type.SqlType;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One column. Immutable.
@@ -64,52 +65,79 @@ public record ColumnDescriptor(
   }
 
   public ColumnDescriptor withId(int newId) {
-    return new ColumnDescriptor(
-        newId, name, type, nullable, defaultSql, hidden, state, ownedSequenceId, filling, missing);
+    return edit(copy -> copy.id = newId);
   }
 
   public ColumnDescriptor withName(String newName) {
-    return new ColumnDescriptor(
-        id, newName, type, nullable, defaultSql, hidden, state, ownedSequenceId, filling, missing);
+    return edit(copy -> copy.name = newName);
   }
 
   public ColumnDescriptor withType(SqlType newType) {
-    return new ColumnDescriptor(
-        id, name, newType, nullable, defaultSql, hidden, state, ownedSequenceId, filling, missing);
+    return edit(copy -> copy.type = newType);
   }
 
   public ColumnDescriptor withNullable(boolean newNullable) {
-    return new ColumnDescriptor(
-        id, name, type, newNullable, defaultSql, hidden, state, ownedSequenceId, filling, missing);
+    return edit(copy -> copy.nullable = newNullable);
   }
 
   public ColumnDescriptor withDefault(@Nullable String newDefaultSql) {
-    return new ColumnDescriptor(
-        id, name, type, nullable, newDefaultSql, hidden, state, ownedSequenceId, filling, missing);
+    return edit(copy -> copy.defaultSql = newDefaultSql);
   }
 
   public ColumnDescriptor withHidden(boolean newHidden) {
-    return new ColumnDescriptor(
-        id, name, type, nullable, defaultSql, newHidden, state, ownedSequenceId, filling, missing);
+    return edit(copy -> copy.hidden = newHidden);
   }
 
   public ColumnDescriptor withState(SchemaState newState) {
-    return new ColumnDescriptor(
-        id, name, type, nullable, defaultSql, hidden, newState, ownedSequenceId, filling, missing);
+    return edit(copy -> copy.state = newState);
   }
 
   public ColumnDescriptor withOwnedSequence(long sequenceId) {
-    return new ColumnDescriptor(
-        id, name, type, nullable, defaultSql, hidden, state, sequenceId, filling, missing);
+    return edit(copy -> copy.ownedSequenceId = sequenceId);
   }
 
   public ColumnDescriptor withFilling(Filling newFilling) {
-    return new ColumnDescriptor(
-        id, name, type, nullable, defaultSql, hidden, state, ownedSequenceId, newFilling, missing);
+    return edit(copy -> copy.filling = newFilling);
   }
 
   public ColumnDescriptor withMissing(@Nullable String newMissing) {
-    return new ColumnDescriptor(
-        id, name, type, nullable, defaultSql, hidden, state, ownedSequenceId, filling, newMissing);
+    return edit(copy -> copy.missing = newMissing);
+  }
+
+  private ColumnDescriptor edit(Consumer<Builder> change) {
+    Builder copy = new Builder(this);
+    change.accept(copy);
+    return copy.build();
+  }
+
+  private static final class Builder {
+    int id;
+    String name;
+    SqlType type;
+    boolean nullable;
+    @Nullable String defaultSql;
+    boolean hidden;
+    SchemaState state;
+    long ownedSequenceId;
+    Filling filling;
+    @Nullable String missing;
+
+    Builder(ColumnDescriptor from) {
+      id = from.id;
+      name = from.name;
+      type = from.type;
+      nullable = from.nullable;
+      defaultSql = from.defaultSql;
+      hidden = from.hidden;
+      state = from.state;
+      ownedSequenceId = from.ownedSequenceId;
+      filling = from.filling;
+      missing = from.missing;
+    }
+
+    ColumnDescriptor build() {
+      return new ColumnDescriptor(
+          id, name, type, nullable, defaultSql, hidden, state, ownedSequenceId, filling, missing);
+    }
   }
 }

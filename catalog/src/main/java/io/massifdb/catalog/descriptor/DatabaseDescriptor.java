@@ -6,6 +6,7 @@ import io.massifdb.catalog.privilege.DefaultPrivileges;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.expression.type.UserCasts;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// A database of the cluster.
 ///
@@ -21,7 +22,8 @@ public record DatabaseDescriptor(
     List<DefaultSetting> settings,
     List<DefaultPrivileges> defaultPrivileges,
     UserCasts casts,
-    DatabaseLimits limits) {
+    DatabaseLimits limits)
+    implements Descriptor {
   private static final UserCasts NO_CASTS = new UserCasts(List.of());
 
   public DatabaseDescriptor {
@@ -47,37 +49,91 @@ public record DatabaseDescriptor(
   }
 
   public DatabaseDescriptor withOwner(String newOwner) {
-    return new DatabaseDescriptor(
-        id, name, newOwner, privileges, version + 1, settings, defaultPrivileges, casts, limits);
+    return edit(copy -> {
+      copy.owner = newOwner;
+      copy.version = version + 1;
+    });
   }
 
   public DatabaseDescriptor withName(String newName) {
-    return new DatabaseDescriptor(
-        id, newName, owner, privileges, version + 1, settings, defaultPrivileges, casts, limits);
+    return edit(copy -> {
+      copy.name = newName;
+      copy.version = version + 1;
+    });
   }
 
   public DatabaseDescriptor withPrivileges(List<Privilege> newPrivileges) {
-    return new DatabaseDescriptor(
-        id, name, owner, newPrivileges, version + 1, settings, defaultPrivileges, casts, limits);
+    return edit(copy -> {
+      copy.privileges = newPrivileges;
+      copy.version = version + 1;
+    });
   }
 
   public DatabaseDescriptor withSettings(List<DefaultSetting> newSettings) {
-    return new DatabaseDescriptor(
-        id, name, owner, privileges, version + 1, newSettings, defaultPrivileges, casts, limits);
+    return edit(copy -> {
+      copy.version = version + 1;
+      copy.settings = newSettings;
+    });
   }
 
   public DatabaseDescriptor withDefaultPrivileges(List<DefaultPrivileges> newDefaults) {
-    return new DatabaseDescriptor(
-        id, name, owner, privileges, version + 1, settings, newDefaults, casts, limits);
+    return edit(copy -> {
+      copy.version = version + 1;
+      copy.defaultPrivileges = newDefaults;
+    });
   }
 
   public DatabaseDescriptor withCasts(UserCasts newCasts) {
-    return new DatabaseDescriptor(
-        id, name, owner, privileges, version + 1, settings, defaultPrivileges, newCasts, limits);
+    return edit(copy -> {
+      copy.version = version + 1;
+      copy.casts = newCasts;
+    });
   }
 
   public DatabaseDescriptor withLimits(DatabaseLimits newLimits) {
-    return new DatabaseDescriptor(
-        id, name, owner, privileges, version + 1, settings, defaultPrivileges, casts, newLimits);
+    return edit(copy -> {
+      copy.version = version + 1;
+      copy.limits = newLimits;
+    });
+  }
+
+  @Override
+  public DatabaseDescriptor withVersion(long newVersion) {
+    return edit(copy -> copy.version = newVersion);
+  }
+
+  private DatabaseDescriptor edit(Consumer<Builder> change) {
+    Builder copy = new Builder(this);
+    change.accept(copy);
+    return copy.build();
+  }
+
+  private static final class Builder {
+    long id;
+    String name;
+    String owner;
+    List<Privilege> privileges;
+    long version;
+    List<DefaultSetting> settings;
+    List<DefaultPrivileges> defaultPrivileges;
+    UserCasts casts;
+    DatabaseLimits limits;
+
+    Builder(DatabaseDescriptor from) {
+      id = from.id;
+      name = from.name;
+      owner = from.owner;
+      privileges = from.privileges;
+      version = from.version;
+      settings = from.settings;
+      defaultPrivileges = from.defaultPrivileges;
+      casts = from.casts;
+      limits = from.limits;
+    }
+
+    DatabaseDescriptor build() {
+      return new DatabaseDescriptor(
+          id, name, owner, privileges, version, settings, defaultPrivileges, casts, limits);
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.massifdb.catalog.descriptor;
 import static java.util.Objects.requireNonNull;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
 /// A FOREIGN KEY constraint.
@@ -37,64 +38,24 @@ public record ForeignKey(
   }
 
   public ForeignKey withName(String newName) {
-    return new ForeignKey(
-        oid,
-        newName,
-        columnIds,
-        referencedTableId,
-        referencedColumnIds,
-        onDelete,
-        onUpdate,
-        matchFull,
-        timing,
-        validated,
-        setOnDelete);
+    return edit(copy -> copy.name = newName);
   }
 
   public ForeignKey withTiming(Timing newTiming) {
-    return new ForeignKey(
-        oid,
-        name,
-        columnIds,
-        referencedTableId,
-        referencedColumnIds,
-        onDelete,
-        onUpdate,
-        matchFull,
-        newTiming,
-        validated,
-        setOnDelete);
+    return edit(copy -> copy.timing = newTiming);
   }
 
   public ForeignKey withValidated(boolean newValidated) {
-    return new ForeignKey(
-        oid,
-        name,
-        columnIds,
-        referencedTableId,
-        referencedColumnIds,
-        onDelete,
-        onUpdate,
-        matchFull,
-        timing,
-        newValidated,
-        setOnDelete);
+    return edit(copy -> copy.validated = newValidated);
   }
 
   /// With other ids for its own columns and for the referenced ones.
   public ForeignKey withColumns(IntUnaryOperator own, IntUnaryOperator referenced) {
-    return new ForeignKey(
-        oid,
-        name,
-        columnIds.stream().map(own::applyAsInt).toList(),
-        referencedTableId,
-        referencedColumnIds.stream().map(referenced::applyAsInt).toList(),
-        onDelete,
-        onUpdate,
-        matchFull,
-        timing,
-        validated,
-        setOnDelete.stream().map(own::applyAsInt).toList());
+    return edit(copy -> {
+      copy.columnIds = columnIds.stream().map(own::applyAsInt).toList();
+      copy.referencedColumnIds = referencedColumnIds.stream().map(referenced::applyAsInt).toList();
+      copy.setOnDelete = setOnDelete.stream().map(own::applyAsInt).toList();
+    });
   }
 
   /// What happens to the referencing row.
@@ -114,6 +75,55 @@ public record ForeignKey(
 
     public boolean isDeferrable() {
       return this != NOT_DEFERRABLE;
+    }
+  }
+
+  private ForeignKey edit(Consumer<Builder> change) {
+    Builder copy = new Builder(this);
+    change.accept(copy);
+    return copy.build();
+  }
+
+  private static final class Builder {
+    long oid;
+    String name;
+    List<Integer> columnIds;
+    long referencedTableId;
+    List<Integer> referencedColumnIds;
+    Action onDelete;
+    Action onUpdate;
+    boolean matchFull;
+    Timing timing;
+    boolean validated;
+    List<Integer> setOnDelete;
+
+    Builder(ForeignKey from) {
+      oid = from.oid;
+      name = from.name;
+      columnIds = from.columnIds;
+      referencedTableId = from.referencedTableId;
+      referencedColumnIds = from.referencedColumnIds;
+      onDelete = from.onDelete;
+      onUpdate = from.onUpdate;
+      matchFull = from.matchFull;
+      timing = from.timing;
+      validated = from.validated;
+      setOnDelete = from.setOnDelete;
+    }
+
+    ForeignKey build() {
+      return new ForeignKey(
+          oid,
+          name,
+          columnIds,
+          referencedTableId,
+          referencedColumnIds,
+          onDelete,
+          onUpdate,
+          matchFull,
+          timing,
+          validated,
+          setOnDelete);
     }
   }
 }

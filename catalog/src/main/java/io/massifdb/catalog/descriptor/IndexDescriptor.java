@@ -3,6 +3,7 @@ package io.massifdb.catalog.descriptor;
 import static java.util.Objects.requireNonNull;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One index, the primary one included. Immutable.
@@ -76,82 +77,50 @@ public record IndexDescriptor(
   }
 
   public IndexDescriptor withState(SchemaState newState) {
-    return copy(name, newState, constraint, primaryKey);
+    return edit(copy -> copy.state = newState);
   }
 
   /// The same index with its entries elsewhere.
   public IndexDescriptor withId(int newId) {
-    return new IndexDescriptor(
-        newId,
-        oid,
-        name,
-        unique,
-        columns,
-        storedColumnIds,
-        state,
-        constraint,
-        predicateSql,
-        conditionColumnId,
-        primaryKey,
-        nullsNotDistinct);
+    return edit(copy -> copy.id = newId);
   }
 
   public IndexDescriptor withName(String newName) {
-    return copy(newName, state, constraint, primaryKey);
+    return edit(copy -> copy.name = newName);
   }
 
   /// As the index of a constraint.
   public IndexDescriptor asConstraint(boolean asPrimaryKey) {
-    return copy(name, state, true, asPrimaryKey);
-  }
-
-  private IndexDescriptor copy(
-      String newName, SchemaState newState, boolean newConstraint, boolean newPrimaryKey) {
-    return new IndexDescriptor(
-        id,
-        oid,
-        newName,
-        unique,
-        columns,
-        storedColumnIds,
-        newState,
-        newConstraint,
-        predicateSql,
-        conditionColumnId,
-        newPrimaryKey,
-        nullsNotDistinct);
+    return edit(copy -> {
+      copy.constraint = true;
+      copy.primaryKey = asPrimaryKey;
+    });
   }
 
   public IndexDescriptor withCondition(@Nullable String newPredicateSql, int columnId) {
-    return new IndexDescriptor(
-        id,
-        oid,
-        name,
-        unique,
-        columns,
-        storedColumnIds,
-        state,
-        constraint,
-        newPredicateSql,
-        columnId,
-        primaryKey,
-        nullsNotDistinct);
+    return edit(copy -> {
+      copy.predicateSql = newPredicateSql;
+      copy.conditionColumnId = columnId;
+    });
   }
 
   public IndexDescriptor withNullsNotDistinct(boolean notDistinct) {
-    return new IndexDescriptor(
-        id,
-        oid,
-        name,
-        unique,
-        columns,
-        storedColumnIds,
-        state,
-        constraint,
-        predicateSql,
-        conditionColumnId,
-        primaryKey,
-        notDistinct);
+    return edit(copy -> copy.nullsNotDistinct = notDistinct);
+  }
+
+  /// With another column in the place of one that it uses.
+  public IndexDescriptor withColumnReplaced(int from, int to) {
+    return edit(copy -> {
+      copy.columns =
+          columns.stream()
+              .map(key ->
+                  key.columnId() == from
+                      ? new IndexColumn(to, key.descending(), key.nullsFirst())
+                      : key)
+              .toList();
+      copy.storedColumnIds = storedColumnIds.stream().map(it -> it == from ? to : it).toList();
+      copy.conditionColumnId = conditionColumnId == from ? to : conditionColumnId;
+    });
   }
 
   /// Whether the column is in its key, stored in it, or holds its condition.
@@ -159,5 +128,57 @@ public record IndexDescriptor(
     return columnIds().contains(columnId)
         || storedColumnIds.contains(columnId)
         || conditionColumnId == columnId;
+  }
+
+  private IndexDescriptor edit(Consumer<Builder> change) {
+    Builder copy = new Builder(this);
+    change.accept(copy);
+    return copy.build();
+  }
+
+  private static final class Builder {
+    int id;
+    long oid;
+    String name;
+    boolean unique;
+    List<IndexColumn> columns;
+    List<Integer> storedColumnIds;
+    SchemaState state;
+    boolean constraint;
+    @Nullable String predicateSql;
+    int conditionColumnId;
+    boolean primaryKey;
+    boolean nullsNotDistinct;
+
+    Builder(IndexDescriptor from) {
+      id = from.id;
+      oid = from.oid;
+      name = from.name;
+      unique = from.unique;
+      columns = from.columns;
+      storedColumnIds = from.storedColumnIds;
+      state = from.state;
+      constraint = from.constraint;
+      predicateSql = from.predicateSql;
+      conditionColumnId = from.conditionColumnId;
+      primaryKey = from.primaryKey;
+      nullsNotDistinct = from.nullsNotDistinct;
+    }
+
+    IndexDescriptor build() {
+      return new IndexDescriptor(
+          id,
+          oid,
+          name,
+          unique,
+          columns,
+          storedColumnIds,
+          state,
+          constraint,
+          predicateSql,
+          conditionColumnId,
+          primaryKey,
+          nullsNotDistinct);
+    }
   }
 }

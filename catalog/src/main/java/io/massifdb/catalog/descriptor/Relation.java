@@ -2,15 +2,11 @@ package io.massifdb.catalog.descriptor;
 
 /// What shares one name space within a schema: tables, views, sequences, types (and indexes, which
 /// live in their table's descriptor).
-public sealed interface Relation permits TableDescriptor, SequenceDescriptor, TypeDescriptor {
-  /// Unique in the cluster; the pg_class oid.
-  long id();
-
+public sealed interface Relation extends Descriptor
+    permits TableDescriptor, SequenceDescriptor, TypeDescriptor {
   long databaseId();
 
   long schemaId();
-
-  String name();
 
   String owner();
 
@@ -27,7 +23,4 @@ public sealed interface Relation permits TableDescriptor, SequenceDescriptor, Ty
       case TypeDescriptor _ -> "type";
     };
   }
-
-  /// Grows with each change of the descriptor.
-  long version();
 }

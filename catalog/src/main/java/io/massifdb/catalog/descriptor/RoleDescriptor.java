@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.privilege.Membership;
 import io.massifdb.catalog.privilege.Rights;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A role (user or group). Immutable.
@@ -29,7 +30,8 @@ public record RoleDescriptor(
     List<Membership> memberOf,
     long version,
     List<DefaultSetting> settings,
-    @Nullable Long validUntil) {
+    @Nullable Long validUntil)
+    implements Descriptor {
 
   /// The role that owns the schema `public` of each database. Whoever owns the database has its
   /// rights there, see {@link Rights#owner}.
@@ -69,20 +71,7 @@ public record RoleDescriptor(
   }
 
   public RoleDescriptor withScramVerifier(@Nullable String verifier) {
-    return new RoleDescriptor(
-        id,
-        name,
-        login,
-        superuser,
-        createDatabase,
-        createRole,
-        inherit,
-        connectionLimit,
-        verifier,
-        memberOf,
-        version,
-        settings,
-        validUntil);
+    return edit(copy -> copy.scramVerifier = verifier);
   }
 
   /// Whether the role was made a member of the other, which is not to say through a third.
@@ -91,53 +80,83 @@ public record RoleDescriptor(
   }
 
   public RoleDescriptor withMemberOf(List<Membership> memberships) {
-    return new RoleDescriptor(
-        id,
-        name,
-        login,
-        superuser,
-        createDatabase,
-        createRole,
-        inherit,
-        connectionLimit,
-        scramVerifier,
-        memberships,
-        version + 1,
-        settings,
-        validUntil);
+    return edit(copy -> {
+      copy.memberOf = memberships;
+      copy.version = version + 1;
+    });
   }
 
   public RoleDescriptor withName(String newName) {
-    return new RoleDescriptor(
-        id,
-        newName,
-        login,
-        superuser,
-        createDatabase,
-        createRole,
-        inherit,
-        connectionLimit,
-        scramVerifier,
-        memberOf,
-        version + 1,
-        settings,
-        validUntil);
+    return edit(copy -> {
+      copy.name = newName;
+      copy.version = version + 1;
+    });
   }
 
   public RoleDescriptor withSettings(List<DefaultSetting> newSettings) {
-    return new RoleDescriptor(
-        id,
-        name,
-        login,
-        superuser,
-        createDatabase,
-        createRole,
-        inherit,
-        connectionLimit,
-        scramVerifier,
-        memberOf,
-        version + 1,
-        newSettings,
-        validUntil);
+    return edit(copy -> {
+      copy.version = version + 1;
+      copy.settings = newSettings;
+    });
+  }
+
+  @Override
+  public RoleDescriptor withVersion(long newVersion) {
+    return edit(copy -> copy.version = newVersion);
+  }
+
+  private RoleDescriptor edit(Consumer<Builder> change) {
+    Builder copy = new Builder(this);
+    change.accept(copy);
+    return copy.build();
+  }
+
+  private static final class Builder {
+    long id;
+    String name;
+    boolean login;
+    boolean superuser;
+    boolean createDatabase;
+    boolean createRole;
+    boolean inherit;
+    int connectionLimit;
+    @Nullable String scramVerifier;
+    List<Membership> memberOf;
+    long version;
+    List<DefaultSetting> settings;
+    @Nullable Long validUntil;
+
+    Builder(RoleDescriptor from) {
+      id = from.id;
+      name = from.name;
+      login = from.login;
+      superuser = from.superuser;
+      createDatabase = from.createDatabase;
+      createRole = from.createRole;
+      inherit = from.inherit;
+      connectionLimit = from.connectionLimit;
+      scramVerifier = from.scramVerifier;
+      memberOf = from.memberOf;
+      version = from.version;
+      settings = from.settings;
+      validUntil = from.validUntil;
+    }
+
+    RoleDescriptor build() {
+      return new RoleDescriptor(
+          id,
+          name,
+          login,
+          superuser,
+          createDatabase,
+          createRole,
+          inherit,
+          connectionLimit,
+          scramVerifier,
+          memberOf,
+          version,
+          settings,
+          validUntil);
+    }
   }
 }

@@ -9,7 +9,8 @@ import java.util.List;
 /// A schema of one database. `pg_catalog` and `information_schema` have no descriptor: they are
 /// part of the program, see {@link SystemSchemas}.
 public record SchemaDescriptor(
-    long id, long databaseId, String name, String owner, List<Privilege> privileges, long version) {
+    long id, long databaseId, String name, String owner, List<Privilege> privileges, long version)
+    implements Descriptor {
   public SchemaDescriptor {
     requireNonNull(name);
     requireNonNull(owner);
@@ -19,6 +20,11 @@ public record SchemaDescriptor(
   /// A schema on which nothing was granted.
   public SchemaDescriptor(long id, long databaseId, String name, String owner, long version) {
     this(id, databaseId, name, owner, List.of(), version);
+  }
+
+  @Override
+  public SchemaDescriptor withVersion(long newVersion) {
+    return new SchemaDescriptor(id, databaseId, name, owner, privileges, newVersion);
   }
 
   public SchemaDescriptor withName(String newName) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.privilege.Privilege;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// A sequence's definition; its state lives in a key of its own. Immutable.
 ///
@@ -72,22 +73,10 @@ public record SequenceDescriptor(
   }
 
   public SequenceDescriptor withPrivileges(List<Privilege> newPrivileges) {
-    return new SequenceDescriptor(
-        id,
-        databaseId,
-        schemaId,
-        name,
-        start,
-        increment,
-        minimum,
-        maximum,
-        cache,
-        cycle,
-        ownerTableId,
-        ownerColumnId,
-        version + 1,
-        owner,
-        newPrivileges);
+    return edit(copy -> {
+      copy.version = version + 1;
+      copy.privileges = newPrivileges;
+    });
   }
 
   /// What CREATE SEQUENCE without options makes.
@@ -99,78 +88,100 @@ public record SequenceDescriptor(
 
   /// The same sequence, at its start: the state belongs to the id.
   public SequenceDescriptor withId(long newId) {
-    return new SequenceDescriptor(
-        newId,
-        databaseId,
-        schemaId,
-        name,
-        start,
-        increment,
-        minimum,
-        maximum,
-        cache,
-        cycle,
-        ownerTableId,
-        ownerColumnId,
-        version,
-        owner,
-        privileges);
+    return edit(copy -> copy.id = newId);
   }
 
   public SequenceDescriptor ownedBy(long tableId, int columnId) {
-    return new SequenceDescriptor(
-        id,
-        databaseId,
-        schemaId,
-        name,
-        start,
-        increment,
-        minimum,
-        maximum,
-        cache,
-        cycle,
-        tableId,
-        columnId,
-        version,
-        owner,
-        privileges);
+    return edit(copy -> {
+      copy.ownerTableId = tableId;
+      copy.ownerColumnId = columnId;
+    });
   }
 
   public SequenceDescriptor withSchema(long newSchemaId) {
-    return new SequenceDescriptor(
-        id,
-        databaseId,
-        newSchemaId,
-        name,
-        start,
-        increment,
-        minimum,
-        maximum,
-        cache,
-        cycle,
-        ownerTableId,
-        ownerColumnId,
-        version + 1,
-        owner,
-        privileges);
+    return edit(copy -> {
+      copy.schemaId = newSchemaId;
+      copy.version = version + 1;
+    });
+  }
+
+  public SequenceDescriptor withName(String newName) {
+    return edit(copy -> {
+      copy.name = newName;
+      copy.version = version + 1;
+    });
   }
 
   public SequenceDescriptor withOwner(String newOwner) {
-    return new SequenceDescriptor(
-        id,
-        databaseId,
-        schemaId,
-        name,
-        start,
-        increment,
-        minimum,
-        maximum,
-        cache,
-        cycle,
-        ownerTableId,
-        ownerColumnId,
-        version + 1,
-        newOwner,
-        privileges);
+    return edit(copy -> {
+      copy.version = version + 1;
+      copy.owner = newOwner;
+    });
+  }
+
+  @Override
+  public SequenceDescriptor withVersion(long newVersion) {
+    return edit(copy -> copy.version = newVersion);
+  }
+
+  private SequenceDescriptor edit(Consumer<Builder> change) {
+    Builder copy = new Builder(this);
+    change.accept(copy);
+    return copy.build();
+  }
+
+  private static final class Builder {
+    long id;
+    long databaseId;
+    long schemaId;
+    String name;
+    long start;
+    long increment;
+    long minimum;
+    long maximum;
+    long cache;
+    boolean cycle;
+    long ownerTableId;
+    int ownerColumnId;
+    long version;
+    String owner;
+    List<Privilege> privileges;
+
+    Builder(SequenceDescriptor from) {
+      id = from.id;
+      databaseId = from.databaseId;
+      schemaId = from.schemaId;
+      name = from.name;
+      start = from.start;
+      increment = from.increment;
+      minimum = from.minimum;
+      maximum = from.maximum;
+      cache = from.cache;
+      cycle = from.cycle;
+      ownerTableId = from.ownerTableId;
+      ownerColumnId = from.ownerColumnId;
+      version = from.version;
+      owner = from.owner;
+      privileges = from.privileges;
+    }
+
+    SequenceDescriptor build() {
+      return new SequenceDescriptor(
+          id,
+          databaseId,
+          schemaId,
+          name,
+          start,
+          increment,
+          minimum,
+          maximum,
+          cache,
+          cycle,
+          ownerTableId,
+          ownerColumnId,
+          version,
+          owner,
+          privileges);
+    }
   }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -259,105 +260,29 @@ public record TableDescriptor(
 
   /// The same table under another id, with no rows of its own.
   public TableDescriptor withId(long newId) {
-    return new TableDescriptor(
-        newId,
-        databaseId,
-        schemaId,
-        name,
-        kind,
-        columns,
-        primary,
-        indexes,
-        checks,
-        foreignKeys,
-        nextColumnId,
-        nextIndexId,
-        version,
-        viewSql,
-        owner,
-        properties);
+    return edit(copy -> copy.id = newId);
   }
 
+  @Override
   public TableDescriptor withVersion(long newVersion) {
-    return new TableDescriptor(
-        id,
-        databaseId,
-        schemaId,
-        name,
-        kind,
-        columns,
-        primary,
-        indexes,
-        checks,
-        foreignKeys,
-        nextColumnId,
-        nextIndexId,
-        newVersion,
-        viewSql,
-        owner,
-        properties);
+    return edit(copy -> copy.version = newVersion);
   }
 
   public TableDescriptor withName(String newName) {
-    return new TableDescriptor(
-        id,
-        databaseId,
-        schemaId,
-        newName,
-        kind,
-        columns,
-        primary,
-        indexes,
-        checks,
-        foreignKeys,
-        nextColumnId,
-        nextIndexId,
-        version,
-        viewSql,
-        owner,
-        properties);
+    return edit(copy -> copy.name = newName);
   }
 
   public TableDescriptor withOwner(String newOwner) {
-    return new TableDescriptor(
-        id,
-        databaseId,
-        schemaId,
-        name,
-        kind,
-        columns,
-        primary,
-        indexes,
-        checks,
-        foreignKeys,
-        nextColumnId,
-        nextIndexId,
-        version,
-        viewSql,
-        newOwner,
-        properties);
+    return edit(copy -> copy.owner = newOwner);
   }
 
   /// Other columns; the next id moves beyond them if need be.
   public TableDescriptor withColumns(List<ColumnDescriptor> newColumns) {
     int next = newColumns.stream().mapToInt(ColumnDescriptor::id).max().orElse(0) + 1;
-    return new TableDescriptor(
-        id,
-        databaseId,
-        schemaId,
-        name,
-        kind,
-        newColumns,
-        primary,
-        indexes,
-        checks,
-        foreignKeys,
-        Math.max(next, nextColumnId),
-        nextIndexId,
-        version,
-        viewSql,
-        owner,
-        properties);
+    return edit(copy -> {
+      copy.columns = newColumns;
+      copy.nextColumnId = Math.max(next, nextColumnId);
+    });
   }
 
   /// The same table with one column exchanged.
@@ -369,45 +294,19 @@ public record TableDescriptor(
   }
 
   public TableDescriptor withPrimary(IndexDescriptor newPrimary) {
-    return new TableDescriptor(
-        id,
-        databaseId,
-        schemaId,
-        name,
-        kind,
-        columns,
-        newPrimary,
-        indexes,
-        checks,
-        foreignKeys,
-        nextColumnId,
-        Math.max(nextIndexId, newPrimary.id() + 1),
-        version,
-        viewSql,
-        owner,
-        properties);
+    return edit(copy -> {
+      copy.primary = newPrimary;
+      copy.nextIndexId = Math.max(nextIndexId, newPrimary.id() + 1);
+    });
   }
 
   /// Other secondary indexes; the next id moves beyond them if need be.
   public TableDescriptor withIndexes(List<IndexDescriptor> newIndexes) {
     int next = newIndexes.stream().mapToInt(IndexDescriptor::id).max().orElse(0) + 1;
-    return new TableDescriptor(
-        id,
-        databaseId,
-        schemaId,
-        name,
-        kind,
-        columns,
-        primary,
-        newIndexes,
-        checks,
-        foreignKeys,
-        nextColumnId,
-        Math.max(next, nextIndexId),
-        version,
-        viewSql,
-        owner,
-        properties);
+    return edit(copy -> {
+      copy.indexes = newIndexes;
+      copy.nextIndexId = Math.max(next, nextIndexId);
+    });
   }
 
   public TableDescriptor withIndex(IndexDescriptor added) {
@@ -422,43 +321,11 @@ public record TableDescriptor(
   }
 
   public TableDescriptor withChecks(List<CheckConstraint> newChecks) {
-    return new TableDescriptor(
-        id,
-        databaseId,
-        schemaId,
-        name,
-        kind,
-        columns,
-        primary,
-        indexes,
-        newChecks,
-        foreignKeys,
-        nextColumnId,
-        nextIndexId,
-        version,
-        viewSql,
-        owner,
-        properties);
+    return edit(copy -> copy.checks = newChecks);
   }
 
   public TableDescriptor withForeignKeys(List<ForeignKey> newForeignKeys) {
-    return new TableDescriptor(
-        id,
-        databaseId,
-        schemaId,
-        name,
-        kind,
-        columns,
-        primary,
-        indexes,
-        checks,
-        newForeignKeys,
-        nextColumnId,
-        nextIndexId,
-        version,
-        viewSql,
-        owner,
-        properties);
+    return edit(copy -> copy.foreignKeys = newForeignKeys);
   }
 
   public TableDescriptor withForeignKey(ForeignKey changed) {
@@ -469,46 +336,32 @@ public record TableDescriptor(
   }
 
   public TableDescriptor withProperties(TableProperties newProperties) {
-    return copy(schemaId, kind, viewSql, newProperties);
+    return edit(copy -> copy.properties = newProperties);
   }
 
   public TableDescriptor withSchema(long newSchemaId) {
-    return copy(newSchemaId, kind, viewSql, properties);
+    return edit(copy -> copy.schemaId = newSchemaId);
   }
 
   public TableDescriptor withViewSql(String newViewSql) {
-    return copy(schemaId, kind, newViewSql, properties);
+    return edit(copy -> copy.viewSql = newViewSql);
   }
 
   /// The table as what holds a materialised view's rows.
   public TableDescriptor asMaterializedView(String sql) {
-    return copy(schemaId, Kind.MATERIALIZED_VIEW, sql, properties);
+    return edit(copy -> {
+      copy.kind = Kind.MATERIALIZED_VIEW;
+      copy.viewSql = sql;
+    });
   }
 
   /// A materialised view as the table that it is stored as, for whoever fills it.
   public TableDescriptor asTable() {
-    return copy(schemaId, Kind.TABLE, null, properties.withPopulated(true));
-  }
-
-  private TableDescriptor copy(
-      long newSchemaId, Kind newKind, @Nullable String newViewSql, TableProperties newProperties) {
-    return new TableDescriptor(
-        id,
-        databaseId,
-        newSchemaId,
-        name,
-        newKind,
-        columns,
-        primary,
-        indexes,
-        checks,
-        foreignKeys,
-        nextColumnId,
-        nextIndexId,
-        version,
-        newViewSql,
-        owner,
-        newProperties);
+    return edit(copy -> {
+      copy.kind = Kind.TABLE;
+      copy.viewSql = null;
+      copy.properties = properties.withPopulated(true);
+    });
   }
 
   public boolean isMaterializedView() {
@@ -531,5 +384,69 @@ public record TableDescriptor(
         || foreignKeys.stream().anyMatch(key -> key.name().equals(constraint))
         || allIndexes().stream()
             .anyMatch(index -> index.constraint() && index.name().equals(constraint));
+  }
+
+  private TableDescriptor edit(Consumer<Builder> change) {
+    Builder copy = new Builder(this);
+    change.accept(copy);
+    return copy.build();
+  }
+
+  private static final class Builder {
+    long id;
+    long databaseId;
+    long schemaId;
+    String name;
+    Kind kind;
+    List<ColumnDescriptor> columns;
+    IndexDescriptor primary;
+    List<IndexDescriptor> indexes;
+    List<CheckConstraint> checks;
+    List<ForeignKey> foreignKeys;
+    int nextColumnId;
+    int nextIndexId;
+    long version;
+    @Nullable String viewSql;
+    String owner;
+    TableProperties properties;
+
+    Builder(TableDescriptor from) {
+      id = from.id;
+      databaseId = from.databaseId;
+      schemaId = from.schemaId;
+      name = from.name;
+      kind = from.kind;
+      columns = from.columns;
+      primary = from.primary;
+      indexes = from.indexes;
+      checks = from.checks;
+      foreignKeys = from.foreignKeys;
+      nextColumnId = from.nextColumnId;
+      nextIndexId = from.nextIndexId;
+      version = from.version;
+      viewSql = from.viewSql;
+      owner = from.owner;
+      properties = from.properties;
+    }
+
+    TableDescriptor build() {
+      return new TableDescriptor(
+          id,
+          databaseId,
+          schemaId,
+          name,
+          kind,
+          columns,
+          primary,
+          indexes,
+          checks,
+          foreignKeys,
+          nextColumnId,
+          nextIndexId,
+          version,
+          viewSql,
+          owner,
+          properties);
+    }
   }
 }

@@ -4,6 +4,7 @@ import io.massifdb.catalog.privilege.Privilege;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// What a table or view has besides columns and constraints.
@@ -44,7 +45,7 @@ public record TableProperties(
   }
 
   public TableProperties withCheckOption(CheckOption newCheckOption) {
-    return new TableProperties(onCommit, populated, comments, privileges, newCheckOption);
+    return edit(copy -> copy.checkOption = newCheckOption);
   }
 
   /// @param on `table`, `column`, `index` or `constraint`
@@ -69,14 +70,40 @@ public record TableProperties(
   }
 
   public TableProperties withOnCommit(OnCommit newOnCommit) {
-    return new TableProperties(newOnCommit, populated, comments, privileges, checkOption);
+    return edit(copy -> copy.onCommit = newOnCommit);
   }
 
   public TableProperties withPopulated(boolean newPopulated) {
-    return new TableProperties(onCommit, newPopulated, comments, privileges, checkOption);
+    return edit(copy -> copy.populated = newPopulated);
   }
 
   public TableProperties withPrivileges(List<Privilege> newPrivileges) {
-    return new TableProperties(onCommit, populated, comments, newPrivileges, checkOption);
+    return edit(copy -> copy.privileges = newPrivileges);
+  }
+
+  private TableProperties edit(Consumer<Builder> change) {
+    Builder copy = new Builder(this);
+    change.accept(copy);
+    return copy.build();
+  }
+
+  private static final class Builder {
+    OnCommit onCommit;
+    boolean populated;
+    List<Comment> comments;
+    List<Privilege> privileges;
+    CheckOption checkOption;
+
+    Builder(TableProperties from) {
+      onCommit = from.onCommit;
+      populated = from.populated;
+      comments = from.comments;
+      privileges = from.privileges;
+      checkOption = from.checkOption;
+    }
+
+    TableProperties build() {
+      return new TableProperties(onCommit, populated, comments, privileges, checkOption);
+    }
   }
 }

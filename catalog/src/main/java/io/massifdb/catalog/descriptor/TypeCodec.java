@@ -1,9 +1,11 @@
 package io.massifdb.catalog.descriptor;
 
-import static io.massifdb.catalog.descriptor.DescriptorCodec.list;
-import static io.massifdb.catalog.descriptor.DescriptorCodec.requiredText;
-import static io.massifdb.catalog.descriptor.DescriptorCodec.text;
+import static io.massifdb.catalog.descriptor.DescriptorCodec.map;
 
+import com.google.protobuf.ByteString;
+import io.massifdb.catalog.proto.CatalogProto.Stored;
+import io.massifdb.catalog.proto.CatalogProto.Type;
+import io.massifdb.catalog.proto.CatalogProto.TypeDefinition;
 import io.massifdb.expression.codec.ExpressionCodec;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
@@ -11,167 +13,146 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
+import java.util.Optional;
 
 /// The part of [DescriptorCodec] about types.
 final class TypeCodec {
-  private static final String DOMAIN = "DOMAIN";
-  private static final String DOMAIN_ARRAY = "DOMAIN_ARRAY";
-  private static final String ROW = "ROW";
-
   private TypeCodec() {}
 
-  static void write(TypeDescriptor type, DataOutputStream out) throws IOException {
-    out.writeLong(type.id());
-    out.writeLong(type.databaseId());
-    out.writeLong(type.schemaId());
-    text(type.name(), out);
-    writeType(type.type(), out);
-    out.writeLong(type.version());
-    text(type.owner(), out);
+  static TypeDefinition encode(TypeDescriptor type) {
+    return TypeDefinition.newBuilder()
+        .setDatabaseId(type.databaseId())
+        .setSchemaId(type.schemaId())
+        .setOwner(type.owner())
+        .setType(encodeType(type.type()))
+        .build();
   }
 
-  static TypeDescriptor read(DataInputStream in) throws IOException {
+  static TypeDescriptor decode(Stored stored) {
+    TypeDefinition type = stored.getType();
     return new TypeDescriptor(
-        in.readLong(),
-        in.readLong(),
-        in.readLong(),
-        requiredText(in),
-        readType(in),
-        in.readLong(),
-        requiredText(in));
+        stored.getId(),
+        type.getDatabaseId(),
+        type.getSchemaId(),
+        stored.getName(),
+        decodeType(type.getType()),
+        stored.getVersion(),
+        type.getOwner());
   }
 
-  static void writeType(SqlType type, DataOutputStream out) throws IOException {
+  static Type encodeType(SqlType type) {
+    Type.Builder message = Type.newBuilder();
     DomainType domain = type.domain();
-    if (domain != null) {
-      text(DOMAIN, out);
-      writeDomain(domain, out);
-      return;
-    }
-    if (type.user() instanceof UserType.DomainArray(DomainType element)) {
-      text(DOMAIN_ARRAY, out);
-      writeDomain(element, out);
-      return;
-    }
     RowType row = type.row();
-    if (row != null) {
-      text(ROW, out);
-      writeRow(row, out);
-      return;
-    }
-    text(type.kind().name(), out);
     EnumType labels = type.labels();
-    if (type.kind() == TypeKind.ENUM && labels != null) {
-      writeEnum(labels, out);
-      return;
-    }
-    out.writeInt(type.precision());
-    out.writeInt(type.scale());
     SqlType element = type.element();
-    out.writeBoolean(element != null);
-    if (element != null) {
-      writeType(element, out);
+    if (domain != null) {
+      message.setDomain(encodeDomain(domain));
+    } else if (type.user() instanceof UserType.DomainArray(DomainType ofElements)) {
+      message.setDomainArray(encodeDomain(ofElements));
+    } else if (row != null) {
+      message.setRow(encodeRow(row));
+    } else if (type.kind() == TypeKind.ENUM && labels != null) {
+      message.setEnumeration(encodeEnum(labels));
+    } else {
+      Type.BuiltIn.Builder builtIn = message.getBuiltInBuilder();
+      builtIn.setKind(type.kind().name()).setPrecision(type.precision()).setScale(type.scale());
+      if (element != null) {
+        builtIn.setElement(encodeType(element));
+      }
     }
+    return message.build();
   }
 
-  static SqlType readType(DataInputStream in) throws IOException {
-    String name = requiredText(in);
-    if (name.equals(DOMAIN)) {
-      return SqlType.domain(readDomain(in));
-    }
-    if (name.equals(DOMAIN_ARRAY)) {
-      return SqlType.declaredArray(SqlType.domain(readDomain(in)));
-    }
-    if (name.equals(ROW)) {
-      return SqlType.row(readRow(in));
-    }
-    TypeKind kind = TypeKind.valueOf(name);
-    if (kind == TypeKind.ENUM) {
-      return SqlType.enumeration(readEnum(in));
-    }
-    int precision = in.readInt();
-    int scale = in.readInt();
-    return new SqlType(kind, precision, scale, in.readBoolean() ? readType(in) : null);
+  static SqlType decodeType(Type type) {
+    return switch (type.getKindCase()) {
+      case DOMAIN -> SqlType.domain(decodeDomain(type.getDomain()));
+      case DOMAIN_ARRAY ->
+          SqlType.declaredArray(SqlType.domain(decodeDomain(type.getDomainArray())));
+      case ROW -> SqlType.row(decodeRow(type.getRow()));
+      case ENUMERATION -> SqlType.enumeration(decodeEnum(type.getEnumeration()));
+      case BUILT_IN -> {
+        Type.BuiltIn builtIn = type.getBuiltIn();
+        yield new SqlType(
+            TypeKind.valueOf(builtIn.getKind()),
+            builtIn.getPrecision(),
+            builtIn.getScale(),
+            builtIn.hasElement() ? decodeType(builtIn.getElement()) : null);
+      }
+      case KIND_NOT_SET -> throw new IllegalArgumentException("unknown kind of type");
+    };
   }
 
-  private static void writeRow(RowType row, DataOutputStream out) throws IOException {
-    out.writeInt(row.oid());
-    out.writeInt(row.arrayOid());
-    text(row.name(), out);
-    list(
-        row.fields(),
-        (field, to) -> {
-          text(field.name(), to);
-          writeType(field.type(), to);
-        },
-        out);
+  private static Type.Row.Builder encodeRow(RowType row) {
+    Type.Row.Builder message =
+        Type.Row.newBuilder().setOid(row.oid()).setArrayOid(row.arrayOid()).setName(row.name());
+    for (RowType.Field field : row.fields()) {
+      message.addFieldsBuilder().setName(field.name()).setType(encodeType(field.type()));
+    }
+    return message;
   }
 
-  private static RowType readRow(DataInputStream in) throws IOException {
+  private static RowType decodeRow(Type.Row row) {
     return new RowType(
-        in.readInt(),
-        in.readInt(),
-        requiredText(in),
-        list(from -> new RowType.Field(requiredText(from), readType(from)), in));
+        row.getOid(),
+        row.getArrayOid(),
+        row.getName(),
+        map(row.getFieldsList(), it -> new RowType.Field(it.getName(), decodeType(it.getType()))));
   }
 
-  private static void writeEnum(EnumType type, DataOutputStream out) throws IOException {
-    out.writeInt(type.oid());
-    out.writeInt(type.arrayOid());
-    text(type.name(), out);
-    list(
-        type.labels(),
-        (label, to) -> {
-          text(label.name(), to);
-          to.writeLong(label.place());
-        },
-        out);
+  private static Type.Enumeration.Builder encodeEnum(EnumType type) {
+    Type.Enumeration.Builder message =
+        Type.Enumeration.newBuilder()
+            .setOid(type.oid())
+            .setArrayOid(type.arrayOid())
+            .setName(type.name());
+    for (EnumType.Label label : type.labels()) {
+      message.addLabelsBuilder().setName(label.name()).setPlace(label.place());
+    }
+    return message;
   }
 
-  private static EnumType readEnum(DataInputStream in) throws IOException {
+  private static EnumType decodeEnum(Type.Enumeration type) {
     return new EnumType(
-        in.readInt(),
-        in.readInt(),
-        requiredText(in),
-        list(from -> new EnumType.Label(requiredText(from), from.readLong()), in));
+        type.getOid(),
+        type.getArrayOid(),
+        type.getName(),
+        map(type.getLabelsList(), it -> new EnumType.Label(it.getName(), it.getPlace())));
   }
 
-  private static void writeDomain(DomainType domain, DataOutputStream out) throws IOException {
-    out.writeInt(domain.oid());
-    out.writeInt(domain.arrayOid());
-    text(domain.name(), out);
-    writeType(domain.base(), out);
-    out.writeBoolean(domain.notNull());
-    text(domain.defaultSql(), out);
-    list(
-        domain.checks(),
-        (check, to) -> {
-          text(check.name(), to);
-          text(check.sql(), to);
-          byte[] condition = ExpressionCodec.encode(check.condition());
-          to.writeInt(condition.length);
-          to.write(condition);
-        },
-        out);
+  private static Type.Domain.Builder encodeDomain(DomainType domain) {
+    Type.Domain.Builder message =
+        Type.Domain.newBuilder()
+            .setOid(domain.oid())
+            .setArrayOid(domain.arrayOid())
+            .setName(domain.name())
+            .setBase(encodeType(domain.base()))
+            .setNotNull(domain.notNull());
+    Optional.ofNullable(domain.defaultSql()).ifPresent(message::setDefaultSql);
+    for (DomainType.Check check : domain.checks()) {
+      message
+          .addChecksBuilder()
+          .setName(check.name())
+          .setSql(check.sql())
+          .setExpression(ByteString.copyFrom(ExpressionCodec.encode(check.condition())));
+    }
+    return message;
   }
 
-  private static DomainType readDomain(DataInputStream in) throws IOException {
+  private static DomainType decodeDomain(Type.Domain domain) {
     return new DomainType(
-        in.readInt(),
-        in.readInt(),
-        requiredText(in),
-        readType(in),
-        in.readBoolean(),
-        text(in),
-        list(TypeCodec::readCheck, in));
-  }
-
-  private static DomainType.Check readCheck(DataInputStream in) throws IOException {
-    String name = requiredText(in);
-    String sql = requiredText(in);
-    return new DomainType.Check(name, sql, ExpressionCodec.decode(in.readNBytes(in.readInt())));
+        domain.getOid(),
+        domain.getArrayOid(),
+        domain.getName(),
+        decodeType(domain.getBase()),
+        domain.getNotNull(),
+        domain.hasDefaultSql() ? domain.getDefaultSql() : null,
+        map(
+            domain.getChecksList(),
+            it ->
+                new DomainType.Check(
+                    it.getName(),
+                    it.getSql(),
+                    ExpressionCodec.decode(it.getExpression().toByteArray()))));
   }
 }

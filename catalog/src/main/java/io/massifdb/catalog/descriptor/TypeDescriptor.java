@@ -40,6 +40,11 @@ public record TypeDescriptor(
     return new TypeDescriptor(id, databaseId, newSchemaId, newName, newType, version + 1, newOwner);
   }
 
+  @Override
+  public TypeDescriptor withVersion(long newVersion) {
+    return new TypeDescriptor(id, databaseId, schemaId, name, type, newVersion, owner);
+  }
+
   public TypeDescriptor withType(SqlType newType) {
     return with(name, schemaId, newType, owner);
   }

@@ -266,21 +266,6 @@ public final class Sequences {
   }
 
   public static SequenceDescriptor renamed(SequenceDescriptor sequence, String name) {
-    return new SequenceDescriptor(
-        sequence.id(),
-        sequence.databaseId(),
-        sequence.schemaId(),
-        name,
-        sequence.start(),
-        sequence.increment(),
-        sequence.minimum(),
-        sequence.maximum(),
-        sequence.cache(),
-        sequence.cycle(),
-        sequence.ownerTableId(),
-        sequence.ownerColumnId(),
-        sequence.version() + 1,
-        sequence.owner(),
-        sequence.privileges());
+    return sequence.withName(name);
   }
 }

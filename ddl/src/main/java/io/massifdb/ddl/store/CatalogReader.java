@@ -52,19 +52,21 @@ public final class CatalogReader {
     if (key.startsWith(CatalogKeys.DATABASES)) {
       return value == null
           ? before.withoutDatabase(id)
-          : before.with(DescriptorCodec.decodeDatabase(value));
+          : before.with((DatabaseDescriptor) DescriptorCodec.decode(value));
     }
     if (key.startsWith(CatalogKeys.SCHEMAS)) {
       return value == null
           ? before.withoutSchema(id)
-          : before.with(DescriptorCodec.decodeSchema(value));
+          : before.with((SchemaDescriptor) DescriptorCodec.decode(value));
     }
     if (key.startsWith(CatalogKeys.RELATIONS)) {
       return value == null
           ? before.withoutRelation(id)
-          : before.with(DescriptorCodec.decodeRelation(value));
+          : before.with((Relation) DescriptorCodec.decode(value));
     }
-    return value == null ? before.withoutRole(id) : before.with(DescriptorCodec.decodeRole(value));
+    return value == null
+        ? before.withoutRole(id)
+        : before.with((RoleDescriptor) DescriptorCodec.decode(value));
   }
 
   private void add(KeyValue pair) {
@@ -74,13 +76,13 @@ public final class CatalogReader {
     }
     Key key = pair.key();
     if (key.startsWith(CatalogKeys.DATABASES)) {
-      databases.add(DescriptorCodec.decodeDatabase(value));
+      databases.add((DatabaseDescriptor) DescriptorCodec.decode(value));
     } else if (key.startsWith(CatalogKeys.SCHEMAS)) {
-      schemas.add(DescriptorCodec.decodeSchema(value));
+      schemas.add((SchemaDescriptor) DescriptorCodec.decode(value));
     } else if (key.startsWith(CatalogKeys.RELATIONS)) {
-      relations.add(DescriptorCodec.decodeRelation(value));
+      relations.add((Relation) DescriptorCodec.decode(value));
     } else {
-      roles.add(DescriptorCodec.decodeRole(value));
+      roles.add((RoleDescriptor) DescriptorCodec.decode(value));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.massifdb.ddl.store;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.DescriptorCodec;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
@@ -16,7 +17,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /** What differs between two snapshots, as entries of the catalog. */
@@ -44,26 +44,22 @@ final class CatalogWriter {
         changes,
         CatalogKeys.DATABASES,
         index(before.databases(), DatabaseDescriptor::id),
-        index(after.databases(), DatabaseDescriptor::id),
-        DescriptorCodec::encode);
+        index(after.databases(), DatabaseDescriptor::id));
     addKind(
         changes,
         CatalogKeys.SCHEMAS,
         index(before.schemas(), SchemaDescriptor::id),
-        index(after.schemas(), SchemaDescriptor::id),
-        DescriptorCodec::encode);
+        index(after.schemas(), SchemaDescriptor::id));
     addKind(
         changes,
         CatalogKeys.RELATIONS,
         index(before.relations(), Relation::id),
-        index(after.relations(), Relation::id),
-        DescriptorCodec::encode);
+        index(after.relations(), Relation::id));
     addKind(
         changes,
         CatalogKeys.ROLES,
         index(before.roles(), RoleDescriptor::id),
-        index(after.roles(), RoleDescriptor::id),
-        DescriptorCodec::encode);
+        index(after.roles(), RoleDescriptor::id));
     return changes;
   }
 
@@ -73,12 +69,8 @@ final class CatalogWriter {
     return byId;
   }
 
-  private static <T> void addKind(
-      List<KeyValue> changes,
-      Key kind,
-      Map<Long, T> before,
-      Map<Long, T> after,
-      Function<T, byte[]> encode) {
+  private static <T extends Descriptor> void addKind(
+      List<KeyValue> changes, Key kind, Map<Long, T> before, Map<Long, T> after) {
     before.forEach((id, _) -> {
       if (!after.containsKey(id)) {
         changes.add(new KeyValue(CatalogKeys.object(kind, id), null));
@@ -86,7 +78,7 @@ final class CatalogWriter {
     });
     after.forEach((id, object) -> {
       if (!object.equals(before.get(id))) {
-        changes.add(new KeyValue(CatalogKeys.object(kind, id), encode.apply(object)));
+        changes.add(new KeyValue(CatalogKeys.object(kind, id), DescriptorCodec.encode(object)));
       }
     });
   }

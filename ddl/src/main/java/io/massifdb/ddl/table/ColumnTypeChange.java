@@ -5,7 +5,6 @@ import static io.massifdb.ddl.table.TableAlterations.store;
 
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
@@ -213,24 +212,7 @@ final class ColumnTypeChange {
   }
 
   private static IndexDescriptor moved(IndexDescriptor index, int newId, int from, int to) {
-    return new IndexDescriptor(
-        newId,
-        index.oid(),
-        index.name(),
-        index.unique(),
-        index.columns().stream()
-            .map(key ->
-                key.columnId() == from
-                    ? new IndexColumn(to, key.descending(), key.nullsFirst())
-                    : key)
-            .toList(),
-        index.storedColumnIds().stream().map(id -> id == from ? to : id).toList(),
-        SchemaState.DELETE_ONLY,
-        index.constraint(),
-        index.predicateSql(),
-        index.conditionColumnId() == from ? to : index.conditionColumnId(),
-        index.primaryKey(),
-        index.nullsNotDistinct());
+    return index.withId(newId).withColumnReplaced(from, to).withState(SchemaState.DELETE_ONLY);
   }
 
   private static CheckConstraint moved(CheckConstraint check, int from, int to) {

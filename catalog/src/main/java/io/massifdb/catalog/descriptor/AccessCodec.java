@@ -1,0 +1,186 @@
+package io.massifdb.catalog.descriptor;
+
+import static io.massifdb.catalog.descriptor.DescriptorCodec.map;
+
+import io.massifdb.catalog.privilege.DefaultPrivileges;
+import io.massifdb.catalog.privilege.Membership;
+import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.proto.CatalogProto.Database;
+import io.massifdb.catalog.proto.CatalogProto.Grant;
+import io.massifdb.catalog.proto.CatalogProto.Role;
+import io.massifdb.catalog.proto.CatalogProto.Schema;
+import io.massifdb.catalog.proto.CatalogProto.Setting;
+import io.massifdb.catalog.proto.CatalogProto.Stored;
+import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.UserCasts;
+import io.massifdb.expression.type.UserCasts.UserCast;
+import java.util.List;
+import java.util.Optional;
+
+/// The part of [DescriptorCodec] about databases, schemas, roles and privileges.
+final class AccessCodec {
+  private AccessCodec() {}
+
+  static Database encode(DatabaseDescriptor database) {
+    return Database.newBuilder()
+        .setOwner(database.owner())
+        .addAllPrivileges(encodeGrants(database.privileges()))
+        .addAllSettings(encodeSettings(database.settings()))
+        .addAllDefaultPrivileges(map(database.defaultPrivileges(), AccessCodec::encodeDefaults))
+        .addAllCasts(map(database.casts().casts(), AccessCodec::encodeCast))
+        .setAllowConnections(database.limits().allowConnections())
+        .setConnectionLimit(database.limits().connections())
+        .build();
+  }
+
+  static DatabaseDescriptor decodeDatabase(Stored stored) {
+    Database database = stored.getDatabase();
+    return new DatabaseDescriptor(
+        stored.getId(),
+        stored.getName(),
+        database.getOwner(),
+        decodeGrants(database.getPrivilegesList()),
+        stored.getVersion(),
+        decodeSettings(database.getSettingsList()),
+        map(database.getDefaultPrivilegesList(), AccessCodec::decodeDefaults),
+        new UserCasts(map(database.getCastsList(), AccessCodec::decodeCast)),
+        new DatabaseLimits(database.getAllowConnections(), database.getConnectionLimit()));
+  }
+
+  private static Database.Defaults encodeDefaults(DefaultPrivileges defaults) {
+    return Database.Defaults.newBuilder()
+        .setId(defaults.id())
+        .setRoleId(defaults.roleId())
+        .setSchemaId(defaults.schemaId())
+        .setKind(Database.Defaults.Kind.valueOf(defaults.kind().name()))
+        .addAllPrivileges(encodeGrants(defaults.privileges()))
+        .build();
+  }
+
+  private static DefaultPrivileges decodeDefaults(Database.Defaults defaults) {
+    return new DefaultPrivileges(
+        defaults.getId(),
+        defaults.getRoleId(),
+        defaults.getSchemaId(),
+        DefaultPrivileges.Kind.valueOf(defaults.getKind().name()),
+        decodeGrants(defaults.getPrivilegesList()));
+  }
+
+  private static Database.Cast encodeCast(UserCast cast) {
+    return Database.Cast.newBuilder()
+        .setId(cast.id())
+        .setSource(cast.source())
+        .setTarget(cast.target())
+        .setContext(Database.Cast.Context.valueOf(cast.context().name()))
+        .build();
+  }
+
+  private static UserCast decodeCast(Database.Cast cast) {
+    return new UserCast(
+        cast.getId(),
+        cast.getSource(),
+        cast.getTarget(),
+        Casts.Context.valueOf(cast.getContext().name()));
+  }
+
+  static Schema encode(SchemaDescriptor schema) {
+    return Schema.newBuilder()
+        .setDatabaseId(schema.databaseId())
+        .setOwner(schema.owner())
+        .addAllPrivileges(encodeGrants(schema.privileges()))
+        .build();
+  }
+
+  static SchemaDescriptor decodeSchema(Stored stored) {
+    Schema schema = stored.getSchema();
+    return new SchemaDescriptor(
+        stored.getId(),
+        schema.getDatabaseId(),
+        stored.getName(),
+        schema.getOwner(),
+        decodeGrants(schema.getPrivilegesList()),
+        stored.getVersion());
+  }
+
+  static Role encode(RoleDescriptor role) {
+    Role.Builder message =
+        Role.newBuilder()
+            .setLogin(role.login())
+            .setSuperuser(role.superuser())
+            .setCreateDatabase(role.createDatabase())
+            .setCreateRole(role.createRole())
+            .setInherit(role.inherit())
+            .setConnectionLimit(role.connectionLimit())
+            .addAllSettings(encodeSettings(role.settings()));
+    for (Membership membership : role.memberOf()) {
+      message
+          .addMemberOfBuilder()
+          .setRoleId(membership.roleId())
+          .setAdmin(membership.admin())
+          .setGrantorId(membership.grantorId());
+    }
+    Optional.ofNullable(role.scramVerifier()).ifPresent(message::setScramVerifier);
+    Optional.ofNullable(role.validUntil()).ifPresent(message::setValidUntil);
+    return message.build();
+  }
+
+  static RoleDescriptor decodeRole(Stored stored) {
+    Role role = stored.getRole();
+    return new RoleDescriptor(
+        stored.getId(),
+        stored.getName(),
+        role.getLogin(),
+        role.getSuperuser(),
+        role.getCreateDatabase(),
+        role.getCreateRole(),
+        role.getInherit(),
+        role.getConnectionLimit(),
+        role.hasScramVerifier() ? role.getScramVerifier() : null,
+        map(
+            role.getMemberOfList(),
+            it -> new Membership(it.getRoleId(), it.getAdmin(), it.getGrantorId())),
+        stored.getVersion(),
+        decodeSettings(role.getSettingsList()),
+        role.hasValidUntil() ? Long.valueOf(role.getValidUntil()) : null);
+  }
+
+  static List<Grant> encodeGrants(List<Privilege> privileges) {
+    return map(
+        privileges,
+        it ->
+            Grant.newBuilder()
+                .setRoleId(it.roleId())
+                .setName(it.name())
+                .setColumnId(it.columnId())
+                .setGrantable(it.grantable())
+                .setGrantorId(it.grantorId())
+                .build());
+  }
+
+  static List<Privilege> decodeGrants(List<Grant> grants) {
+    return map(
+        grants,
+        it ->
+            new Privilege(
+                it.getRoleId(),
+                it.getName(),
+                it.getColumnId(),
+                it.getGrantable(),
+                it.getGrantorId()));
+  }
+
+  private static List<Setting> encodeSettings(List<DefaultSetting> settings) {
+    return map(
+        settings,
+        it ->
+            Setting.newBuilder()
+                .setDatabaseId(it.databaseId())
+                .setName(it.name())
+                .setValue(it.value())
+                .build());
+  }
+
+  private static List<DefaultSetting> decodeSettings(List<Setting> settings) {
+    return map(settings, it -> new DefaultSetting(it.getDatabaseId(), it.getName(), it.getValue()));
+  }
+}
