@@ -2,9 +2,11 @@ package io.massifdb.catalog;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.LookupKey.Kind;
 import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.catalog.dependency.CatalogDependencies.Question;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -13,79 +15,97 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The whole catalog of the cluster at one moment. Immutable, so that a statement sees one state
-/// from parsing to planning, and a plan can be checked against a later one by comparing {@link
-/// Relation#version()}.
+/// from parsing to planning.
+///
+/// A lookup and a `with...` take logarithmic time, and [#changesSince] finds what DDL changed
+/// without visiting the rest. [#relations], [#tables] and [#sequences] visit every relation of the
+/// cluster, and any DDL ends a plan that was made from an enumeration: keep them off the paths of
+/// ordinary statements.
 ///
 /// Every enumeration is in order of id. Each `with...` makes a new snapshot of the same version;
-/// whoever publishes it calls {@link #withVersion}.
+/// whoever commits it calls [#withVersion].
 public final class CatalogSnapshot {
-  private final long version;
-  private final NavigableMap<Long, DatabaseDescriptor> databases;
-  private final NavigableMap<Long, SchemaDescriptor> schemas;
-  private final NavigableMap<Long, Relation> relations;
-  private final NavigableMap<Long, RoleDescriptor> roles;
-  private final NavigableMap<RelationName, Relation> byName;
-  private final @Nullable CatalogDependencies asked;
+  private static final CatalogSnapshot EMPTY =
+      new CatalogSnapshot(
+          0, new Contents(byId(), byId(), byId(), byId(), Lookups.EMPTY), null, null);
 
-  private record RelationName(long schemaId, String name) implements Comparable<RelationName> {
-    @Override
-    public int compareTo(RelationName other) {
-      int bySchema = Long.compare(schemaId, other.schemaId);
-      return bySchema != 0 ? bySchema : name.compareTo(other.name);
+  private final long version;
+  private final Contents contents;
+  private final @Nullable CatalogDependencies asked;
+  private final @Nullable CatalogReads reads;
+
+  private record Contents(
+      PersistentMap<Long, DatabaseDescriptor> databases,
+      PersistentMap<Long, SchemaDescriptor> schemas,
+      PersistentMap<Long, Relation> relations,
+      PersistentMap<Long, RoleDescriptor> roles,
+      Lookups lookups) {
+
+    /// @param keep false removes the object
+    Contents changed(Descriptor object, boolean keep) {
+      return switch (object) {
+        case DatabaseDescriptor it ->
+            new Contents(
+                changed(databases, it, keep),
+                schemas,
+                relations,
+                roles,
+                indexed(databases, it, keep));
+        case SchemaDescriptor it ->
+            new Contents(
+                databases,
+                changed(schemas, it, keep),
+                relations,
+                roles,
+                indexed(schemas, it, keep));
+        case Relation it ->
+            new Contents(
+                databases,
+                schemas,
+                changed(relations, it, keep),
+                roles,
+                indexed(relations, it, keep));
+        case RoleDescriptor it ->
+            new Contents(
+                databases, schemas, relations, changed(roles, it, keep), indexed(roles, it, keep));
+      };
+    }
+
+    private static <T extends Descriptor> PersistentMap<Long, T> changed(
+        PersistentMap<Long, T> map, T object, boolean keep) {
+      return keep ? map.with(object.id(), object) : map.without(object.id());
+    }
+
+    private <T extends Descriptor> Lookups indexed(
+        PersistentMap<Long, T> map, T object, boolean keep) {
+      return lookups.changed(object.id(), map.get(object.id()), keep ? object : null);
     }
   }
 
   private CatalogSnapshot(
       long version,
-      NavigableMap<Long, DatabaseDescriptor> databases,
-      NavigableMap<Long, SchemaDescriptor> schemas,
-      NavigableMap<Long, Relation> relations,
-      NavigableMap<Long, RoleDescriptor> roles) {
+      Contents contents,
+      @Nullable CatalogDependencies asked,
+      @Nullable CatalogReads reads) {
     this.version = version;
-    this.databases = Collections.unmodifiableNavigableMap(databases);
-    this.schemas = Collections.unmodifiableNavigableMap(schemas);
-    this.relations = Collections.unmodifiableNavigableMap(relations);
-    this.roles = Collections.unmodifiableNavigableMap(roles);
-    this.byName = new TreeMap<>();
-    this.asked = null;
-    for (Relation relation : relations.values()) {
-      byName.put(new RelationName(relation.schemaId(), relation.name()), relation);
-    }
-  }
-
-  private CatalogSnapshot(long version, CatalogSnapshot same, @Nullable CatalogDependencies asked) {
-    this.version = version;
-    this.databases = same.databases;
-    this.schemas = same.schemas;
-    this.relations = same.relations;
-    this.roles = same.roles;
-    this.byName = same.byName;
+    this.contents = contents;
     this.asked = asked;
+    this.reads = reads;
   }
 
-  /// The same catalog, which notes what it is asked for.
-  public CatalogSnapshot noting(CatalogDependencies dependencies) {
-    return new CatalogSnapshot(version, this, dependencies);
-  }
-
-  private void noteEverything() {
-    if (asked != null) {
-      asked.noteEverything();
-    }
+  private static <T> PersistentMap<Long, T> byId() {
+    return PersistentMap.empty(Long::longValue);
   }
 
   /// A snapshot of version 0 with nothing in it.
   public static CatalogSnapshot empty() {
-    return new CatalogSnapshot(
-        0, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+    return EMPTY;
   }
 
   /// A snapshot of these objects.
@@ -95,138 +115,158 @@ public final class CatalogSnapshot {
       Collection<SchemaDescriptor> schemas,
       Collection<? extends Relation> relations,
       Collection<RoleDescriptor> roles) {
-    TreeMap<Long, DatabaseDescriptor> databaseMap = new TreeMap<>();
-    databases.forEach(database -> databaseMap.put(database.id(), database));
-    TreeMap<Long, SchemaDescriptor> schemaMap = new TreeMap<>();
-    schemas.forEach(schema -> schemaMap.put(schema.id(), schema));
-    TreeMap<Long, Relation> relationMap = new TreeMap<>();
-    relations.forEach(relation -> relationMap.put(relation.id(), relation));
-    TreeMap<Long, RoleDescriptor> roleMap = new TreeMap<>();
-    roles.forEach(role -> roleMap.put(role.id(), role));
-    return new CatalogSnapshot(version, databaseMap, schemaMap, relationMap, roleMap);
+    Contents contents = EMPTY.contents;
+    for (Collection<? extends Descriptor> kind : List.of(databases, schemas, relations, roles)) {
+      for (Descriptor descriptor : kind) {
+        contents = contents.changed(descriptor, true);
+      }
+    }
+    return new CatalogSnapshot(version, contents, null, null);
   }
 
+  /// The same catalog, which notes what a plan depends on.
+  public CatalogSnapshot noting(CatalogDependencies dependencies) {
+    return new CatalogSnapshot(version, contents, dependencies, reads);
+  }
+
+  /// The same catalog, which records what DDL reads. So do the snapshots that are made from it, but
+  /// for [#withVersion].
+  public CatalogSnapshot recording(CatalogReads into) {
+    return new CatalogSnapshot(version, contents, asked, into);
+  }
+
+  /// The number of the last DDL commit that it includes.
   public long version() {
     return version;
   }
 
+  // ---- enumerations
+
   public Collection<DatabaseDescriptor> databases() {
     noteEverything();
-    return databases.values();
+    return contents.databases.values();
   }
 
   public Collection<SchemaDescriptor> schemas() {
     noteEverything();
-    return schemas.values();
+    return contents.schemas.values();
   }
 
   /// The schemas of one database, without the system ones.
   public List<SchemaDescriptor> schemas(long databaseId) {
     noteEverything();
-    return schemas.values().stream().filter(schema -> schema.databaseId() == databaseId).toList();
+    return contents.lookups.ids(Kind.SCHEMA_NAME, databaseId).stream()
+        .map(id -> requireNonNull(contents.schemas.get(id)))
+        .toList();
   }
 
   public Collection<Relation> relations() {
     noteEverything();
-    return relations.values();
+    return contents.relations.values();
   }
 
   /// The tables and views of one database.
   public List<TableDescriptor> tables(long databaseId) {
-    noteEverything();
-    List<TableDescriptor> tables = new ArrayList<>();
-    for (Relation relation : relations.values()) {
-      if (relation instanceof TableDescriptor table && table.databaseId() == databaseId) {
-        tables.add(table);
-      }
-    }
-    return tables;
+    return ofDatabase(databaseId, TableDescriptor.class);
   }
 
   public List<SequenceDescriptor> sequences(long databaseId) {
-    noteEverything();
-    List<SequenceDescriptor> sequences = new ArrayList<>();
-    for (Relation relation : relations.values()) {
-      if (relation instanceof SequenceDescriptor sequence && sequence.databaseId() == databaseId) {
-        sequences.add(sequence);
+    return ofDatabase(databaseId, SequenceDescriptor.class);
+  }
+
+  private <T> List<T> ofDatabase(long databaseId, Class<T> kind) {
+    List<T> found = new ArrayList<>();
+    for (Relation relation : relations()) {
+      if (kind.isInstance(relation) && relation.databaseId() == databaseId) {
+        found.add(kind.cast(relation));
       }
     }
-    return sequences;
+    return found;
   }
 
   /// The types that users defined in one database.
   public List<TypeDescriptor> types(long databaseId) {
     noteEverything();
-    List<TypeDescriptor> types = new ArrayList<>();
-    for (Relation relation : relations.values()) {
-      if (relation instanceof TypeDescriptor type && type.databaseId() == databaseId) {
-        types.add(type);
-      }
-    }
-    return types;
+    return indexed(Kind.TYPE, databaseId, TypeDescriptor.class);
   }
 
   public Collection<RoleDescriptor> roles() {
     noteEverything();
-    return roles.values();
+    return contents.roles.values();
   }
 
+  /// The tables, views, sequences and types of one schema.
+  public List<Relation> relationsIn(long schemaId) {
+    noteEverything();
+    return indexed(Kind.RELATION_NAME, schemaId, Relation.class);
+  }
+
+  /// The sequences that columns of the table own.
+  public List<SequenceDescriptor> ownedSequences(long tableId) {
+    noteEverything();
+    return indexed(Kind.OWNED_SEQUENCE, tableId, SequenceDescriptor.class);
+  }
+
+  /// The tables that have a foreign key to this one, which may be among them. A plan may depend on
+  /// those keys and on nothing else of the tables: a commit that changes a key also makes a new
+  /// version of the referenced table.
+  public List<TableDescriptor> referencing(long tableId) {
+    var _ = relation(tableId);
+    return indexed(Kind.REFERENCING, tableId, TableDescriptor.class);
+  }
+
+  private <T> List<T> indexed(Kind kind, long scope, Class<T> type) {
+    return contents.lookups.ids(kind, scope).stream()
+        .map(id -> type.cast(requireNonNull(contents.relations.get(id))))
+        .toList();
+  }
+
+  // ---- lookups
+
   public Optional<DatabaseDescriptor> database(String name) {
-    Optional<DatabaseDescriptor> found =
-        databases.values().stream().filter(it -> it.name().equals(name)).findFirst();
+    Optional<DatabaseDescriptor> found = named(contents.databases, Kind.DATABASE_NAME, 0, name);
     return asked == null ? found : asked.note(new Question.DatabaseNamed(name), found);
   }
 
   public Optional<DatabaseDescriptor> database(long id) {
-    Optional<DatabaseDescriptor> found = Optional.ofNullable(databases.get(id));
+    Optional<DatabaseDescriptor> found = recorded(contents.databases.get(id));
     return asked == null ? found : asked.note(new Question.DatabaseOf(id), found);
   }
 
   public Optional<SchemaDescriptor> schema(long databaseId, String name) {
-    Optional<SchemaDescriptor> found = schemaNamed(databaseId, name);
+    Optional<SchemaDescriptor> found = named(contents.schemas, Kind.SCHEMA_NAME, databaseId, name);
     return asked == null ? found : asked.note(new Question.SchemaNamed(databaseId, name), found);
   }
 
-  private Optional<SchemaDescriptor> schemaNamed(long databaseId, String name) {
-    for (SchemaDescriptor schema : schemas.values()) {
-      if (schema.databaseId() == databaseId && schema.name().equals(name)) {
-        return Optional.of(schema);
-      }
-    }
-    return Optional.empty();
-  }
-
   public Optional<SchemaDescriptor> schema(long id) {
-    Optional<SchemaDescriptor> found = Optional.ofNullable(schemas.get(id));
+    Optional<SchemaDescriptor> found = Optional.ofNullable(contents.schemas.get(id));
     return asked == null ? found : asked.note(new Question.SchemaOf(id), found);
   }
 
   public Optional<RoleDescriptor> role(String name) {
     noteEverything();
-    return roles.values().stream().filter(it -> it.name().equals(name)).findFirst();
+    return named(contents.roles, Kind.ROLE_NAME, 0, name);
   }
 
   public Optional<RoleDescriptor> role(long id) {
     noteEverything();
-    return Optional.ofNullable(roles.get(id));
+    return recorded(contents.roles.get(id));
   }
 
   public Optional<Relation> relation(long id) {
-    Optional<Relation> found = Optional.ofNullable(relations.get(id));
+    Optional<Relation> found = Optional.ofNullable(contents.relations.get(id));
     return asked == null ? found : asked.note(new Question.RelationOf(id), found);
   }
 
   public Optional<TableDescriptor> table(long id) {
-    return relation(id)
-        .flatMap(it -> it instanceof TableDescriptor table ? Optional.of(table) : Optional.empty());
+    return asTable(relation(id));
   }
 
   /// The relation of this name in this schema.
   public Optional<Relation> relation(long databaseId, String schemaName, String name) {
     Optional<Relation> found =
-        schemaNamed(databaseId, schemaName)
-            .flatMap(
-                schema -> Optional.ofNullable(byName.get(new RelationName(schema.id(), name))));
+        named(contents.schemas, Kind.SCHEMA_NAME, databaseId, schemaName)
+            .flatMap(schema -> named(contents.relations, Kind.RELATION_NAME, schema.id(), name));
     return asked == null
         ? found
         : asked.note(new Question.RelationNamed(databaseId, schemaName, name), found);
@@ -245,83 +285,153 @@ public final class CatalogSnapshot {
 
   /// As {@link #relation(long, String, String)}, tables and views only.
   public Optional<TableDescriptor> table(long databaseId, String schemaName, String name) {
-    return relation(databaseId, schemaName, name)
-        .flatMap(it -> it instanceof TableDescriptor table ? Optional.of(table) : Optional.empty());
+    return asTable(relation(databaseId, schemaName, name));
   }
 
   /// As {@link #relation(long, List, String)}, tables and views only.
   public Optional<TableDescriptor> table(long databaseId, List<String> searchPath, String name) {
-    return relation(databaseId, searchPath, name)
-        .flatMap(it -> it instanceof TableDescriptor table ? Optional.of(table) : Optional.empty());
+    return asTable(relation(databaseId, searchPath, name));
   }
 
   /// The table of this schema that has an index of this name.
   public Optional<TableDescriptor> tableOfIndex(long schemaId, String indexName) {
     noteEverything();
-    for (Relation relation : relations.values()) {
-      if (relation instanceof TableDescriptor table
-          && table.schemaId() == schemaId
-          && table.index(indexName).isPresent()) {
-        return Optional.of(table);
-      }
-    }
-    return Optional.empty();
+    return asTable(named(contents.relations, Kind.INDEX_NAME, schemaId, indexName));
   }
 
+  /// The table that has the foreign key of this oid.
+  public Optional<TableDescriptor> tableOfForeignKey(long oid) {
+    noteEverything();
+    return indexed(Kind.FOREIGN_KEY, oid, TableDescriptor.class).stream().findFirst();
+  }
+
+  /// The relation of this schema that has the name, or an index of that name. DDL that asks relies
+  /// on the name alone, not on the relation's definition.
+  public Optional<Relation> holderOfName(long schemaId, String name) {
+    noteEverything();
+    if (reads != null) {
+      reads.addNameInSchema(schemaId, name);
+    }
+    List<Long> ids = contents.lookups.ids(new LookupKey(Kind.RELATION_NAME, schemaId, name));
+    if (ids.isEmpty()) {
+      ids = contents.lookups.ids(new LookupKey(Kind.INDEX_NAME, schemaId, name));
+    }
+    return ids.stream().findFirst().map(contents.relations::get);
+  }
+
+  private static Optional<TableDescriptor> asTable(Optional<Relation> found) {
+    return found.filter(TableDescriptor.class::isInstance).map(TableDescriptor.class::cast);
+  }
+
+  private <T extends Descriptor> Optional<T> named(
+      PersistentMap<Long, T> objects, Kind kind, long scope, String name) {
+    LookupKey key = new LookupKey(kind, scope, name);
+    if (reads != null) {
+      reads.addName(key);
+    }
+    List<Long> ids = contents.lookups.ids(key);
+    return ids.isEmpty() ? Optional.empty() : recorded(objects.get(ids.getLast()));
+  }
+
+  private <T extends Descriptor> Optional<T> recorded(@Nullable T found) {
+    if (reads != null && found != null) {
+      reads.addObject(found.id());
+    }
+    return Optional.ofNullable(found);
+  }
+
+  private void noteEverything() {
+    if (asked != null) {
+      asked.noteEverything();
+    }
+  }
+
+  // ---- differences
+
+  /// The objects that differ: databases, schemas, relations, then roles, each in order of id.
+  public List<DescriptorChange> changesSince(CatalogSnapshot before) {
+    List<DescriptorChange> changes = new ArrayList<>();
+    diff(before.contents.databases, contents.databases, changes);
+    diff(before.contents.schemas, contents.schemas, changes);
+    diff(before.contents.relations, contents.relations, changes);
+    diff(before.contents.roles, contents.roles, changes);
+    return changes;
+  }
+
+  private static <T extends Descriptor> void diff(
+      PersistentMap<Long, T> before, PersistentMap<Long, T> after, List<DescriptorChange> changes) {
+    BiConsumer<@Nullable T, @Nullable T> add =
+        (old, now) -> changes.add(new DescriptorChange(old, now));
+    before.diff(after, add);
+  }
+
+  /// The tables and views that are new here or differ.
+  public List<TableDescriptor> tablesChangedSince(CatalogSnapshot before) {
+    List<TableDescriptor> tables = new ArrayList<>();
+    for (DescriptorChange change : changesSince(before)) {
+      if (change.after() instanceof TableDescriptor table) {
+        tables.add(table);
+      }
+    }
+    return tables;
+  }
+
+  // ---- changes
+
+  /// It records nothing.
   public CatalogSnapshot withVersion(long newVersion) {
-    return new CatalogSnapshot(newVersion, this, null);
+    return new CatalogSnapshot(newVersion, contents, null, null);
   }
 
   public CatalogSnapshot with(DatabaseDescriptor database) {
-    TreeMap<Long, DatabaseDescriptor> changed = new TreeMap<>(databases);
-    changed.put(database.id(), requireNonNull(database));
-    return new CatalogSnapshot(version, changed, schemas, relations, roles);
+    return changed(database, true);
   }
 
   public CatalogSnapshot with(SchemaDescriptor schema) {
-    TreeMap<Long, SchemaDescriptor> changed = new TreeMap<>(schemas);
-    changed.put(schema.id(), requireNonNull(schema));
-    return new CatalogSnapshot(version, databases, changed, relations, roles);
+    return changed(schema, true);
   }
 
   public CatalogSnapshot with(Relation relation) {
-    TreeMap<Long, Relation> changed = new TreeMap<>(relations);
-    changed.put(relation.id(), requireNonNull(relation));
-    return new CatalogSnapshot(version, databases, schemas, changed, roles);
+    return changed(relation, true);
   }
 
   public CatalogSnapshot with(RoleDescriptor role) {
-    TreeMap<Long, RoleDescriptor> changed = new TreeMap<>(roles);
-    changed.put(role.id(), requireNonNull(role));
-    return new CatalogSnapshot(version, databases, schemas, relations, changed);
+    return changed(role, true);
+  }
+
+  /// With the outcome of a change, whatever the object is here.
+  public CatalogSnapshot with(DescriptorChange change) {
+    return changed(change.descriptor(), change.after() != null);
   }
 
   /// Without the database of this id and everything in it.
   public CatalogSnapshot withoutDatabase(long id) {
-    TreeMap<Long, DatabaseDescriptor> changed = new TreeMap<>(databases);
-    changed.remove(id);
-    TreeMap<Long, SchemaDescriptor> keptSchemas = new TreeMap<>(schemas);
-    keptSchemas.values().removeIf(schema -> schema.databaseId() == id);
-    TreeMap<Long, Relation> keptRelations = new TreeMap<>(relations);
-    keptRelations.values().removeIf(relation -> relation.databaseId() == id);
-    return new CatalogSnapshot(version, changed, keptSchemas, keptRelations, roles);
+    CatalogSnapshot rest = changed(contents.databases.get(id), false);
+    for (long schema : contents.lookups.ids(Kind.SCHEMA_NAME, id)) {
+      rest = rest.withoutSchema(schema);
+    }
+    for (Relation relation : contents.relations.values()) {
+      if (relation.databaseId() == id) {
+        rest = rest.changed(relation, false);
+      }
+    }
+    return rest;
   }
 
   public CatalogSnapshot withoutSchema(long id) {
-    TreeMap<Long, SchemaDescriptor> changed = new TreeMap<>(schemas);
-    changed.remove(id);
-    return new CatalogSnapshot(version, databases, changed, relations, roles);
+    return changed(contents.schemas.get(id), false);
   }
 
   public CatalogSnapshot withoutRelation(long id) {
-    TreeMap<Long, Relation> changed = new TreeMap<>(relations);
-    changed.remove(id);
-    return new CatalogSnapshot(version, databases, schemas, changed, roles);
+    return changed(contents.relations.get(id), false);
   }
 
   public CatalogSnapshot withoutRole(long id) {
-    TreeMap<Long, RoleDescriptor> changed = new TreeMap<>(roles);
-    changed.remove(id);
-    return new CatalogSnapshot(version, databases, schemas, relations, changed);
+    return changed(contents.roles.get(id), false);
+  }
+
+  private CatalogSnapshot changed(@Nullable Descriptor object, boolean keep) {
+    return new CatalogSnapshot(
+        version, object == null ? contents : contents.changed(object, keep), null, reads);
   }
 }

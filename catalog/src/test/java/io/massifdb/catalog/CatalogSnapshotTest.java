@@ -38,6 +38,51 @@ final class CatalogSnapshotTest {
   }
 
   @Test
+  void namesFollowTheirObjectsThroughASwap() {
+    CatalogSnapshot before =
+        CatalogSnapshot.empty()
+            .with(new SchemaDescriptor(100, 5, "a", "root", 1))
+            .with(view(1, 100, "v"))
+            .with(view(2, 100, "w"));
+    CatalogSnapshot after = before.with(view(1, 100, "w")).with(view(2, 100, "v"));
+
+    assertThat(after.table(5, "a", "v")).map(TableDescriptor::id).contains(2L);
+    assertThat(after.table(5, "a", "w")).map(TableDescriptor::id).contains(1L);
+    assertThat(after.relationsIn(100)).containsExactly(view(1, 100, "w"), view(2, 100, "v"));
+    assertThat(after.with(view(1, 100, "v")).changesSince(before))
+        .containsExactly(new DescriptorChange(view(2, 100, "w"), view(2, 100, "v")));
+  }
+
+  @Test
+  void readsAreInvalidatedOnlyByWhatTheyLookedUp() {
+    CatalogReads reads = new CatalogReads();
+    CatalogSnapshot catalog =
+        CatalogSnapshot.empty()
+            .with(new SchemaDescriptor(100, 5, "a", "root", 1))
+            .with(view(1, 100, "read"))
+            .with(view(2, 100, "taken"))
+            .recording(reads)
+            .with(view(3, 100, "own"));
+    assertThat(catalog.table(5, "a", "read")).isPresent();
+    assertThat(catalog.table(5, "a", "absent")).isEmpty();
+    assertThat(catalog.holderOfName(100, "taken")).isPresent();
+    assertThat(catalog.relations()).hasSize(3);
+
+    assertThat(
+            List.of(
+                new DescriptorChange(view(1, 100, "read"), view(1, 100, "read").withOwner("ann")),
+                new DescriptorChange(null, view(4, 100, "absent")),
+                new DescriptorChange(view(2, 100, "taken"), null)))
+        .allMatch(reads::areInvalidatedBy);
+    assertThat(
+            List.of(
+                new DescriptorChange(view(2, 100, "taken"), view(2, 100, "taken").withOwner("ann")),
+                new DescriptorChange(null, view(4, 100, "other")),
+                new DescriptorChange(null, view(4, 101, "absent"))))
+        .noneMatch(reads::areInvalidatedBy);
+  }
+
+  @Test
   void aChangeLeavesTheSnapshotBeforeAsItWas() {
     CatalogSnapshot before =
         CatalogSnapshot.empty()

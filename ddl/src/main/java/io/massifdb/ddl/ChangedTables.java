@@ -1,8 +1,8 @@
 package io.massifdb.ddl;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.ForeignKey;
-import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import java.util.Optional;
 import java.util.Set;
@@ -18,8 +18,8 @@ public final class ChangedTables {
    */
   public static Set<Long> incompatible(CatalogSnapshot before, CatalogSnapshot after) {
     Set<Long> tables = new TreeSet<>();
-    for (Relation relation : after.relations()) {
-      if (relation instanceof TableDescriptor table && isStored(table)) {
+    for (TableDescriptor table : after.tablesChangedSince(before)) {
+      if (isStored(table)) {
         Optional<TableDescriptor> old = before.table(table.id());
         if (old.isPresent() && !old.get().isShapedAs(table)) {
           tables.add(table.id());
@@ -38,8 +38,8 @@ public final class ChangedTables {
   /** Those whose users under the older version hold the change up: changed, renamed or gone. */
   public static Set<Long> of(CatalogSnapshot before, CatalogSnapshot after) {
     Set<Long> tables = new TreeSet<>();
-    for (Relation relation : before.relations()) {
-      if (relation instanceof TableDescriptor old
+    for (DescriptorChange change : after.changesSince(before)) {
+      if (change.before() instanceof TableDescriptor old
           && isStored(old)
           && !after.table(old.id()).filter(it -> isSame(old, it)).isPresent()) {
         tables.add(old.id());
@@ -53,7 +53,8 @@ public final class ChangedTables {
     return !table.isView();
   }
 
-  private static boolean isSame(TableDescriptor old, TableDescriptor table) {
+  /** Whether a transaction that uses one of the two versions can go on with the other. */
+  public static boolean isSame(TableDescriptor old, TableDescriptor table) {
     return old.isStoredAs(table)
         && old.name().equals(table.name())
         && old.schemaId() == table.schemaId();

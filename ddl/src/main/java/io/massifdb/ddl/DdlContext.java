@@ -374,22 +374,17 @@ public record DdlContext(
 
   /** Tables, views, sequences and indexes share one name space in a schema. */
   public boolean isTaken(long schemaId, String name) {
-    return catalog.relations().stream()
-            .anyMatch(it -> it.schemaId() == schemaId && it.name().equals(name))
-        || catalog.tableOfIndex(schemaId, name).isPresent();
+    return catalog.holderOfName(schemaId, name).isPresent();
   }
 
   public void requireFree(long schemaId, String name) {
-    for (Relation relation : catalog.relations()) {
-      boolean same = relation.schemaId() == schemaId && relation.name().equals(name);
-      if (same && relation instanceof TypeDescriptor) {
-        throw new SqlException(
-            SqlState.DUPLICATE_OBJECT,
-            "type \"" + name + "\" already exists",
-            null,
-            "A relation has an associated type of the same name, so you must use a name that"
-                + " doesn't conflict with any existing type.");
-      }
+    if (catalog.holderOfName(schemaId, name).orElse(null) instanceof TypeDescriptor) {
+      throw new SqlException(
+          SqlState.DUPLICATE_OBJECT,
+          "type \"" + name + "\" already exists",
+          null,
+          "A relation has an associated type of the same name, so you must use a name that"
+              + " doesn't conflict with any existing type.");
     }
     if (isTaken(schemaId, name)) {
       throw new SqlException(SqlState.DUPLICATE_TABLE, "relation \"" + name + "\" already exists");

@@ -165,11 +165,7 @@ public final class Drops {
   public static CatalogSnapshot withoutSchema(
       SchemaDescriptor schema, boolean cascade, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
-    List<Relation> members =
-        catalog.relations().stream()
-            .filter(relation -> relation.schemaId() == schema.id())
-            .map(Relation.class::cast)
-            .toList();
+    List<Relation> members = catalog.relationsIn(schema.id());
     if (!members.isEmpty() && !cascade) {
       throw new SqlException(
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST,

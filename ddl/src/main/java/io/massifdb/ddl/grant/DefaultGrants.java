@@ -4,6 +4,7 @@ import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
@@ -108,8 +109,10 @@ public final class DefaultGrants {
       return after;
     }
     CatalogSnapshot result = after;
-    for (Relation relation : after.relations()) {
-      if (relation.databaseId() != databaseId || before.relation(relation.id()).isPresent()) {
+    for (DescriptorChange change : after.changesSince(before)) {
+      if (change.before() != null
+          || !(change.after() instanceof Relation relation)
+          || relation.databaseId() != databaseId) {
         continue;
       }
       Optional<RoleDescriptor> owner = after.role(relation.owner());
@@ -132,11 +135,14 @@ public final class DefaultGrants {
   private static CatalogSnapshot withSchemas(
       CatalogSnapshot before, CatalogSnapshot after, DatabaseDescriptor database) {
     CatalogSnapshot result = after;
-    for (SchemaDescriptor schema : after.schemas(database.id())) {
+    for (DescriptorChange change : after.changesSince(before)) {
+      if (change.before() != null
+          || !(change.after() instanceof SchemaDescriptor schema)
+          || schema.databaseId() != database.id()) {
+        continue;
+      }
       Optional<RoleDescriptor> owner = after.role(schema.owner());
-      boolean isNew =
-          before.schema(schema.id()).isEmpty() && !CatalogNames.isTemporary(schema.name());
-      if (isNew && owner.isPresent()) {
+      if (!CatalogNames.isTemporary(schema.name()) && owner.isPresent()) {
         result = result.with(schema.withPrivileges(granted(database, owner.get(), 0, Kind.SCHEMA)));
       }
     }

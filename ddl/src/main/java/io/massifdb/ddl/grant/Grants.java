@@ -138,12 +138,9 @@ public final class Grants {
     SchemaDescriptor schema = context.with(catalog).schemaNamed(last(schemaName));
     boolean sequences = statement.objectKind().equals("all sequences");
     SchemaChange change = SchemaChange.of(catalog);
-    for (Relation relation : catalog.relations()) {
+    for (Relation relation : catalog.relationsIn(schema.id())) {
       boolean wanted =
-          relation.schemaId() == schema.id()
-              && (sequences
-                  ? relation instanceof SequenceDescriptor
-                  : relation instanceof TableDescriptor);
+          sequences ? relation instanceof SequenceDescriptor : relation instanceof TableDescriptor;
       if (wanted) {
         change = change.then(relation(relation, change.catalog()));
       }

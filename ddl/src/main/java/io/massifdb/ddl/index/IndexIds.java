@@ -2,7 +2,6 @@ package io.massifdb.ddl.index;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
-import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.SchemaChange;
 import java.util.ArrayList;
@@ -28,11 +27,9 @@ public final class IndexIds {
       CatalogSnapshot before, SchemaChange change, LongSupplier newId) {
     IndexIds ids = new IndexIds(newId, change.newIndexes());
     CatalogSnapshot after = change.catalog();
-    for (Relation relation : change.catalog().relations()) {
-      TableDescriptor old = before.table(relation.id()).orElse(null);
-      if (relation instanceof TableDescriptor table
-          && old != null
-          && table.nextIndexId() > old.nextIndexId()) {
+    for (TableDescriptor table : change.catalog().tablesChangedSince(before)) {
+      TableDescriptor old = before.table(table.id()).orElse(null);
+      if (old != null && table.nextIndexId() > old.nextIndexId()) {
         after =
             after.with(
                 table

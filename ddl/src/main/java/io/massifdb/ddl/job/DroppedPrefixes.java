@@ -1,9 +1,9 @@
 package io.massifdb.ddl.job;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
-import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.codec.KeyCodec;
 import java.util.ArrayList;
@@ -19,25 +19,20 @@ public final class DroppedPrefixes {
    */
   public static List<byte[]> between(CatalogSnapshot before, CatalogSnapshot after) {
     List<byte[]> dropped = new ArrayList<>();
-    for (Relation relation : before.relations()) {
-      if (!(relation instanceof TableDescriptor table) || table.isView()) {
-        continue;
-      }
-      TableDescriptor present = after.table(table.id()).orElse(null);
-      if (present == null) {
-        dropped.add(KeyCodec.tablePrefix(table.id()));
-      } else if (!present.equals(table)) {
-        for (IndexDescriptor index : table.allIndexes()) {
-          if (present.allIndexes().stream().noneMatch(each -> each.id() == index.id())) {
-            dropped.add(KeyCodec.indexPrefix(table.id(), index.id()));
+    for (DescriptorChange change : after.changesSince(before)) {
+      if (change.before() instanceof TableDescriptor table && !table.isView()) {
+        if (change.after() instanceof TableDescriptor present) {
+          for (IndexDescriptor index : table.allIndexes()) {
+            if (present.findIndex(index.id()).isEmpty()) {
+              dropped.add(KeyCodec.indexPrefix(table.id(), index.id()));
+            }
           }
+        } else {
+          dropped.add(KeyCodec.tablePrefix(table.id()));
         }
-      }
-    }
-    for (DatabaseDescriptor database : before.databases()) {
-      if (after.database(database.id()).isEmpty()) {
+      } else if (change.before() instanceof DatabaseDescriptor && change.after() == null) {
         // Of its large objects.
-        dropped.add(KeyCodec.tablePrefix(database.id()));
+        dropped.add(KeyCodec.tablePrefix(change.id()));
       }
     }
     return dropped;

@@ -172,7 +172,7 @@ public final class ColumnChanges {
         Dependencies.viewsOverColumn(table, column.name(), context.catalog())) {
       found.add("view " + view.name() + what);
     }
-    for (TableDescriptor child : context.catalog().tables(table.databaseId())) {
+    for (TableDescriptor child : context.catalog().referencing(table.id())) {
       for (ForeignKey key : child.foreignKeys()) {
         if (key.referencedTableId() == table.id()
             && key.referencedColumnIds().contains(column.id())

@@ -252,7 +252,7 @@ final class ConstraintChanges {
   private static CatalogSnapshot withoutReferences(
       TableDescriptor table, IndexDescriptor index, boolean cascade, CatalogSnapshot before) {
     CatalogSnapshot catalog = before;
-    for (TableDescriptor child : catalog.tables(table.databaseId())) {
+    for (TableDescriptor child : catalog.referencing(table.id())) {
       for (ForeignKey key : child.foreignKeys()) {
         if (key.referencedTableId() == table.id()
             && key.referencedColumnIds().size() == index.columnIds().size()

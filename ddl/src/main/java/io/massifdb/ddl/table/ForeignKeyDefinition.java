@@ -17,9 +17,11 @@ import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /** FOREIGN KEY: which key of which table it means, and the query that finds rows without one. */
@@ -198,7 +200,7 @@ final class ForeignKeyDefinition {
       CatalogSnapshot before, TableDescriptor table, int from, int to) {
     CatalogSnapshot catalog = before;
     IntUnaryOperator moved = id -> id == from ? to : id;
-    for (TableDescriptor child : before.tables(table.databaseId())) {
+    for (TableDescriptor child : withChildren(table, before)) {
       for (ForeignKey key : keysWith(table, from, child)) {
         catalog =
             replaced(
@@ -215,7 +217,7 @@ final class ForeignKeyDefinition {
   /** The keys from and to a column that got other values. */
   static SchemaChange checkedAnew(CatalogSnapshot catalog, TableDescriptor table, int columnId) {
     SchemaChange change = SchemaChange.of(catalog);
-    for (TableDescriptor child : catalog.tables(table.databaseId())) {
+    for (TableDescriptor child : withChildren(table, catalog)) {
       for (ForeignKey key : keysWith(table, columnId, child)) {
         TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
         requireComparable(
@@ -228,6 +230,16 @@ final class ForeignKeyDefinition {
       }
     }
     return change;
+  }
+
+  /** The table and those that refer to it, in order of id. */
+  private static List<TableDescriptor> withChildren(
+      TableDescriptor table, CatalogSnapshot catalog) {
+    return Stream.concat(
+            catalog.table(table.id()).stream(), catalog.referencing(table.id()).stream())
+        .distinct()
+        .sorted(Comparator.comparingLong(TableDescriptor::id))
+        .toList();
   }
 
   private static List<ForeignKey> keysWith(

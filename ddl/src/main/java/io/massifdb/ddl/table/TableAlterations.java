@@ -264,10 +264,8 @@ public final class TableAlterations {
   /** The sequences of the table's columns change their owner with it. */
   private static SchemaChange withOwner(TableDescriptor table, String owner, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
-    for (SequenceDescriptor sequence : context.catalog().sequences(table.databaseId())) {
-      if (sequence.ownerTableId() == table.id()) {
-        catalog = catalog.with(sequence.withOwner(owner));
-      }
+    for (SequenceDescriptor sequence : context.catalog().ownedSequences(table.id())) {
+      catalog = catalog.with(sequence.withOwner(owner));
     }
     return store(table.withOwner(owner), context.with(catalog));
   }
@@ -293,18 +291,16 @@ public final class TableAlterations {
       TableDescriptor table, long schemaId, CatalogSnapshot catalog) {
     CatalogSnapshot result = catalog;
     TableDescriptor changed = table.withSchema(schemaId).withVersion(table.version() + 1);
-    for (SequenceDescriptor sequence : catalog.sequences(table.databaseId())) {
-      if (sequence.ownerTableId() == table.id()) {
-        result = result.with(sequence.withSchema(schemaId));
-        String next = Sequences.nextValue(catalog.schema(schemaId).orElseThrow(), sequence);
-        changed =
-            changed.withColumn(
-                sequence.ownerColumnId(),
-                column ->
-                    column.ownedSequenceId() == sequence.id() && column.defaultSql() != null
-                        ? column.withDefault(next)
-                        : column);
-      }
+    for (SequenceDescriptor sequence : catalog.ownedSequences(table.id())) {
+      result = result.with(sequence.withSchema(schemaId));
+      String next = Sequences.nextValue(catalog.schema(schemaId).orElseThrow(), sequence);
+      changed =
+          changed.withColumn(
+              sequence.ownerColumnId(),
+              column ->
+                  column.ownedSequenceId() == sequence.id() && column.defaultSql() != null
+                      ? column.withDefault(next)
+                      : column);
     }
     return result.with(changed);
   }

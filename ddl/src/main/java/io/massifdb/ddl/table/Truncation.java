@@ -1,7 +1,6 @@
 package io.massifdb.ddl.table;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -31,8 +30,8 @@ public final class Truncation {
     }
     for (int i = 0; i < tables.size(); i++) {
       TableDescriptor parent = tables.get(i);
-      for (TableDescriptor child : context.catalog().tables(parent.databaseId())) {
-        if (!tables.contains(child) && refers(child, parent)) {
+      for (TableDescriptor child : context.catalog().referencing(parent.id())) {
+        if (!tables.contains(child)) {
           if (!statement.cascade()) {
             throw new SqlException(
                 SqlState.FEATURE_NOT_SUPPORTED,
@@ -81,25 +80,17 @@ public final class Truncation {
       long tableId, CatalogSnapshot catalog, LongSupplier newId) {
     CatalogSnapshot result = catalog;
     TableDescriptor table = catalog.table(tableId).orElseThrow();
-    for (SequenceDescriptor sequence : catalog.sequences(table.databaseId())) {
-      if (sequence.ownerTableId() == tableId) {
-        long id = newId.getAsLong();
-        result = result.withoutRelation(sequence.id()).with(sequence.withId(id));
-        table =
-            table.withColumn(
-                sequence.ownerColumnId(),
-                column ->
-                    column.ownedSequenceId() == sequence.id()
-                        ? column.withOwnedSequence(id)
-                        : column);
-      }
+    for (SequenceDescriptor sequence : catalog.ownedSequences(tableId)) {
+      long id = newId.getAsLong();
+      result = result.withoutRelation(sequence.id()).with(sequence.withId(id));
+      table =
+          table.withColumn(
+              sequence.ownerColumnId(),
+              column ->
+                  column.ownedSequenceId() == sequence.id()
+                      ? column.withOwnedSequence(id)
+                      : column);
     }
     return result.with(table);
-  }
-
-  private static boolean refers(TableDescriptor child, TableDescriptor parent) {
-    return child.foreignKeys().stream()
-        .mapToLong(ForeignKey::referencedTableId)
-        .anyMatch(id -> id == parent.id());
   }
 }

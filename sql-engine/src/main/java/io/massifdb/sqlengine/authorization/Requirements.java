@@ -70,9 +70,7 @@ final class Requirements {
     // Truncation checks the TRUNCATE privilege while it follows CASCADE.
     for (TableDescriptor table : Truncation.tables(truncate, context)) {
       if (truncate.restartIdentity()) {
-        catalog.sequences(table.databaseId()).stream()
-            .filter(sequence -> sequence.ownerTableId() == table.id())
-            .forEach(context::requireOwner);
+        catalog.ownedSequences(table.id()).forEach(context::requireOwner);
       }
     }
   }

@@ -244,13 +244,12 @@ public final class ReferentialActions {
 
   private @Nullable Reference find(long keyOid) {
     CatalogSnapshot catalog = transaction.catalog();
-    for (var relation : catalog.relations()) {
-      if (relation instanceof TableDescriptor child) {
-        for (ForeignKey key : child.foreignKeys()) {
-          if (key.oid() == keyOid) {
-            TableDescriptor parent = catalog.table(key.referencedTableId()).orElse(null);
-            return parent == null ? null : new Reference(key, child, parent);
-          }
+    TableDescriptor child = catalog.tableOfForeignKey(keyOid).orElse(null);
+    if (child != null) {
+      for (ForeignKey key : child.foreignKeys()) {
+        if (key.oid() == keyOid) {
+          TableDescriptor parent = catalog.table(key.referencedTableId()).orElse(null);
+          return parent == null ? null : new Reference(key, child, parent);
         }
       }
     }

@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -34,10 +35,10 @@ final class DatabaseUse {
    * @param force ends their sessions
    */
   void end(CatalogSnapshot before, CatalogSnapshot after, boolean force) {
-    for (DatabaseDescriptor database : before.databases()) {
-      boolean stays =
-          after.database(database.id()).filter(it -> it.name().equals(database.name())).isPresent();
-      if (!stays) {
+    for (DescriptorChange change : after.changesSince(before)) {
+      if (change.before() instanceof DatabaseDescriptor database
+          && !(change.after() instanceof DatabaseDescriptor now
+              && now.name().equals(database.name()))) {
         end(database, force);
       }
     }

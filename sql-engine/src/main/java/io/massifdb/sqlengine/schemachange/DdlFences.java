@@ -1,7 +1,6 @@
 package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.execution.TransactionAccess;
@@ -30,7 +29,7 @@ final class DdlFences {
    */
   Set<Long> ownTables(
       CatalogSnapshot before, SchemaChange change, Set<Long> knownEmpty, boolean alone) {
-    Set<Long> own = createdHere(before, change.catalog());
+    Set<Long> own = createdHere(before, change);
     Set<Long> filled = ColumnBackfill.tables(change);
     change.rewrites().forEach(rewrite -> filled.add(rewrite.old().id()));
     if (!alone) {
@@ -73,15 +72,13 @@ final class DdlFences {
         catalog.table(tableId).orElseThrow());
   }
 
-  /** Tables of {@code after} that no other transaction can know. */
-  private Set<Long> createdHere(CatalogSnapshot before, CatalogSnapshot after) {
+  /** The tables that the change alters or checks and that no other transaction can know. */
+  private Set<Long> createdHere(CatalogSnapshot before, SchemaChange change) {
     Set<Long> created = new TreeSet<>();
     CatalogSnapshot committed = committed(before);
-    for (TableDescriptor table : after.tables(session.databaseId())) {
-      if (committed.table(table.id()).isEmpty()) {
-        created.add(table.id());
-      }
-    }
+    change.catalog().tablesChangedSince(before).forEach(table -> created.add(table.id()));
+    change.checks().forEach(check -> created.add(check.tableId()));
+    created.removeIf(table -> committed.table(table).isPresent());
     return created;
   }
 

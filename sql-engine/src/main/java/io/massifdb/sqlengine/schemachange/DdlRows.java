@@ -13,7 +13,6 @@ import io.massifdb.sqlengine.authorization.AccessCheck;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.prepared.Arguments;
-import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -27,7 +26,6 @@ import java.util.stream.Collectors;
  * columns and indexes, validates constraints, and fills a table from its query.
  */
 final class DdlRows {
-  private final SessionContext session;
   private final SqlServices services;
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
@@ -35,12 +33,10 @@ final class DdlRows {
   private final InternalExecutor ownStatements;
 
   DdlRows(
-      SessionContext session,
       SqlServices services,
       SessionTransaction transaction,
       PlanExecutor executor,
       DdlContexts contexts) {
-    this.session = session;
     this.services = services;
     this.transaction = transaction;
     this.executor = executor;
@@ -79,7 +75,7 @@ final class DdlRows {
   private long insertRows(
       Statement.CreateTableAs create, Arguments arguments, CatalogSnapshot before) {
     long rows = -1;
-    for (TableDescriptor table : transaction.catalog().tables(session.databaseId())) {
+    for (TableDescriptor table : transaction.catalog().tablesChangedSince(before)) {
       if (before.table(table.id()).isEmpty()) {
         rows = insertRows(table, create.querySql(), arguments);
       }

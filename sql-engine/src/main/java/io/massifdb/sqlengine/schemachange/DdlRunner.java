@@ -76,7 +76,7 @@ public final class DdlRunner {
     this.contexts = contexts;
     this.dispatcher = new DdlDispatcher(transaction, executor, services.random());
     this.fences = new DdlFences(session, transaction);
-    this.rows = new DdlRows(session, services, transaction, executor, contexts);
+    this.rows = new DdlRows(services, transaction, executor, contexts);
     this.databaseUse =
         new DatabaseUse(services.backends(), services.clock(), session.interruption()::check);
   }
@@ -133,8 +133,7 @@ public final class DdlRunner {
     List<SchemaWork> work = new ArrayList<>(work(change, own, sql));
     List<SchemaWork.RetireIndex> dropped = new ArrayList<>();
     CatalogSnapshot retiring =
-        IndexStates.retiring(
-            session.databaseId(), fences.committed(before), before, after, dropped, sql);
+        IndexStates.retiring(fences.committed(before), before, after, dropped, sql);
     if (isAlone(statement)) {
       after = retiring;
       work.addAll(dropped);

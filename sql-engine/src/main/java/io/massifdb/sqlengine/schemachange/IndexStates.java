@@ -31,16 +31,16 @@ final class IndexStates {
    * of the user's, until nobody does.
    */
   static CatalogSnapshot retiring(
-      long databaseId,
       CatalogSnapshot committed,
       CatalogSnapshot before,
       CatalogSnapshot after,
       List<SchemaWork.RetireIndex> work,
       String sql) {
     CatalogSnapshot result = after;
-    for (TableDescriptor old : before.tables(databaseId)) {
-      TableDescriptor table = after.table(old.id()).orElse(null);
-      if (table == null
+    for (TableDescriptor changed : after.tablesChangedSince(before)) {
+      TableDescriptor table = changed;
+      TableDescriptor old = before.table(table.id()).orElse(null);
+      if (old == null
           || !table.isShapedAs(old) // fenced: nobody reads it any more
           || committed.table(old.id()).isEmpty()) {
         continue;

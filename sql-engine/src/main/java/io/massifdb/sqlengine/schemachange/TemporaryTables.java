@@ -46,8 +46,8 @@ public final class TemporaryTables {
     if (schema == null) {
       return;
     }
-    for (TableDescriptor table : catalog.tables(session.databaseId())) {
-      if (table.schemaId() == schema.id()) {
+    for (Relation relation : catalog.relationsIn(schema.id())) {
+      if (relation instanceof TableDescriptor table) {
         switch (table.properties().onCommit()) {
           case KEEP -> {}
           case DELETE_ROWS ->
@@ -86,10 +86,8 @@ public final class TemporaryTables {
       return catalog;
     }
     CatalogSnapshot rest = catalog;
-    for (Relation relation : catalog.relations()) {
-      if (relation.schemaId() == schema.id()) {
-        rest = rest.withoutRelation(relation.id());
-      }
+    for (Relation relation : catalog.relationsIn(schema.id())) {
+      rest = rest.withoutRelation(relation.id());
     }
     return rest.withoutSchema(schema.id());
   }

@@ -1,0 +1,67 @@
+package io.massifdb.catalog;
+
+import io.massifdb.catalog.descriptor.Relation;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The read set of a transaction's DDL: the names that it resolved or found free, and the objects
+/// that it found by them. [CatalogSnapshot#recording] fills it. Thread-safe.
+///
+/// Enumerations are not recorded, nor are lookups of schemas and relations by id: DDL uses them to
+/// search for the dependents of what it changes, and passes unrelated objects on the way. A
+/// dependent that is added concurrently is caught from the other side, because the transaction that
+/// adds it has read the object.
+public final class CatalogReads {
+  private final Set<LookupKey> names = ConcurrentHashMap.newKeySet();
+  private final Set<Long> objects = ConcurrentHashMap.newKeySet();
+
+  void addName(LookupKey name) {
+    names.add(name);
+  }
+
+  void addObject(long id) {
+    objects.add(id);
+  }
+
+  /// A write relies on the object that it replaces, on the names that it takes being free, and on
+  /// the schema that it puts a relation in.
+  public void addWrite(DescriptorChange change) {
+    objects.add(change.id());
+    if (change.after() instanceof Relation relation) {
+      objects.add(relation.schemaId());
+    }
+    Set<LookupKey> taken = LookupKey.of(change.after());
+    taken.removeAll(LookupKey.of(change.before()));
+    for (LookupKey key : taken) {
+      switch (key.kind()) {
+        case DATABASE_NAME, ROLE_NAME, SCHEMA_NAME -> names.add(key);
+        case RELATION_NAME, INDEX_NAME -> addNameInSchema(key.scope(), key.name());
+        case TYPE, REFERENCING, FOREIGN_KEY, OWNED_SEQUENCE -> {}
+      }
+    }
+  }
+
+  /// Relations and indexes share their names.
+  void addNameInSchema(long schemaId, String name) {
+    names.add(new LookupKey(LookupKey.Kind.RELATION_NAME, schemaId, name));
+    names.add(new LookupKey(LookupKey.Kind.INDEX_NAME, schemaId, name));
+  }
+
+  /// The ids of the objects that were read.
+  public SortedSet<Long> objects() {
+    return new TreeSet<>(objects);
+  }
+
+  /// Whether a lookup would have had another answer after this change.
+  public boolean areInvalidatedBy(DescriptorChange change) {
+    if (objects.contains(change.id())) {
+      return true;
+    }
+    Set<LookupKey> before = LookupKey.of(change.before());
+    Set<LookupKey> after = LookupKey.of(change.after());
+    return before.stream().anyMatch(key -> !after.contains(key) && names.contains(key))
+        || after.stream().anyMatch(key -> !before.contains(key) && names.contains(key));
+  }
+}

@@ -1,0 +1,80 @@
+package io.massifdb.catalog;
+
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Something other than its id by which a descriptor is found.
+///
+/// @param scope the id that the kind says; 0 for what is named in the whole cluster
+/// @param name empty for the kinds that are no names
+record LookupKey(Kind kind, long scope, String name) implements Comparable<LookupKey> {
+  enum Kind {
+    DATABASE_NAME,
+    ROLE_NAME,
+    /// In a database.
+    SCHEMA_NAME,
+    /// In a schema.
+    RELATION_NAME,
+    /// In a schema; finds the index's table.
+    INDEX_NAME,
+    /// Of a database.
+    TYPE,
+    /// The tables with a foreign key to a table.
+    REFERENCING,
+    /// The table that has the foreign key of an oid.
+    FOREIGN_KEY,
+    /// Of a table.
+    OWNED_SEQUENCE
+  }
+
+  LookupKey(Kind kind, long scope) {
+    this(kind, scope, "");
+  }
+
+  /// All keys of a descriptor; none for null.
+  static Set<LookupKey> of(@Nullable Descriptor descriptor) {
+    Set<LookupKey> keys = new TreeSet<>();
+    if (descriptor instanceof Relation relation) {
+      keys.add(new LookupKey(Kind.RELATION_NAME, relation.schemaId(), relation.name()));
+    }
+    switch (descriptor) {
+      case null -> {}
+      case DatabaseDescriptor it -> keys.add(new LookupKey(Kind.DATABASE_NAME, 0, it.name()));
+      case RoleDescriptor it -> keys.add(new LookupKey(Kind.ROLE_NAME, 0, it.name()));
+      case SchemaDescriptor it ->
+          keys.add(new LookupKey(Kind.SCHEMA_NAME, it.databaseId(), it.name()));
+      case TypeDescriptor it -> keys.add(new LookupKey(Kind.TYPE, it.databaseId()));
+      case SequenceDescriptor it -> keys.add(new LookupKey(Kind.OWNED_SEQUENCE, it.ownerTableId()));
+      case TableDescriptor table -> {
+        for (IndexDescriptor index : table.allIndexes()) {
+          keys.add(new LookupKey(Kind.INDEX_NAME, table.schemaId(), index.name()));
+        }
+        for (ForeignKey key : table.foreignKeys()) {
+          keys.add(new LookupKey(Kind.REFERENCING, key.referencedTableId()));
+          keys.add(new LookupKey(Kind.FOREIGN_KEY, key.oid()));
+        }
+      }
+    }
+    return keys;
+  }
+
+  @Override
+  public int compareTo(LookupKey other) {
+    int order = kind.compareTo(other.kind);
+    if (order == 0) {
+      order = Long.compare(scope, other.scope);
+    }
+    return order != 0 ? order : name.compareTo(other.name);
+  }
+}
