@@ -7,9 +7,8 @@ import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.ValueConditions;
 import io.massifdb.planner.dml.DmlPlanner;
 import io.massifdb.planner.join.JoinOrder;
+import io.massifdb.planner.metadata.Metadata;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.planner.rule.LogicalRewrites;
-import io.massifdb.planner.rule.Metadata;
 import io.massifdb.planner.translate.RelTranslator;
 import io.massifdb.sqlfrontend.validate.BoundStatement;
 import io.massifdb.sqlfrontend.validate.BoundStatement.RowExpressions;
@@ -18,6 +17,7 @@ import io.massifdb.sqlfrontend.validate.ValidatedQuery;
 import io.massifdb.sqlfrontend.validate.ValidationContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.hep.HepPlanner;
@@ -26,19 +26,26 @@ import org.apache.calcite.plan.hep.HepProgramBuilder;
 /// Makes physical plans. Pure: the same statement, catalogue, statistics and settings give the same
 /// plan. Confined to one thread.
 ///
-/// Calcite removes subqueries and correlation ([LogicalRewrites]); then one walk over the tree
-/// builds the plan ([RelTranslator]): it pushes conditions and needed columns down, orders joins
-/// ([JoinOrder]), chooses indexes ([AccessPaths]) and join algorithms (`JoinBuilder`). No search
-/// with a cost-based planner takes place, which keeps planning near a millisecond and even joins of
-/// sixty tables cheap.
+/// Rules rewrite the algebra ([Phases]); then one walk over the tree builds the plan
+/// ([RelTranslator]): it pushes conditions and needed columns down, orders joins ([JoinOrder]),
+/// chooses indexes ([AccessPaths]) and join algorithms (`JoinBuilder`). No search with a cost-based
+/// planner takes place, which keeps planning near a millisecond and even joins of sixty tables
+/// cheap.
 public final class Planner {
   private final PlannerSettings settings;
   private final RelOptCluster cluster;
+  private final Consumer<String> trace;
 
   public Planner(PlannerSettings settings) {
+    this(settings, _ -> {});
+  }
+
+  /// @param trace is told `phase: rule` whenever a rule changes the algebra
+  public Planner(PlannerSettings settings, Consumer<String> trace) {
+    this.trace = trace;
     this.settings = settings;
     this.cluster = RelConversion.cluster(new HepPlanner(new HepProgramBuilder().build()));
-    cluster.setMetadataQuerySupplier(Metadata::query);
+    Metadata.install(cluster, Statistics.UNKNOWN);
   }
 
   /// The context in which plain queries become this planner's algebra at once.
@@ -52,7 +59,7 @@ public final class Planner {
     if (statement instanceof BoundStatement.WithSteps steps) {
       return steps(steps, catalog, statistics);
     }
-    QueryPlanner queries = new QueryPlanner(catalog, statistics, settings, cluster);
+    QueryPlanner queries = new QueryPlanner(catalog, statistics, settings, cluster, trace);
     return switch (statement) {
       case BoundStatement.Select select -> queries.plan(select.query());
       case BoundStatement.Insert insert -> new DmlPlanner(queries).insert(insert);
@@ -81,7 +88,7 @@ public final class Planner {
 
   /// Plans a query; it is used up.
   public PhysicalPlan plan(ValidatedQuery query, CatalogSnapshot catalog, Statistics statistics) {
-    return new QueryPlanner(catalog, statistics, settings, cluster).plan(query);
+    return new QueryPlanner(catalog, statistics, settings, cluster, trace).plan(query);
   }
 
   /// A condition over a value ([io.massifdb.sqlfrontend.validate.Binder#valueCondition]), the value
@@ -89,7 +96,7 @@ public final class Planner {
   public Expression condition(
       RowExpressions condition, CatalogSnapshot catalog, Statistics statistics) {
     return ValueConditions.translate(
-        condition, new QueryPlanner(catalog, statistics, settings, cluster));
+        condition, new QueryPlanner(catalog, statistics, settings, cluster, trace));
   }
 
   /// How many rows the plan is expected to deliver; valid for every node of it.

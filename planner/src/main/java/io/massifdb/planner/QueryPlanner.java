@@ -6,8 +6,9 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.planner.access.IndexExpressions;
 import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.metadata.Metadata;
+import io.massifdb.planner.phase.Phases;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.planner.rule.LogicalRewrites;
 import io.massifdb.planner.translate.Leaves;
 import io.massifdb.planner.translate.RelTranslator;
 import io.massifdb.planner.translate.RexTranslator;
@@ -15,6 +16,7 @@ import io.massifdb.sqlfrontend.validate.RelConversion;
 import io.massifdb.sqlfrontend.validate.ValidatedQuery;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelNode;
 
@@ -26,12 +28,16 @@ public final class QueryPlanner {
   private final RexTranslator rex;
   private final CardinalityEstimator estimator;
   private final PlannerSettings settings;
+  private final Consumer<String> trace;
 
   QueryPlanner(
       CatalogSnapshot catalog,
       Statistics statistics,
       PlannerSettings settings,
-      RelOptCluster cluster) {
+      RelOptCluster cluster,
+      Consumer<String> trace) {
+    Metadata.install(cluster, statistics);
+    this.trace = trace;
     this.catalog = catalog;
     this.cluster = cluster;
     this.estimator = new CardinalityEstimator(statistics);
@@ -47,14 +53,16 @@ public final class QueryPlanner {
   }
 
   PhysicalPlan plan(RelNode node, List<String> names) {
-    return new RelTranslator(rex, leaves, estimator, settings)
-        .root(LogicalRewrites.rewrite(node, settings.allows(Technique.DECORRELATION)), names);
+    return translator(settings.allows(Technique.DECORRELATION)).root(node, names);
   }
 
   /// Sub-queries of a single row gain nothing from becoming joins.
   public PhysicalPlan planForOneRow(RelNode node) {
-    return new RelTranslator(rex, leaves, estimator, settings)
-        .root(LogicalRewrites.rewrite(node, false), node.getRowType().getFieldNames());
+    return translator(false).root(node, node.getRowType().getFieldNames());
+  }
+
+  private RelTranslator translator(boolean decorrelates) {
+    return new RelTranslator(rex, leaves, estimator, settings, new Phases(decorrelates, trace));
   }
 
   /// The query's algebra; its columns are those of the result, in order.

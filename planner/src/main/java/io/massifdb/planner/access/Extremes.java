@@ -5,6 +5,7 @@ import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.Expression.IsNull;
 import io.massifdb.expression.Expression.Not;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.algebra.Volatility;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
 import io.massifdb.planner.translate.Leaves;
@@ -33,7 +34,8 @@ public final class Extremes {
     if (aggregate.getGroupCount() > 0
         || calls.isEmpty()
         || !calls.stream().allMatch(Extremes::isExtreme)
-        || !isTable(aggregate.getInput())) {
+        || !isTable(aggregate.getInput())
+        || Volatility.isVolatile(aggregate.getInput())) {
       return null;
     }
     List<Piece> parts =

@@ -75,6 +75,8 @@ public final class CardinalityEstimator {
       case Apply apply -> rows(apply.left()) * 2;
       case SetOperation operation when operation.kind() == SetOperation.Kind.INTERSECT ->
           operation.inputs().stream().mapToDouble(this::rows).min().orElseThrow();
+      case SetOperation operation when operation.kind() == SetOperation.Kind.EXCEPT ->
+          rows(operation.inputs().getFirst());
       case SetOperation operation -> operation.inputs().stream().mapToDouble(this::rows).sum();
       default ->
           plan.children().isEmpty() ? 100 : plan.children().stream().mapToDouble(this::rows).sum();

@@ -38,7 +38,7 @@ public final class Selectivity {
   private final IntFunction<@Nullable ColumnStatistics> columns;
 
   /// @param columns statistics of the columns that the conditions count
-  Selectivity(IntFunction<@Nullable ColumnStatistics> columns) {
+  public Selectivity(IntFunction<@Nullable ColumnStatistics> columns) {
     this.columns = columns;
   }
 
@@ -47,7 +47,7 @@ public final class Selectivity {
     return new Selectivity(_ -> null).of(condition);
   }
 
-  double of(@Nullable Expression condition) {
+  public double of(@Nullable Expression condition) {
     double share = 1;
     Map<Column, Between> bounded = new HashMap<>();
     for (Expression conjunct : ExpressionTree.conjuncts(condition)) {

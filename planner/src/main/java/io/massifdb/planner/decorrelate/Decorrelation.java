@@ -1,12 +1,12 @@
 package io.massifdb.planner.decorrelate;
 
-import io.massifdb.sqlfrontend.validate.LockingScan;
+import io.massifdb.planner.algebra.Trees;
+import io.massifdb.planner.cost.JoinCosts;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
@@ -14,19 +14,19 @@ import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
-/// Correlated sub-queries as joins, from the innermost to the outermost (ADR 0039). Only these
-/// forms are rewritten; any other is run for each outer row, which is always right.
+/// One correlation as a join. Only these forms are rewritten (ADR 0039):
 ///
 /// - What [Lifting] can take the correlated conditions out of is joined on them.
 /// - An aggregate without keys has one row for every outer row. It is grouped and then joined
 ///   ([KeyedGroups]), or joined and then grouped ([GroupedCorrelations]).
-public final class Decorrelation {
+final class Decorrelation {
   private static final Set<String> SMALL = Set.of("count", "sum", "avg", "min", "max");
 
   private final LogicalCorrelate correlate;
@@ -35,7 +35,7 @@ public final class Decorrelation {
   private final RexBuilder builder;
   private final Lifting lifting;
 
-  private Decorrelation(LogicalCorrelate correlate) {
+  Decorrelation(LogicalCorrelate correlate) {
     this.correlate = correlate;
     this.left = correlate.getLeft();
     this.outer = correlate.getCorrelationId();
@@ -43,34 +43,17 @@ public final class Decorrelation {
     this.lifting = new Lifting(outer, builder);
   }
 
-  public static RelNode rewrite(RelNode root) {
-    return root.accept(
-        new RelHomogeneousShuttle() {
-          @Override
-          public RelNode visit(RelNode other) {
-            RelNode node = super.visit(other);
-            return node instanceof LogicalCorrelate correlate && !locks(correlate.getRight())
-                ? new Decorrelation(correlate).joined()
-                : node;
-          }
-        });
-  }
-
-  /// Run for all outer rows at once, a sub-query would lock rows that none wants.
-  public static boolean locks(RelNode node) {
-    return node instanceof LockingScan || node.getInputs().stream().anyMatch(Decorrelation::locks);
-  }
-
-  private RelNode joined() {
-    Uncorrelated rows = lifting.of(correlate.getRight());
+  /// Null for another form.
+  @Nullable RelNode joined() {
+    RelNode right = Trees.detached(correlate.getRight());
+    Uncorrelated rows = lifting.of(right);
     if (rows != null) {
-      return asKnown(
+      return Trees.typed(
           rows.joinedTo(left, correlate.getJoinType(), outer),
           correlate.getRowType().getFieldList());
     }
-    RelNode pairs =
-        correlate.getJoinType().projectsRight() ? withOneRow(correlate.getRight()) : null;
-    return pairs == null ? correlate : asKnown(pairs, correlate.getRowType().getFieldList());
+    RelNode pairs = correlate.getJoinType().projectsRight() ? withOneRow(right) : null;
+    return pairs == null ? null : Trees.typed(pairs, correlate.getRowType().getFieldList());
   }
 
   /// Each outer row with the one row of an aggregate without keys, or of projections of that.
@@ -90,7 +73,7 @@ public final class Decorrelation {
     }
     List<RexNode> columns = new ArrayList<>(builder.identityProjects(left.getRowType()));
     project.getProjects().forEach(it -> columns.add(Uncorrelated.behind(left, it, outer)));
-    return Uncorrelated.projection(pairs, columns);
+    return Trees.project(pairs, columns);
   }
 
   private @Nullable RelNode withTotal(Aggregate total) {
@@ -98,17 +81,27 @@ public final class Decorrelation {
     if (input == null) {
       return null;
     }
-    Uncorrelated groups =
-        total.getAggCallList().stream().allMatch(Decorrelation::isSmall)
-            ? KeyedGroups.of(total, input)
-            : null;
     RelNode pairs =
-        groups == null
-            ? new GroupedCorrelations(correlate).beside(total, input)
-            : withCounts(groups.joinedTo(left, JoinRelType.LEFT, outer), total);
+        hasFewOuterRows(input) ? new GroupedCorrelations(correlate).beside(total, input) : null;
+    if (pairs == null) {
+      Uncorrelated groups =
+          total.getAggCallList().stream().allMatch(Decorrelation::isSmall)
+              ? KeyedGroups.of(total, input)
+              : null;
+      pairs =
+          groups == null
+              ? new GroupedCorrelations(correlate).beside(total, input)
+              : withCounts(groups.joinedTo(left, JoinRelType.LEFT, outer), total);
+    }
     List<RelDataTypeField> fields = new ArrayList<>(left.getRowType().getFieldList());
     fields.addAll(total.getRowType().getFieldList());
-    return pairs == null ? null : asKnown(pairs, fields);
+    return pairs == null ? null : Trees.typed(pairs, fields);
+  }
+
+  /// Whether looking up the rows for each outer row costs less than grouping them all.
+  private boolean hasFewOuterRows(Uncorrelated inner) {
+    RelMetadataQuery metadata = correlate.getCluster().getMetadataQuery();
+    return metadata.getRowCount(left) * JoinCosts.SEEK < metadata.getRowCount(inner.node());
   }
 
   /// Cheap for groups that no outer row asks for; and but for the count, NULL for no rows.
@@ -129,20 +122,6 @@ public final class Decorrelation {
                   List.of(value, builder.makeBigintLiteral(BigDecimal.ZERO)))
               : value);
     }
-    return Uncorrelated.projection(pairs, columns);
-  }
-
-  /// The first columns, with the names and types that nodes above know, what may be NULL included.
-  private RelNode asKnown(RelNode node, List<RelDataTypeField> known) {
-    List<RexNode> columns = new ArrayList<>();
-    for (RelDataTypeField field : known) {
-      RexNode column = builder.makeInputRef(node, columns.size());
-      columns.add(
-          column.getType().equals(field.getType())
-              ? column
-              : builder.makeAbstractCast(field.getType(), column, false));
-    }
-    return LogicalProject.create(
-        node, List.of(), columns, known.stream().map(RelDataTypeField::getName).toList(), Set.of());
+    return Trees.project(pairs, columns);
   }
 }

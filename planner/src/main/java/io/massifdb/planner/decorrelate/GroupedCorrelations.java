@@ -1,6 +1,8 @@
 package io.massifdb.planner.decorrelate;
 
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.algebra.Trees;
+import io.massifdb.planner.algebra.Volatility;
 import io.massifdb.planner.join.JoinTranslator;
 import io.massifdb.planner.translate.AggregateTranslator;
 import io.massifdb.planner.translate.RelTypes;
@@ -21,13 +23,9 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlAggFunction;
-import org.apache.calcite.sql.SqlFunction;
-import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlSingleValueAggFunction;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import org.apache.calcite.sql.type.OperandTypes;
-import org.apache.calcite.sql.type.ReturnTypes;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
@@ -42,20 +40,6 @@ import org.jspecify.annotations.Nullable;
 /// So the rows of `b` are looked up for many outer rows in one request, or read once for all. Done
 /// where an equality ties the two together; the rest is computed row by row.
 final class GroupedCorrelations {
-  private static final SqlFunction ROW_NUMBER =
-      new SqlFunction(
-          "massif_row_number",
-          SqlKind.OTHER_FUNCTION,
-          ReturnTypes.BIGINT,
-          null,
-          OperandTypes.NILADIC,
-          SqlFunctionCategory.SYSTEM) {
-        @Override
-        public boolean isDeterministic() {
-          return false;
-        }
-      };
-
   private final LogicalCorrelate correlate;
   private final RelNode left;
   private final int width;
@@ -79,7 +63,7 @@ final class GroupedCorrelations {
     RelNode grouped = grouped(aggregate, join(inner), mark);
     List<RexNode> columns = new ArrayList<>(builder.identityProjects(grouped.getRowType()));
     columns.remove(width);
-    return Uncorrelated.projection(grouped, columns);
+    return Trees.project(grouped, columns);
   }
 
   private static boolean areGroupable(RelDataType row) {
@@ -103,7 +87,7 @@ final class GroupedCorrelations {
 
   private RelNode join(Uncorrelated inner) {
     List<RexNode> columns = new ArrayList<>(builder.identityProjects(left.getRowType()));
-    columns.add(builder.makeCall(ROW_NUMBER));
+    columns.add(builder.makeCall(Volatility.ROW_NUMBER));
     List<String> names = new ArrayList<>(left.getRowType().getFieldNames());
     names.add("outer_row");
     RelNode numbered = LogicalProject.create(left, List.of(), columns, names, Set.of());

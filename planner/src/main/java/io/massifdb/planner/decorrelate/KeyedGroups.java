@@ -1,13 +1,10 @@
 package io.massifdb.planner.decorrelate;
 
-import io.massifdb.expression.codec.KeyCodec;
-import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.translate.RelTypes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -26,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 /// "On optimizing an SQL-like nested query", 1982). The row that an aggregate without keys has for
 /// no rows is missing from the result.
 final class KeyedGroups {
-  private static final Set<TypeKind> INTEGERS = Set.of(TypeKind.INT2, TypeKind.INT4, TypeKind.INT8);
-  private static final Set<TypeKind> TEXTS = Set.of(TypeKind.TEXT, TypeKind.VARCHAR);
-
   private KeyedGroups() {}
 
   /// Null for other conditions.
@@ -62,7 +56,7 @@ final class KeyedGroups {
             .getGroupSet()
             .union(ImmutableBitSet.range(columns.size(), columns.size() + keys.size()));
     columns.addAll(keys);
-    RelNode rows = Uncorrelated.projection(input, columns);
+    RelNode rows = Trees.project(input, columns);
     List<AggregateCall> calls =
         aggregate.getAggCallList().stream()
             .map(call ->
@@ -76,7 +70,7 @@ final class KeyedGroups {
     RelNode grouped = LogicalAggregate.create(rows, List.of(), groups, null, calls);
     List<RexNode> results = new ArrayList<>(builder.identityProjects(grouped.getRowType()));
     Collections.rotate(results.subList(aggregate.getGroupCount(), results.size()), -keys.size());
-    return Uncorrelated.projection(grouped, results);
+    return Trees.project(grouped, results);
   }
 
   /// Which operand is `inner`; -1 for another form.
@@ -84,21 +78,12 @@ final class KeyedGroups {
     for (int side = 0; side < 2 && condition.isA(SqlKind.EQUALS); side++) {
       RexNode inner = ((RexCall) condition).getOperands().get(side);
       RexNode outer = ((RexCall) condition).getOperands().get(1 - side);
-      if (SemiJoins.variables(inner).isEmpty()
+      if (Trees.variables(inner).isEmpty()
           && RelOptUtil.InputFinder.bits(outer).isEmpty()
-          && equalsOneGroup(
-              RelTypes.toSqlType(inner.getType()), RelTypes.toSqlType(outer.getType()))) {
+          && RelTypes.equalsOneValue(inner, outer)) {
         return side;
       }
     }
     return -1;
-  }
-
-  /// Two values of numeric may both equal one of float8.
-  private static boolean equalsOneGroup(SqlType inner, SqlType outer) {
-    List<TypeKind> kinds = List.of(inner.kind(), outer.kind());
-    return (inner.sameKind(outer) && KeyCodec.isSupported(inner))
-        || INTEGERS.containsAll(kinds)
-        || TEXTS.containsAll(kinds);
   }
 }

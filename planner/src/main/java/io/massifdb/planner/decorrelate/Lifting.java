@@ -1,5 +1,7 @@
 package io.massifdb.planner.decorrelate;
 
+import io.massifdb.planner.algebra.Failures;
+import io.massifdb.planner.algebra.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -49,11 +51,11 @@ final class Lifting {
   }
 
   private boolean readsOuter(RelNode node) {
-    return RelOptUtil.getVariablesUsed(node).contains(outer);
+    return Trees.variables(node).contains(outer);
   }
 
   private boolean readsOuter(RexNode node) {
-    return SemiJoins.variables(node).contains(outer);
+    return Trees.variables(node).contains(outer);
   }
 
   private @Nullable Uncorrelated filter(LogicalFilter filter) {
@@ -81,7 +83,9 @@ final class Lifting {
     if (input == null
         || project.getProjects().stream().anyMatch(this::readsOuter)
         || RexOver.containsOver(project.getProjects(), null)
-        || !project.getProjects().stream().allMatch(RexUtil::isDeterministic)) {
+        || !project.getProjects().stream().allMatch(RexUtil::isDeterministic)
+        // Without the conditions it would be computed for rows that no outer row asks for.
+        || project.getProjects().stream().anyMatch(Failures::needsGuard)) {
       return null;
     }
     List<RexNode> columns = new ArrayList<>(project.getProjects());
@@ -97,7 +101,7 @@ final class Lifting {
           }
         };
     List<RexNode> conditions = carry.apply(input.conditions());
-    return new Uncorrelated(Uncorrelated.projection(input.node(), columns), conditions);
+    return new Uncorrelated(Trees.project(input.node(), columns), conditions);
   }
 
   private @Nullable Uncorrelated join(LogicalJoin join) {
@@ -126,7 +130,7 @@ final class Lifting {
     add(order, leftAll + rightOwn, leftAll + rightAll);
     List<RexNode> columns =
         order.stream().map(index -> (RexNode) RexInputRef.of(index, pairs.getRowType())).toList();
-    RelNode ordered = Uncorrelated.projection(pairs, columns);
+    RelNode ordered = Trees.project(pairs, columns);
     List<RexNode> lifted = new ArrayList<>();
     left.conditions().forEach(condition -> lifted.add(moved(condition, order, 0)));
     right.conditions().forEach(condition -> lifted.add(moved(condition, order, leftAll)));
@@ -154,7 +158,7 @@ final class Lifting {
     add(order, all, pairs.getRowType().getFieldCount());
     add(order, own, all);
     return new Uncorrelated(
-        Uncorrelated.projection(
+        Trees.project(
             pairs, order.stream().map(index -> builder.makeInputRef(pairs, index)).toList()),
         left.conditions().stream().map(condition -> moved(condition, order, 0)).toList());
   }

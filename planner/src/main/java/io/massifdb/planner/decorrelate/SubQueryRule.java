@@ -1,5 +1,6 @@
 package io.massifdb.planner.decorrelate;
 
+import io.massifdb.planner.rule.RewriteRule;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil.Logic;
 import org.apache.calcite.rel.core.CorrelationId;
@@ -9,7 +10,6 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.tools.RelBuilder;
-import org.apache.calcite.tools.RelBuilderFactory;
 
 /// Sub-queries become joins, as Calcite does it but for two cases: where unknown may count as
 /// false, as in `(1 IN (SELECT …)) IS TRUE`, it takes a constant for found as soon as there is a
@@ -19,8 +19,8 @@ public class SubQueryRule extends SubQueryRemoveRule {
   /// What Calcite calls its counts beside the outer columns.
   private static final Set<String> COUNTS = Set.of("c", "d", "dd", "m", "indicator", "trueLiteral");
 
-  public SubQueryRule(SubQueryRemoveRule.Config config, RelBuilderFactory builders) {
-    super(config.withRelBuilderFactory(builders).as(SubQueryRemoveRule.Config.class));
+  public SubQueryRule(SubQueryRemoveRule.Config config) {
+    super(config.withRelBuilderFactory(RewriteRule.BUILDER).as(SubQueryRemoveRule.Config.class));
   }
 
   @Override

@@ -6,7 +6,6 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalJoin;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexCorrelVariable;
 import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexInputRef;
@@ -37,14 +36,5 @@ record Uncorrelated(RelNode node, List<RexNode> conditions) {
                     : super.visitFieldAccess(access);
               }
             });
-  }
-
-  static RelNode projection(RelNode input, List<? extends RexNode> columns) {
-    List<String> known = input.getRowType().getFieldNames();
-    List<String> names =
-        columns.stream()
-            .map(it -> it instanceof RexInputRef column ? known.get(column.getIndex()) : "value")
-            .toList();
-    return LogicalProject.create(input, List.of(), columns, names, Set.of());
   }
 }

@@ -11,6 +11,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.access.Disjunctions;
 import io.massifdb.planner.access.FirstRows;
+import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
@@ -141,7 +142,7 @@ public final class JoinTranslator {
   }
 
   private void flatten(RelNode node, int offset, List<RelNode> inputs, List<Expression> conjuncts) {
-    switch (node) {
+    switch (Trees.unrenamed(node)) {
       case Join join when join.getJoinType() == JoinRelType.INNER -> {
         List<SqlType> types = RelTranslator.types(join);
         flatten(join.getLeft(), offset, inputs, conjuncts);

@@ -1,4 +1,4 @@
-/** Rewrites of the logical algebra. Start at {@link LogicalRewrites}. */
+/** Rules over joins, sorts and projections, and {@link RewriteRule}, the base of all ours. */
 @NullMarked
 package io.massifdb.planner.rule;
 

@@ -191,7 +191,7 @@ public final class Leaves {
     }
     List<Expression> arguments = rex.translate(call.getOperands(), List.of());
     String marked = call.getOperator().getName().toLowerCase(Locale.ROOT);
-    String name = marked.replace(SyntaxNodes.WITH_ORDINALITY, "");
+    String name = functionName(call);
     ResolvedFunction resolved =
         Calls.resolve(name, arguments.stream().map(Expression::type).toList());
     List<SqlType> types = RelTranslator.types(scan);
@@ -207,6 +207,14 @@ public final class Leaves {
             resolved.result(),
             !name.equals(marked)),
         1000);
+  }
+
+  /// The name in the library of a function in FROM.
+  public static String functionName(RexCall call) {
+    return call.getOperator()
+        .getName()
+        .toLowerCase(Locale.ROOT)
+        .replace(SyntaxNodes.WITH_ORDINALITY, "");
   }
 
   /// By which a recursion and the scans of its working table know each other.

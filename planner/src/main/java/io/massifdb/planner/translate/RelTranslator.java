@@ -14,6 +14,9 @@ import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
 import io.massifdb.planner.access.Disjunctions;
 import io.massifdb.planner.access.FirstRows;
+import io.massifdb.planner.algebra.Gate;
+import io.massifdb.planner.algebra.Once;
+import io.massifdb.planner.algebra.Volatility;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.Selectivity;
 import io.massifdb.planner.distribute.Exchanges;
@@ -21,25 +24,27 @@ import io.massifdb.planner.distribute.PartialAggregates;
 import io.massifdb.planner.dml.ConflictRow;
 import io.massifdb.planner.join.JoinTranslator;
 import io.massifdb.planner.join.LookupTarget;
+import io.massifdb.planner.phase.Phases;
 import io.massifdb.planner.plan.AggregateCall;
 import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.Recursion;
 import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
-import io.massifdb.planner.rule.FilteredArguments;
-import io.massifdb.planner.rule.LogicalRewrites;
 import io.massifdb.sqlfrontend.validate.SharedScan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.calcite.plan.RelOptTable;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -74,7 +79,7 @@ public final class RelTranslator {
   private final CardinalityEstimator estimator;
   private final PartialAggregates phases;
   private final Exchanges exchanges;
-  private final boolean decorrelates;
+  private final Phases rules;
 
   /// The shared queries that were met, each behind those that it reads.
   private final List<PhysicalPlan.Cte> ctes = new ArrayList<>();
@@ -82,9 +87,13 @@ public final class RelTranslator {
   private final Map<Integer, Piece> cteScans = new HashMap<>();
 
   public RelTranslator(
-      RexTranslator rex, Leaves leaves, CardinalityEstimator estimator, PlannerSettings settings) {
+      RexTranslator rex,
+      Leaves leaves,
+      CardinalityEstimator estimator,
+      PlannerSettings settings,
+      Phases rules) {
     this.rex = rex;
-    this.decorrelates = settings.allows(Technique.DECORRELATION);
+    this.rules = rules;
     this.leaves = leaves;
     this.estimator = estimator;
     this.joins = new JoinTranslator(this, leaves, estimator, settings);
@@ -100,23 +109,42 @@ public final class RelTranslator {
     List<SqlType> types = types(node);
     types.replaceAll(type -> type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type);
     PhysicalPlan plan =
-        translate(node, new TreeSet<>(all), List.of()).exactly(all, names, types).plan();
+        translate(rules.optimize(node), new TreeSet<>(all), List.of())
+            .exactly(all, names, types)
+            .plan();
     return ctes.isEmpty() ? plan : new PhysicalPlan.WithCtes(ctes, plan);
   }
 
-  private Piece shared(SharedScan.Query query) {
-    Piece scan = cteScans.get(query.id());
+  private Piece shared(int id, String name, RelNode rows) {
+    Piece scan = cteScans.get(id);
     if (scan == null) {
-      RelNode rows = LogicalRewrites.rewrite(query.rows(), decorrelates);
-      Piece whole = complete(rows, List.of(), query.rows().getRowType().getFieldNames());
-      ctes.add(new PhysicalPlan.Cte(query.id(), whole.plan()));
+      Piece whole = complete(rules.optimize(rows), List.of(), rows.getRowType().getFieldNames());
+      ctes.add(new PhysicalPlan.Cte(id, whole.plan()));
       scan =
-          Piece.identity(
-              new PhysicalPlan.CteScan(whole.plan().columns(), query.id(), query.name()),
-              whole.rows());
-      cteScans.put(query.id(), scan);
+          Piece.identity(new PhysicalPlan.CteScan(whole.plan().columns(), id, name), whole.rows());
+      cteScans.put(id, scan);
     }
     return scan;
+  }
+
+  /// An Apply starts its right side only for a left row, of which there is one or none here.
+  private Piece gate(Gate gate) {
+    Piece input = complete(gate.getInput(), List.of(), gate.getRowType().getFieldNames());
+    List<Expression> conditions = conjuncts(gate.getCondition(), List.of());
+    if (conditions.isEmpty()) {
+      return input;
+    }
+    Piece row = Piece.identity(new PhysicalPlan.Values(List.of(), List.of(List.of())), 1);
+    int unread = gate.getCluster().createCorrel().getId();
+    PhysicalPlan plan =
+        new PhysicalPlan.Apply(
+            input.plan().columns(),
+            filtered(row, conditions).plan(),
+            input.plan(),
+            JoinKind.INNER,
+            unread,
+            null);
+    return Piece.identity(plan, input.rows());
   }
 
   public static List<SqlType> types(RelNode node) {
@@ -154,6 +182,7 @@ public final class RelTranslator {
       return locks.above(translate(locks.rest(), locks.withKeys(needed), conditions));
     }
     return switch (node) {
+      case Gate gate -> filtered(gate(gate), conditions);
       case Filter filter -> translate(filter.getInput(), needed, with(filter, conditions));
       case Project project -> project(project, needed, conditions, null);
       case TableScan scan -> leaves.scan(scan, needed, conditions);
@@ -161,14 +190,13 @@ public final class RelTranslator {
       case Aggregate aggregate ->
           filtered(
               new AggregateTranslator(this, estimator, phases)
-                  .translate(
-                      FilteredArguments.guarded(aggregate),
-                      withColumns(needed, conditions),
-                      conditions),
+                  .translate(aggregate, withColumns(needed, conditions), conditions),
               conditions);
       case org.apache.calcite.rel.core.Sort sort -> sort(sort, needed, conditions);
       case Values values -> filtered(values(values), conditions);
-      case SharedScan scan -> filtered(shared(scan.query()), conditions);
+      case SharedScan scan ->
+          filtered(shared(scan.query().id(), scan.query().name(), scan.query().rows()), conditions);
+      case Once once -> filtered(shared(once.cteId(), "sub-query", once.rows()), conditions);
       case ConflictRow row -> filtered(row.piece(), conditions);
       case SetOp operation -> setOperation(operation, needed, conditions);
       case Correlate correlate -> joins.correlate(correlate, conditions);
@@ -196,6 +224,17 @@ public final class RelTranslator {
       return first.limited(locks.above(new Piece(sorted, all.positions(), all.rows())));
     }
     return switch (node) {
+      case org.apache.calcite.rel.core.Sort sort
+          when sort.fetch == null
+              && sort.offset == null
+              && first.keys().isEmpty()
+              && volatileOf(conditions).isEmpty() ->
+          exchanged(
+              first(
+                  sort.getInput(),
+                  needed,
+                  conditions,
+                  new FirstRows(keys(sort), first.limit(), first.offset())));
       case Filter filter -> first(filter.getInput(), needed, with(filter, conditions), first);
       case Project project when !project.containsOver() ->
           project(project, needed, conditions, first);
@@ -265,11 +304,26 @@ public final class RelTranslator {
 
   private Piece project(
       Project project,
-      SortedSet<Integer> needed,
+      SortedSet<Integer> asked,
       List<Expression> conditions,
       @Nullable FirstRows first) {
     if (WindowTranslator.isNeeded(project.getProjects())) {
-      return filtered(windowProject(project), conditions);
+      return windowProject(project, conditions);
+    }
+    // A volatile result is computed whether or not anybody reads it.
+    SortedSet<Integer> needed = new TreeSet<>(asked);
+    boolean isVolatile = false;
+    for (int i = 0; i < project.getProjects().size(); i++) {
+      if (Volatility.isVolatile(project.getProjects().get(i))) {
+        needed.add(i);
+        isVolatile = true;
+      }
+    }
+    if (isVolatile && first != null && !first.keys().isEmpty()) {
+      return first.of(project(project, withColumns(needed, first.values()), conditions, null));
+    }
+    if (isVolatile && first != null && first.offset() != null) {
+      return first.limited(project(project, needed, conditions, first.fromStart()));
     }
     List<SqlType> inputTypes = types(project.getInput());
     List<@Nullable Expression> projections = new ArrayList<>();
@@ -296,7 +350,7 @@ public final class RelTranslator {
         }
       }
     }
-    if (first != null && !(kept.isEmpty() && maySortBelow(first, needed, projections))) {
+    if (first != null && !(kept.isEmpty() && maySortBelow(first, projections))) {
       return first.of(project(project, withColumns(needed, first.values()), conditions, null));
     }
     SortedSet<Integer> carried = withColumns(needed, kept);
@@ -315,20 +369,31 @@ public final class RelTranslator {
     return filtered(computed(project, carried, projections, input), kept);
   }
 
-  /// A key that is shown too is computed twice then, and has to come out the same.
-  private static boolean maySortBelow(
-      FirstRows first, SortedSet<Integer> needed, List<@Nullable Expression> projections) {
-    return first.values().stream().noneMatch(key -> Inlining.bloats(key, projections))
-        && first.columns().stream()
-            .noneMatch(column ->
-                needed.contains(column)
-                    && ExpressionTree.isVolatile(present(projections.get(column))));
+  private static boolean maySortBelow(FirstRows first, List<@Nullable Expression> projections) {
+    return first.values().stream().noneMatch(key -> Inlining.bloats(key, projections));
   }
 
-  /// Window functions see all rows, so that no condition goes below them.
-  private Piece windowProject(Project project) {
+  /// Only conditions that keep or drop whole partitions go below window functions.
+  private Piece windowProject(Project project, List<Expression> conditions) {
+    Map<Integer, Integer> keys = WindowTranslator.partitionColumns(project.getProjects());
+    List<Expression> pushed = new ArrayList<>();
+    List<Expression> kept = new ArrayList<>();
+    for (Expression condition : conditions) {
+      if (keys.keySet().containsAll(ExpressionTree.columns(condition))
+          && !ExpressionTree.isVolatile(condition)) {
+        pushed.add(
+            ExpressionTree.mapColumns(
+                condition, column -> Objects.requireNonNull(keys.get(column))));
+      } else {
+        kept.add(condition);
+      }
+    }
     List<SqlType> types = types(project.getInput());
-    Piece input = translate(project.getInput(), new TreeSet<>(all(project.getInput())), List.of());
+    Piece input =
+        translate(
+            project.getInput(),
+            new TreeSet<>(RelOptUtil.InputFinder.bits(project.getProjects(), null).asList()),
+            pushed);
     WindowTranslator windows = new WindowTranslator(rex, types, input);
     Piece extended = windows.translate(project.getProjects());
     List<SqlType> extendedTypes = new ArrayList<>(types);
@@ -348,7 +413,7 @@ public final class RelTranslator {
     for (RexNode node : project.getProjects()) {
       projections.add(ConstantFolder.fold(rex.translate(node.accept(replacement), extendedTypes)));
     }
-    return computed(project, new TreeSet<>(all(project)), projections, extended);
+    return filtered(computed(project, new TreeSet<>(all(project)), projections, extended), kept);
   }
 
   private static Expression present(@Nullable Expression expression) {
@@ -472,9 +537,34 @@ public final class RelTranslator {
       SortedSet<Integer> needed,
       List<Expression> conditions) {
     boolean limits = sort.fetch != null || sort.offset != null;
-    List<Expression> pushed = limits ? List.of() : conditions;
-    List<Expression> above = limits ? conditions : List.of();
+    List<Expression> above = limits ? conditions : volatileOf(conditions);
+    List<Expression> pushed = limits ? List.of() : stableOf(conditions);
     SortedSet<Integer> carried = withColumns(needed, above);
+    Expression offset = sort.offset == null ? null : count(sort.offset);
+    FirstRows first =
+        new FirstRows(keys(sort), sort.fetch == null ? FirstRows.MANY : count(sort.fetch), offset);
+    if (sort.fetch != null) {
+      return filtered(exchanged(first(sort.getInput(), carried, pushed, first)), above);
+    }
+    Piece input = translate(sort.getInput(), withColumns(carried, first.values()), pushed);
+    PhysicalPlan plan =
+        SortPlans.create(input.plan(), first.map(input::map).sortKeys(), null, offset);
+    return filtered(exchanged(new Piece(plan, input.positions(), input.rows())), above);
+  }
+
+  private Piece exchanged(Piece sorted) {
+    return new Piece(exchanges.sorted(sorted.plan()), sorted.positions(), sorted.rows());
+  }
+
+  private static List<Expression> volatileOf(List<Expression> conditions) {
+    return conditions.stream().filter(ExpressionTree::isVolatile).toList();
+  }
+
+  private static List<Expression> stableOf(List<Expression> conditions) {
+    return conditions.stream().filter(it -> !ExpressionTree.isVolatile(it)).toList();
+  }
+
+  private static List<FirstRows.Key> keys(org.apache.calcite.rel.core.Sort sort) {
     List<SqlType> types = types(sort);
     List<FirstRows.Key> keys = new ArrayList<>();
     for (RelFieldCollation key : sort.getCollation().getFieldCollations()) {
@@ -488,18 +578,7 @@ public final class RelTranslator {
       Column column = new Column(key.getFieldIndex(), types.get(key.getFieldIndex()));
       keys.add(new FirstRows.Key(column, descending, nullsFirst));
     }
-    Expression offset = sort.offset == null ? null : count(sort.offset);
-    FirstRows first =
-        new FirstRows(keys, sort.fetch == null ? FirstRows.MANY : count(sort.fetch), offset);
-    if (sort.fetch != null) {
-      Piece some = first(sort.getInput(), carried, pushed, first);
-      return filtered(
-          new Piece(exchanges.sorted(some.plan()), some.positions(), some.rows()), above);
-    }
-    Piece input = translate(sort.getInput(), withColumns(carried, first.values()), pushed);
-    PhysicalPlan plan =
-        SortPlans.create(input.plan(), first.map(input::map).sortKeys(), null, offset);
-    return filtered(new Piece(exchanges.sorted(plan), input.positions(), input.rows()), above);
+    return keys;
   }
 
   private Expression count(RexNode node) {
@@ -538,6 +617,12 @@ public final class RelTranslator {
               throw new SqlException(
                   SqlState.FEATURE_NOT_SUPPORTED, "set operation " + operation.kind);
         };
+    // A volatile condition is tested once for each row of the result, not of the inputs.
+    List<Expression> above =
+        operation instanceof Union && operation.all ? List.of() : volatileOf(conditions);
+    if (!above.isEmpty()) {
+      return filtered(setOperation(operation, needed, stableOf(conditions)), above);
+    }
     boolean narrow = kind == SetOperation.Kind.UNION && operation.all && !needed.isEmpty();
     List<Integer> carried = narrow ? List.copyOf(needed) : all(operation);
     List<String> names =
@@ -550,7 +635,7 @@ public final class RelTranslator {
       Piece piece =
           translate(input, new TreeSet<>(carried), conditions).exactly(carried, names, types);
       inputs.add(piece.plan());
-      rows += piece.rows();
+      rows += kind == SetOperation.Kind.EXCEPT && inputs.size() > 1 ? 0 : piece.rows();
     }
     PhysicalPlan plan = inputs.getFirst();
     List<OutputColumn> columns = inputs.getFirst().columns();

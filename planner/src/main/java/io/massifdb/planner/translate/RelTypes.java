@@ -1,8 +1,13 @@
 package io.massifdb.planner.translate;
 
+import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.validate.TypeFactory;
+import java.util.List;
+import java.util.Set;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexNode;
 
 /// From Calcite's types to ours.
 public final class RelTypes {
@@ -10,5 +15,16 @@ public final class RelTypes {
 
   public static SqlType toSqlType(RelDataType type) {
     return TypeFactory.sqlType(type);
+  }
+
+  /// Whether `inner = outer` holds for at most one value of `inner`, whatever `outer` is. Two
+  /// values of numeric may both equal one of float8.
+  public static boolean equalsOneValue(RexNode inner, RexNode outer) {
+    SqlType one = toSqlType(inner.getType());
+    SqlType other = toSqlType(outer.getType());
+    List<TypeKind> kinds = List.of(one.kind(), other.kind());
+    return (one.sameKind(other) && KeyCodec.isSupported(one))
+        || Set.of(TypeKind.INT2, TypeKind.INT4, TypeKind.INT8).containsAll(kinds)
+        || Set.of(TypeKind.TEXT, TypeKind.VARCHAR).containsAll(kinds);
   }
 }

@@ -8,6 +8,8 @@ import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Window;
@@ -22,9 +24,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import org.apache.calcite.rel.RelFieldCollation.NullDirection;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexFieldCollation;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexShuttle;
@@ -96,6 +100,30 @@ final class WindowTranslator {
       positions[place++] = offset + within;
     }
     return new Piece(plan, positions, input.rows());
+  }
+
+  /// The results that show a column by which every window is partitioned, each with that column of
+  /// the input. Only of types whose equal values cannot be told apart.
+  static Map<Integer, Integer> partitionColumns(List<RexNode> projections) {
+    Map<Integer, Integer> columns = new LinkedHashMap<>();
+    for (int i = 0; i < projections.size(); i++) {
+      if (projections.get(i) instanceof RexInputRef column
+          && hasOneForm(RelTypes.toSqlType(column.getType()).kind())
+          && !Trees.anyPart(
+              projections,
+              it ->
+                  it instanceof RexOver over && !over.getWindow().partitionKeys.contains(column))) {
+        columns.put(i, column.getIndex());
+      }
+    }
+    return columns;
+  }
+
+  private static boolean hasOneForm(TypeKind kind) {
+    return switch (kind) {
+      case BOOLEAN, INT2, INT4, INT8, TEXT, VARCHAR, UUID, DATE, TIMESTAMP, TIMESTAMPTZ -> true;
+      default -> false;
+    };
   }
 
   /// Logical column of each window function's result.

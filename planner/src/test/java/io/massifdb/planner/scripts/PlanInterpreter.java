@@ -13,6 +13,7 @@ import io.massifdb.testkit.script.Script;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -24,6 +25,8 @@ import java.util.Set;
 /// - `plan [SETTING=VALUE...]`: what EXPLAIN says of its input. The settings are those of a session
 ///   (`enable_hashjoin=off`, `join_reorder_limit=2`, `flow_min_rows=0`) and hold for this
 ///   statement.
+/// - `rules`: the same, after a line for each rule that changed the algebra.
+/// - `tpch N`: the plan of that query of TPC-H.
 ///
 /// A statement that fails is never an expected output, so that recording cannot hide it.
 final class PlanInterpreter {
@@ -37,11 +40,22 @@ final class PlanInterpreter {
 
   String interpret(Directive directive) {
     try {
-      if (directive.command().equals("plan")) {
-        return plan(directive);
-      }
-      define(directive);
-      return "";
+      return switch (directive.command()) {
+        case "plan" -> plan(directive.input(), new Planner(settings(directive)));
+        case "tpch" ->
+            plan(
+                TpchQueries.text(directive.words().getFirst()),
+                new Planner(PlannerSettings.DEFAULT));
+        case "rules" -> {
+          Set<String> fired = new LinkedHashSet<>();
+          String plan = plan(directive.input(), new Planner(settings(directive), fired::add));
+          yield (fired.isEmpty() ? "no rule" : String.join("\n", fired)) + "\n" + plan;
+        }
+        default -> {
+          define(directive);
+          yield "";
+        }
+      };
     } catch (RuntimeException | AssertionError e) {
       throw new AssertionError("line " + directive.line() + ": " + directive.input(), e);
     }
@@ -59,11 +73,9 @@ final class PlanInterpreter {
     }
   }
 
-  private String plan(Directive directive) {
-    Planner planner = new Planner(settings(directive));
+  private String plan(String sql, Planner planner) {
     BoundStatement bound =
-        Binder.bind(
-            SqlParser.parseOne(directive.input()).statement(), planner.binding(catalog.context()));
+        Binder.bind(SqlParser.parseOne(sql).statement(), planner.binding(catalog.context()));
     PhysicalPlan plan = planner.plan(bound, catalog.snapshot(), statistics);
     return String.join(
         "\n",

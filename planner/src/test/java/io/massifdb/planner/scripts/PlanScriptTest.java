@@ -1,11 +1,16 @@
 package io.massifdb.planner.scripts;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.planner.phase.Phases;
+import io.massifdb.testkit.script.Script;
 import io.massifdb.testkit.script.ScriptRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -21,12 +26,22 @@ final class PlanScriptTest {
   private static final String REWRITE = "rewrite";
 
   static List<String> scripts() throws IOException {
-    try (Stream<Path> files = Files.list(FOLDER)) {
+    try (Stream<Path> files = Files.walk(FOLDER)) {
       return files
-          .map(file -> file.getFileName().toString())
-          .filter(name -> name.endsWith(".txt"))
+          .map(file -> FOLDER.relativize(file).toString())
+          .filter(name -> name.endsWith(".txt") && !name.startsWith("schemas"))
           .sorted()
           .toList();
+    }
+  }
+
+  @Test
+  void everyRuleHasAScriptInWhichItFires() {
+    for (String rule : Phases.ruleNames()) {
+      Script script = Script.read(FOLDER.resolve("rules").resolve(rule + ".txt"));
+      assertThat(script.directives())
+          .as(rule)
+          .anyMatch(it -> it.expected().contains(": " + rule + "\n"));
     }
   }
 

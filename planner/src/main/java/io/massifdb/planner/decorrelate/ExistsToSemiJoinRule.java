@@ -1,12 +1,12 @@
 package io.massifdb.planner.decorrelate;
 
-import com.google.common.collect.ImmutableSet;
+import io.massifdb.planner.algebra.Trees;
+import io.massifdb.planner.algebra.Volatility;
+import io.massifdb.planner.rule.RewriteRule;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -34,31 +34,17 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Calcite would compute the outer rows a second time to find their partners. What has another form
 /// is left to it.
-public final class SemiJoins extends RelHomogeneousShuttle {
-  private final RexShuttle inside =
-      new RexShuttle() {
-        @Override
-        public RexNode visitSubQuery(RexSubQuery subQuery) {
-          RelNode rewritten = subQuery.rel.accept(SemiJoins.this);
-          return ((RexSubQuery) super.visitSubQuery(subQuery)).clone(rewritten);
-        }
-      };
-
-  private SemiJoins() {}
-
-  public static RelNode rewrite(RelNode root) {
-    return root.accept(new SemiJoins());
+public final class ExistsToSemiJoinRule extends RewriteRule<LogicalFilter> {
+  public ExistsToSemiJoinRule() {
+    super(
+        LogicalFilter.class,
+        filter ->
+            filter.getVariablesSet().size() == 1
+                && Trees.hasSubQuery(filter, query -> query.isA(SqlKind.EXISTS)));
   }
 
   @Override
-  public RelNode visit(RelNode other) {
-    RelNode node = super.visit(other).accept(inside);
-    return node instanceof LogicalFilter filter && filter.getVariablesSet().size() <= 1
-        ? rewritten(filter)
-        : node;
-  }
-
-  private static RelNode rewritten(LogicalFilter filter) {
+  protected @Nullable RelNode rewrite(LogicalFilter filter) {
     List<RexNode> below = new ArrayList<>();
     List<RexNode> above = new ArrayList<>();
     List<Partner> partners = new ArrayList<>();
@@ -70,29 +56,22 @@ public final class SemiJoins extends RelHomogeneousShuttle {
         // What reads a row further out stays on top, where the next level finds it.
         RexSubQuery inner = RexUtil.SubQueryFinder.find(condition);
         boolean cheap = inner == null || inner.getKind() == SqlKind.SCALAR_QUERY;
-        (cheap && variables(condition).isEmpty() ? below : above).add(condition);
+        (cheap && Trees.variables(condition).isEmpty() && !Volatility.isVolatile(condition)
+                ? below
+                : above)
+            .add(condition);
       }
     }
     if (partners.isEmpty()) {
-      return filter;
+      return null;
     }
-    RelNode node = filtered(filter.getInput(), below, Set.of());
+    RelNode node = Trees.filter(filter.getInput(), below, Set.of());
     for (Partner partner : partners) {
       node =
           LogicalJoin.create(
               node, partner.rows(), List.of(), partner.condition(), Set.of(), partner.kind());
     }
-    return filtered(node, above, filter.getVariablesSet());
-  }
-
-  private static RelNode filtered(
-      RelNode input, List<RexNode> conditions, Set<CorrelationId> variables) {
-    return conditions.isEmpty()
-        ? input
-        : LogicalFilter.create(
-            input,
-            RexUtil.composeConjunction(input.getCluster().getRexBuilder(), conditions),
-            ImmutableSet.copyOf(variables));
+    return Trees.filter(node, above, filter.getVariablesSet());
   }
 
   /// The right side of a join in place of a condition.
@@ -110,19 +89,21 @@ public final class SemiJoins extends RelHomogeneousShuttle {
     while (rows instanceof LogicalProject project && isPlain(project)) {
       rows = project.getInput();
     }
-    if (!(rows instanceof LogicalFilter filter) || !filter.getVariablesSet().isEmpty()) {
+    if (!(rows instanceof LogicalFilter filter)
+        || filter.getVariablesSet().stream()
+            .anyMatch(Trees.variables(filter.getCondition())::contains)) {
       return null;
     }
     CorrelationId row = outer.getVariablesSet().iterator().next();
     List<RexNode> own = new ArrayList<>();
     List<RexNode> joining = new ArrayList<>();
     for (RexNode each : RelOptUtil.conjunctions(filter.getCondition())) {
-      (variables(each).isEmpty() ? own : joining).add(each);
+      (Trees.variables(each).isEmpty() ? own : joining).add(each);
     }
     boolean possible =
         !joining.isEmpty()
             && joining.stream().allMatch(each -> isOver(each, row))
-            && !RelOptUtil.getVariablesUsed(filter.getInput()).contains(row);
+            && !Trees.variables(filter.getInput()).contains(row);
     if (!possible) {
       return null;
     }
@@ -131,34 +112,14 @@ public final class SemiJoins extends RelHomogeneousShuttle {
         RexUtil.composeConjunction(outer.getCluster().getRexBuilder(), joining)
             .accept(new OverBoth(row, width));
     return new Partner(
-        filtered(filter.getInput(), own, Set.of()),
+        Trees.filter(filter.getInput(), own, Set.of()),
         all,
         negated ? JoinRelType.ANTI : JoinRelType.SEMI);
   }
 
   private static boolean isOver(RexNode condition, CorrelationId row) {
     return RexUtil.SubQueryFinder.find(condition) == null
-        && variables(condition).equals(Set.of(row));
-  }
-
-  /// The outer rows that a condition reads, those of its sub-queries included.
-  static Set<CorrelationId> variables(RexNode condition) {
-    Set<CorrelationId> found = new HashSet<>();
-    condition.accept(
-        new RexShuttle() {
-          @Override
-          public RexNode visitCorrelVariable(RexCorrelVariable variable) {
-            found.add(variable.id);
-            return variable;
-          }
-
-          @Override
-          public RexNode visitSubQuery(RexSubQuery subQuery) {
-            found.addAll(RelOptUtil.getVariablesUsed(subQuery.rel));
-            return super.visitSubQuery(subQuery);
-          }
-        });
-    return found;
+        && Trees.variables(condition).equals(Set.of(row));
   }
 
   /// A projection that gives one row for each row: no function in it may be of another mind.

@@ -14,13 +14,12 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.tools.RelBuilder;
-import org.apache.calcite.tools.RelBuilderFactory;
 
 /// The sub-queries of a projection become joins, all at once. Calcite takes them one by one, and
 /// has forgotten after the first whose row the others read.
-public final class ProjectSubQueries extends SubQueryRule {
-  public ProjectSubQueries(RelBuilderFactory builders) {
-    super(CoreRules.PROJECT_SUB_QUERY_TO_CORRELATE.config, builders);
+public final class ProjectSubQueryRule extends SubQueryRule {
+  public ProjectSubQueryRule() {
+    super(CoreRules.PROJECT_SUB_QUERY_TO_CORRELATE.config);
   }
 
   @Override

@@ -1,0 +1,264 @@
+package io.massifdb.planner.algebra;
+
+import com.google.common.collect.ImmutableSet;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlfrontend.validate.LockingScan;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.calcite.rel.RelCollations;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.RepeatUnion;
+import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.TableFunctionScan;
+import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexCorrelVariable;
+import org.apache.calcite.rex.RexFieldAccess;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexOver;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.schema.TransientTable;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.jspecify.annotations.Nullable;
+
+/// Walks and builds algebra. While a phase runs, the inputs of a node are vertices of Calcite's
+/// graph, at which Calcite's own visitors stop; these methods look through them.
+public final class Trees {
+  private Trees() {}
+
+  /// The first input, behind projections that only rename.
+  public static RelNode input(RelNode node) {
+    return unrenamed(node.getInput(0));
+  }
+
+  /// The node itself, or what it shows under other names.
+  public static RelNode unrenamed(RelNode node) {
+    RelNode rows = node.stripped();
+    while (rows instanceof Project project
+        && RexUtil.isIdentity(project.getProjects(), project.getInput().getRowType())) {
+      rows = project.getInput().stripped();
+    }
+    return rows;
+  }
+
+  /// The same tree without vertices.
+  public static RelNode detached(RelNode node) {
+    return withInputs(node.stripped(), Trees::detached);
+  }
+
+  /// The same object if no input changes.
+  public static RelNode withInputs(RelNode node, UnaryOperator<RelNode> change) {
+    Work.checkpoint();
+    List<RelNode> inputs = node.getInputs();
+    List<RelNode> changed = null;
+    for (int i = 0; i < inputs.size(); i++) {
+      RelNode input = change.apply(inputs.get(i));
+      if (!input.equals(inputs.get(i))) {
+        changed = changed == null ? new ArrayList<>(inputs) : changed;
+        changed.set(i, input);
+      }
+    }
+    return changed == null ? node : node.copy(node.getTraitSet(), changed);
+  }
+
+  /// Whether a node of the tree passes the test; sub-queries are not entered.
+  public static boolean anyNode(RelNode root, Predicate<RelNode> test) {
+    Work.checkpoint();
+    RelNode node = root.stripped();
+    if (test.test(node)) {
+      return true;
+    }
+    for (RelNode input : node.getInputs()) {
+      if (anyNode(input, test)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// Whether the tree has at most so many nodes; it looks at no more than that.
+  public static boolean isSmall(RelNode root, int nodesMax) {
+    int[] nodes = {0};
+    return !anyNode(root, _ -> ++nodes[0] > nodesMax);
+  }
+
+  /// The expressions of the node itself.
+  public static List<RexNode> expressions(RelNode node) {
+    return switch (node) {
+      case Project project -> project.getProjects();
+      case Filter filter -> List.of(filter.getCondition());
+      case Join join -> List.of(join.getCondition());
+      case TableFunctionScan scan -> List.of(scan.getCall());
+      case Sort sort -> Stream.of(sort.offset, sort.fetch).filter(Objects::nonNull).toList();
+      default -> List.of();
+    };
+  }
+
+  /// Whether a part of one of the expressions passes the test; sub-queries are not entered.
+  public static boolean anyPart(List<? extends RexNode> expressions, Predicate<RexNode> test) {
+    for (RexNode expression : expressions) {
+      if (anyPart(expression, test)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  public static boolean anyPart(RexNode expression, Predicate<RexNode> test) {
+    return test.test(expression)
+        || switch (expression) {
+          case RexOver over ->
+              anyPart(over.operands, test)
+                  || anyPart(over.getWindow().partitionKeys, test)
+                  || over.getWindow().orderKeys.stream().anyMatch(key -> anyPart(key.left, test));
+          case RexCall call -> anyPart(call.operands, test);
+          case RexFieldAccess access -> anyPart(access.getReferenceExpr(), test);
+          default -> false;
+        };
+  }
+
+  /// Whether the node itself has a sub-query that passes the test.
+  public static boolean hasSubQuery(RelNode node, Predicate<RexSubQuery> test) {
+    return anyPart(expressions(node), it -> it instanceof RexSubQuery query && test.test(query));
+  }
+
+  public static boolean hasSubQuery(RelNode node) {
+    return hasSubQuery(node, _ -> true);
+  }
+
+  public static boolean hasSubQuery(RexNode expression) {
+    return anyPart(expression, RexSubQuery.class::isInstance);
+  }
+
+  /// The outer rows that an expression reads, those of its sub-queries included.
+  public static Set<CorrelationId> variables(RexNode expression) {
+    Set<CorrelationId> found = new HashSet<>();
+    anyPart(
+        expression,
+        part -> {
+          if (part instanceof RexCorrelVariable variable) {
+            found.add(variable.id);
+          } else if (part instanceof RexSubQuery query) {
+            found.addAll(variables(query.rel));
+          }
+          return false;
+        });
+    return found;
+  }
+
+  /// The outer rows that a tree reads.
+  public static Set<CorrelationId> variables(RelNode root) {
+    Work.checkpoint();
+    RelNode node = root.stripped();
+    Set<CorrelationId> found = new HashSet<>();
+    node.getInputs().forEach(input -> found.addAll(variables(input)));
+    expressions(node).forEach(expression -> found.addAll(variables(expression)));
+    found.removeAll(node.getVariablesSet());
+    return found;
+  }
+
+  /// Whether the rows are the same wherever in the statement they are read.
+  public static boolean isClosed(RelNode root) {
+    return variables(root).isEmpty() && !readsWorkingTable(root);
+  }
+
+  private static boolean readsWorkingTable(RelNode root) {
+    RelNode node = root.stripped();
+    return node instanceof TableScan scan
+        ? scan.getTable().unwrap(TransientTable.class) != null
+        : !(node instanceof RepeatUnion)
+            && node.getInputs().stream().anyMatch(Trees::readsWorkingTable);
+  }
+
+  public static boolean locks(RelNode root) {
+    return anyNode(root, LockingScan.class::isInstance);
+  }
+
+  /// A reference to each column, in a list that may be changed.
+  public static List<RexNode> columns(RelNode node) {
+    return new ArrayList<>(node.getCluster().getRexBuilder().identityProjects(node.getRowType()));
+  }
+
+  /// Columns that are passed on keep their names.
+  public static RelNode project(RelNode input, List<? extends RexNode> columns) {
+    return project(input, columns, Set.of());
+  }
+
+  public static RelNode project(
+      RelNode input, List<? extends RexNode> columns, Set<CorrelationId> variables) {
+    List<String> known = input.getRowType().getFieldNames();
+    List<String> names =
+        columns.stream()
+            .map(it -> it instanceof RexInputRef column ? known.get(column.getIndex()) : "value")
+            .toList();
+    return LogicalProject.create(input, List.of(), columns, names, variables);
+  }
+
+  /// The first columns, with the names and types that nodes above know, nullability included.
+  public static RelNode typed(RelNode node, List<RelDataTypeField> known) {
+    RexBuilder builder = node.getCluster().getRexBuilder();
+    List<RexNode> columns = new ArrayList<>();
+    for (RelDataTypeField field : known) {
+      columns.add(typed(builder, builder.makeInputRef(node, columns.size()), field.getType()));
+    }
+    return LogicalProject.create(
+        node, List.of(), columns, known.stream().map(RelDataTypeField::getName).toList(), Set.of());
+  }
+
+  public static RexNode typed(RexBuilder builder, RexNode value, RelDataType type) {
+    return value.getType().equals(type) ? value : builder.makeAbstractCast(type, value, false);
+  }
+
+  /// The input itself for no conditions. Equal conditions are all kept: they may be volatile.
+  public static RelNode filter(
+      RelNode input, List<RexNode> conditions, Set<CorrelationId> variables) {
+    return conditions.isEmpty()
+        ? input
+        : LogicalFilter.create(
+            input,
+            and(input.getCluster().getRexBuilder(), conditions),
+            ImmutableSet.copyOf(variables));
+  }
+
+  /// @param conditions at least one; they are tested in this order
+  public static RexNode and(RexBuilder builder, List<RexNode> conditions) {
+    return conditions.size() == 1
+        ? conditions.getFirst()
+        : builder.makeCall(SqlStdOperatorTable.AND, conditions);
+  }
+
+  /// The first row, if there is one.
+  public static RelNode firstRow(RelNode rows) {
+    RexNode one = rows.getCluster().getRexBuilder().makeBigintLiteral(BigDecimal.ONE);
+    return LogicalSort.create(rows, RelCollations.EMPTY, null, one);
+  }
+
+  /// The value of a LIMIT or OFFSET; -1 unless it is written as a number.
+  public static long count(@Nullable RexNode count) {
+    return count instanceof RexLiteral literal
+            && literal.getValue() instanceof BigDecimal number
+            && number.signum() >= 0
+        ? number.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue()
+        : -1;
+  }
+}

@@ -1,0 +1,98 @@
+package io.massifdb.planner.decorrelate;
+
+import io.massifdb.planner.algebra.Trees;
+import io.massifdb.planner.rule.RewriteRule;
+import io.massifdb.planner.translate.RelTranslator;
+import io.massifdb.planner.translate.RelTypes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.logical.LogicalAggregate;
+import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.logical.LogicalJoin;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.util.ImmutableBitSet;
+
+/// `x IN (SELECT y …)` becomes a join with the different values of y where the query reads no outer
+/// row and nothing but AND and OR stands between it and WHERE, so that NULL may count as false:
+///
+/// ```
+/// Filter(a, p OR x IN b)  ->  Filter(LeftJoin(a, Distinct(b), x = y), p OR y IS NOT NULL)
+/// ```
+///
+/// Without an OR around it, the join is an inner one. Calcite would run the query a second time to
+/// count its NULLs.
+public final class InToJoinRule extends RewriteRule<LogicalFilter> {
+  public InToJoinRule() {
+    super(LogicalFilter.class, filter -> applies(filter.getCondition()));
+  }
+
+  private static boolean applies(RexNode condition) {
+    if (condition instanceof RexSubQuery query) {
+      return query.isA(SqlKind.IN)
+          && query.operands.size() == 1
+          && query.operands.getFirst() instanceof RexInputRef column
+          && RelTypes.toSqlType(column.getType()).equals(RelTranslator.types(query.rel).getFirst())
+          && Trees.variables(query.rel).isEmpty();
+    }
+    return (condition.isA(SqlKind.AND) || condition.isA(SqlKind.OR))
+        && ((RexCall) condition).operands.stream().anyMatch(InToJoinRule::applies);
+  }
+
+  @Override
+  protected RelNode rewrite(LogicalFilter filter) {
+    Joins joins = new Joins(filter.getInput());
+    RexNode condition = joins.replaced(filter.getCondition(), JoinRelType.INNER);
+    return Trees.typed(
+        filter.copy(filter.getTraitSet(), joins.rows, condition),
+        filter.getRowType().getFieldList());
+  }
+
+  private static final class Joins {
+    private final RexBuilder builder;
+    private RelNode rows;
+
+    Joins(RelNode rows) {
+      this.builder = rows.getCluster().getRexBuilder();
+      this.rows = rows;
+    }
+
+    RexNode replaced(RexNode condition, JoinRelType kind) {
+      if (!applies(condition)) {
+        return condition;
+      }
+      if (condition instanceof RexSubQuery query) {
+        return found(query, kind);
+      }
+      RexCall call = (RexCall) condition;
+      List<RexNode> operands = new ArrayList<>(call.operands);
+      operands.replaceAll(it -> replaced(it, call.isA(SqlKind.OR) ? JoinRelType.LEFT : kind));
+      return call.clone(call.getType(), operands);
+    }
+
+    private RexNode found(RexSubQuery query, JoinRelType kind) {
+      ImmutableBitSet key = ImmutableBitSet.of(0);
+      RelNode values =
+          Boolean.TRUE.equals(rows.getCluster().getMetadataQuery().areColumnsUnique(query.rel, key))
+              ? query.rel
+              : LogicalAggregate.create(query.rel, List.of(), key, null, List.of());
+      int place = rows.getRowType().getFieldCount();
+      RexNode value = RexUtil.shift(builder.makeInputRef(values, 0), place);
+      RexNode equal =
+          builder.makeCall(SqlStdOperatorTable.EQUALS, query.operands.getFirst(), value);
+      rows = LogicalJoin.create(rows, values, List.of(), equal, Set.of(), kind);
+      return kind == JoinRelType.INNER
+          ? builder.makeLiteral(true)
+          : builder.makeCall(SqlStdOperatorTable.IS_NOT_NULL, builder.makeInputRef(rows, place));
+    }
+  }
+}

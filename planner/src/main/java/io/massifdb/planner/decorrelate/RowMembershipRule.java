@@ -1,0 +1,172 @@
+package io.massifdb.planner.decorrelate;
+
+import io.massifdb.planner.algebra.Trees;
+import io.massifdb.planner.rule.RewriteRule;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.SingleRel;
+import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.jspecify.annotations.Nullable;
+
+/// `(a, b) IN (SELECT x, y ...)` where false and NULL are told apart: in a result, below NOT.
+///
+/// A row with a NULL still differs from one that differs in another column. Calcite's rewrite takes
+/// it for one that may be equal, and delivers a row once for each such match. So the question is
+/// asked as two: whether a row is equal, and whether for some row that is unknown.
+///
+/// Of `(a IN (SELECT x ...)) = b` in a condition Calcite believes that NULL may stand for what
+/// makes the whole false, as below NOT. In a CASE it does not.
+public final class RowMembershipRule extends RewriteRule<SingleRel> {
+  public RowMembershipRule() {
+    super(SingleRel.class, node -> Trees.hasSubQuery(node, query -> !query.operands.isEmpty()));
+  }
+
+  @Override
+  protected @Nullable RelNode rewrite(SingleRel node) {
+    RelNode exact =
+        switch (node) {
+          case LogicalFilter filter -> new Questions(filter).filter(filter);
+          case LogicalProject project -> new Questions(project).project(project);
+          default -> node;
+        };
+    return exact.equals(node) ? null : exact;
+  }
+
+  private static final class Questions extends RexShuttle {
+    private final RelNode input;
+    private final RexBuilder builder;
+    private final Set<CorrelationId> variables;
+
+    private Questions(RelNode node) {
+      this.input = node.getInput(0);
+      this.builder = node.getCluster().getRexBuilder();
+      this.variables = new LinkedHashSet<>(node.getVariablesSet());
+    }
+
+    /// A condition that is a membership by itself may take NULL for false, and stays a join.
+    private RelNode filter(LogicalFilter filter) {
+      List<RexNode> original = RelOptUtil.conjunctions(filter.getCondition());
+      List<RexNode> conjuncts = new ArrayList<>(original);
+      conjuncts.replaceAll(it -> it instanceof RexSubQuery ? it : it.accept(this));
+      return conjuncts.equals(original) ? filter : Trees.filter(input, conjuncts, variables);
+    }
+
+    private RelNode project(LogicalProject project) {
+      List<RexNode> projects = new ArrayList<>();
+      project.getProjects().forEach(each -> projects.add(each.accept(this)));
+      return projects.equals(project.getProjects())
+          ? project
+          : LogicalProject.create(
+              input, project.getHints(), projects, project.getRowType(), variables);
+    }
+
+    @Override
+    public RexNode visitCall(RexCall call) {
+      RexNode visited = super.visitCall(call);
+      return switch (call.getKind()) {
+        case AND,
+            OR,
+            NOT,
+            IS_TRUE,
+            IS_NOT_TRUE,
+            IS_FALSE,
+            IS_NOT_FALSE,
+            IS_NULL,
+            IS_NOT_NULL,
+            CASE ->
+            visited;
+        default -> {
+          RexCall changed = (RexCall) visited;
+          List<RexNode> operands = changed.getOperands().stream().map(this::value).toList();
+          yield operands.equals(changed.getOperands())
+              ? changed
+              : changed.clone(changed.getType(), operands);
+        }
+      };
+    }
+
+    private RexNode value(RexNode operand) {
+      return operand instanceof RexSubQuery query
+              && (query.getKind() == SqlKind.IN || query.getKind() == SqlKind.SOME)
+          ? builder.makeCall(
+              query.getType(),
+              SqlStdOperatorTable.CASE,
+              List.of(builder.makeLiteral(true), query, builder.makeNullLiteral(query.getType())))
+          : operand;
+    }
+
+    @Override
+    public RexNode visitSubQuery(RexSubQuery query) {
+      if (query.getKind() != SqlKind.IN || query.operands.size() < 2 || !mayBeUnknown(query)) {
+        return query;
+      }
+      RexNode equal = equality(query);
+      RexNode unknown = builder.makeCall(SqlStdOperatorTable.IS_NULL, equal);
+      RexNode unclear =
+          builder.makeCall(
+              query.getType(),
+              SqlStdOperatorTable.CASE,
+              List.of(
+                  RexSubQuery.exists(LogicalFilter.create(query.rel, unknown)),
+                  builder.makeNullLiteral(query.getType()),
+                  builder.makeLiteral(false)));
+      return builder.makeCall(
+          query.getType(),
+          SqlStdOperatorTable.OR,
+          List.of(unclear, RexSubQuery.exists(LogicalFilter.create(query.rel, equal))));
+    }
+
+    private static boolean mayBeUnknown(RexSubQuery query) {
+      return query.operands.stream().anyMatch(it -> it.getType().isNullable())
+          || query.rel.getRowType().getFieldList().stream()
+              .anyMatch(it -> it.getType().isNullable());
+    }
+
+    /// Of the outer row, which is read by a variable, with a row of the query.
+    private RexNode equality(RexSubQuery query) {
+      RexNode outerRow = builder.makeCorrel(input.getRowType(), variable(query.rel));
+      RexShuttle outer =
+          new RexShuttle() {
+            @Override
+            public RexNode visitInputRef(RexInputRef column) {
+              return builder.makeFieldAccess(outerRow, column.getIndex());
+            }
+          };
+      List<RexNode> equalities = new ArrayList<>();
+      for (int i = 0; i < query.operands.size(); i++) {
+        equalities.add(
+            builder.makeCall(
+                SqlStdOperatorTable.EQUALS,
+                query.operands.get(i).accept(outer),
+                builder.makeInputRef(query.rel, i)));
+      }
+      return builder.makeCall(SqlStdOperatorTable.AND, equalities);
+    }
+
+    /// A query reads the row around it by one variable only: the one that it has, or a new one.
+    private CorrelationId variable(RelNode query) {
+      for (CorrelationId used : RelOptUtil.getVariablesUsed(query)) {
+        if (variables.contains(used)) {
+          return used;
+        }
+      }
+      CorrelationId added = input.getCluster().createCorrel();
+      variables.add(added);
+      return added;
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Keys and estimates of logical nodes, behind Calcite's {@code RelMetadataQuery}. */
+@NullMarked
+package io.massifdb.planner.metadata;
+
+import org.jspecify.annotations.NullMarked;

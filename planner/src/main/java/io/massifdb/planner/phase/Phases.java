@@ -1,0 +1,104 @@
+package io.massifdb.planner.phase;
+
+import io.massifdb.planner.algebra.Trees;
+import io.massifdb.planner.decorrelate.ComparedTypeRule;
+import io.massifdb.planner.decorrelate.DecorrelateRule;
+import io.massifdb.planner.decorrelate.ExistsToSemiJoinRule;
+import io.massifdb.planner.decorrelate.FunctionArgumentRule;
+import io.massifdb.planner.decorrelate.GuardedSubQueryRule;
+import io.massifdb.planner.decorrelate.InToJoinRule;
+import io.massifdb.planner.decorrelate.NestedOperandRule;
+import io.massifdb.planner.decorrelate.NotInToAntiJoinRule;
+import io.massifdb.planner.decorrelate.ProjectSubQueryRule;
+import io.massifdb.planner.decorrelate.RowMembershipRule;
+import io.massifdb.planner.decorrelate.SimplifyExistsRule;
+import io.massifdb.planner.decorrelate.SubQueryRule;
+import io.massifdb.planner.decorrelate.WindowSubQueryRule;
+import io.massifdb.planner.rule.CalciteRules;
+import io.massifdb.planner.rule.EarlyLimitRule;
+import io.massifdb.planner.rule.FilteredArgumentRule;
+import io.massifdb.planner.rule.OuterToAntiJoinRule;
+import io.massifdb.planner.rule.VolatileAfterSortRule;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.rules.CoreRules;
+
+/// Logical optimisation: the phases in their order, each with its rules.
+public final class Phases {
+  /// Fixes for which rows, and how often, expressions are evaluated, while the tree still has the
+  /// form of the statement.
+  private static final Phase EVALUATION_ORDER =
+      new Phase(
+          "evaluation order",
+          new VolatileAfterSortRule(),
+          new EarlyLimitRule(),
+          new FilteredArgumentRule());
+
+  /// Keeps the sub-queries that may fail or are volatile from the rules that follow.
+  private static final Phase GUARDS =
+      new Phase(
+          "guards",
+          new FunctionArgumentRule(),
+          new SimplifyExistsRule(),
+          new GuardedSubQueryRule());
+
+  private static final Phase SEMI_JOINS =
+      new Phase(
+          "semi joins", new InToJoinRule(), new NotInToAntiJoinRule(), new ExistsToSemiJoinRule());
+
+  /// No sub-query is left after it. Our rules come first and prepare what Calcite's get wrong.
+  private static final Phase SUB_QUERIES =
+      new Phase(
+          "sub-queries",
+          new NestedOperandRule(),
+          new ComparedTypeRule(),
+          new RowMembershipRule(),
+          new WindowSubQueryRule(),
+          new ProjectSubQueryRule(),
+          new SubQueryRule(CoreRules.FILTER_SUB_QUERY_TO_CORRELATE.config),
+          new SubQueryRule(CoreRules.JOIN_SUB_QUERY_TO_CORRELATE.config));
+
+  private static final Phase DECORRELATION = new Phase("decorrelation", new DecorrelateRule());
+
+  private static final Phase SIMPLIFICATION =
+      new Phase(
+          "simplification",
+          new OuterToAntiJoinRule(),
+          CalciteRules.PROJECT_JOIN_REMOVE,
+          CalciteRules.PROJECT_MERGE,
+          CalciteRules.PROJECT_REMOVE,
+          CalciteRules.SORT_UNION_TRANSPOSE);
+
+  private final boolean decorrelates;
+  private final Consumer<String> trace;
+
+  /// @param decorrelates false leaves every correlated sub-query to be run for each outer row
+  /// @param trace is told `phase: rule` for each change
+  public Phases(boolean decorrelates, Consumer<String> trace) {
+    this.decorrelates = decorrelates;
+    this.trace = trace;
+  }
+
+  /// The names of all rules, as the trace has them.
+  public static List<String> ruleNames() {
+    return Stream.of(
+            EVALUATION_ORDER, GUARDS, SEMI_JOINS, SUB_QUERIES, DECORRELATION, SIMPLIFICATION)
+        .flatMap(phase -> phase.rules().stream().map(Phase::name))
+        .distinct()
+        .toList();
+  }
+
+  public RelNode optimize(RelNode root) {
+    boolean subQueries = Trees.anyNode(root, Trees::hasSubQuery);
+    RelNode node = EVALUATION_ORDER.apply(root, subQueries, trace);
+    if (subQueries) {
+      node = GUARDS.apply(node, true, trace);
+      node = decorrelates ? SEMI_JOINS.apply(node, true, trace) : node;
+      node = SUB_QUERIES.apply(node, true, trace);
+    }
+    node = decorrelates ? DECORRELATION.apply(node, false, trace) : node;
+    return SIMPLIFICATION.apply(node, false, trace);
+  }
+}

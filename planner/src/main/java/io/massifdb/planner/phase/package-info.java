@@ -1,0 +1,5 @@
+/** Runs the rules in named phases. {@link Phases} lists them. */
+@NullMarked
+package io.massifdb.planner.phase;
+
+import org.jspecify.annotations.NullMarked;
