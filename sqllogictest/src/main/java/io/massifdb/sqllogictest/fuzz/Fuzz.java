@@ -6,7 +6,9 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -43,6 +45,12 @@ import picocli.CommandLine.Option;
 public final class Fuzz implements Callable<Integer> {
   private static final int CASES_PER_BATCH = 100;
 
+  /** The forms of a run without {@code --forms}: those that MassifDB answers as PostgreSQL does. */
+  private static final List<Form> DEFAULT_FORMS = List.of(Form.SET_FUNCTIONS, Form.VOLATILE_CALLS);
+
+  /** Of the cases of a run without {@code --forms}, each so many-th is of a form. */
+  private static final int CASES_PER_FORM = 5;
+
   @Option(names = "--url", required = true, paramLabel = "JDBC-URL", description = "MassifDB.")
   private String url = "";
 
@@ -69,6 +77,9 @@ public final class Fuzz implements Callable<Integer> {
           "Generate upserts, MERGE, data-modifying CTEs and cascades. Compare the tables and run"
               + " CHECK TABLE after each. Needs --postgres-url.")
   private boolean dml;
+
+  @Option(names = "--forms", split = ",", paramLabel = "FORM", description = "Generate only cases of these forms: ${COMPLETION-CANDIDATES}. Needs --postgres-url.")
+  private List<Form> forms = new ArrayList<>();
 
   @Option(names = "--missing", description = "Use what MassifDB has not yet, too.")
   private boolean missing;
@@ -113,6 +124,10 @@ public final class Fuzz implements Callable<Integer> {
 
   @Override
   public Integer call() throws SQLException {
+    if (!forms.isEmpty() && (dml || postgresUrl == null)) {
+      System.err.println("fuzz: --forms needs --postgres-url and does not go with --dml");
+      return CommandLine.ExitCode.USAGE;
+    }
     if (dml) {
       return compareDml();
     }
@@ -213,8 +228,9 @@ public final class Fuzz implements Callable<Integer> {
     Set<String> seen = new HashSet<>();
     for (int i = 0; i < CASES_PER_BATCH && run < queries; i++) {
       Choices choices = Choices.of(seed, batch * 1000L + i + 1);
-      Case tested =
-          new QueryGenerator(choices, dialect, schema.tables(), choices.percent(10)).top();
+      Case tested = !forms.isEmpty() || i % CASES_PER_FORM == 0
+ ? new FormGenerator(choices, dialect, schema.tables()).of(choices.of(forms.isEmpty() ? DEFAULT_FORMS : forms))
+ : new QueryGenerator(choices, dialect, schema.tables(), choices.percent(10)).top();
       run++;
       Optional<Finding> finding = pair.run(tested);
       if (finding.isEmpty()) {
@@ -242,7 +258,7 @@ public final class Fuzz implements Callable<Integer> {
           return;
         }
         if (noShrink) {
-          report(batch, number, finding, finding.sql() + ";\n");
+          report(batch, number, finding, tested.statements().text() + ";\n");
           return;
         }
         Shrinker.Small small = new Shrinker(pair).shrink(script, tested, kind.kind());

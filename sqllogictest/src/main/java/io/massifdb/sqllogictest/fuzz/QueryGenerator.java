@@ -75,7 +75,10 @@ final class QueryGenerator implements ExpressionGenerator.Queries {
     return commonTables;
   }
 
-  String alias() {
+  /** Whether what was generated so far may show either of two equal values. */
+boolean twins() { return twins; }
+
+String alias() {
     return "a" + aliases++;
   }
 

@@ -6,7 +6,7 @@
  * batches. A batch is one schema with its rows ({@link
  * io.massifdb.sqllogictest.fuzz.SchemaGenerator}) and the cases on it ({@link
  * io.massifdb.sqllogictest.fuzz.QueryGenerator}, {@link
- * io.massifdb.sqllogictest.fuzz.ChangeGenerator}), all of them {@link
+ * io.massifdb.sqllogictest.fuzz.FormGenerator}), all of them {@link
  * io.massifdb.sqllogictest.fuzz.Tree}s, so that one {@link io.massifdb.sqllogictest.fuzz.Reducer}
  * makes each of them small.
  */

@@ -1,0 +1,13 @@
+package io.massifdb.sqllogictest.fuzz;
+
+/** A kind of case that takes a statement of a special shape, or several statements. */
+enum Form {
+  /** Set-returning functions whose arguments are sub-queries. */
+  SET_FUNCTIONS,
+  /** Whole rows and their expansion, as in {@code (r).*}. */
+  RECORDS,
+  /** Calls of {@code nextval}, which are counted afterwards. */
+  VOLATILE_CALLS,
+  /** A view that is read after its tables were altered, renamed or dropped. */
+  VIEWS_AND_DDL
+}
