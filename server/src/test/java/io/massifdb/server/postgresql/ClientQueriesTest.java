@@ -1,135 +1,120 @@
 package io.massifdb.server.postgresql;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.testkit.ThrowawayPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
-/// What psql, pgjdbc, Hibernate, Flyway, pg_dump and others send, as recorded, in the setting of
-/// their recording: how much of it is accepted. The recordings are found in the folder that the
-/// system property `massif.shared` names; without it the test is skipped.
+/// What psql, pgjdbc, Hibernate, Flyway, pg_dump and others send is answered as by PostgreSQL 15
+/// ([ClientAnswer]), but for exactly the differences in `known-differences.txt`. The statements are
+/// in the folder that the system property `massif.shared` names; without it the test is skipped.
 ///
-/// A recording has each shape of a statement once and not the whole course of a session, so that
-/// replayed in its order some of it cannot work: what PostgreSQL 15 refuses in the same replay is
-/// listed in `client-queries-refused.txt`, made by [#main], and is not counted.
+/// `-Dmassif.record=true` records the answers from a PostgreSQL that the test starts.
+/// `-Dmassif.corpus.accept=true` writes today's differences; read them before you commit.
 final class ClientQueriesTest {
-  /// Of 100 statements that PostgreSQL accepts those that must be accepted here; statements about
-  /// what is not there (functions, triggers, partitions) count against it.
-  private static final int ACCEPTED_PERCENT_MIN = 90;
+  private static final Path ANSWERS =
+      Path.of("src/test/resources/client-queries/postgresql.answers");
+  private static final Path KNOWN = ANSWERS.resolveSibling("known-differences.txt");
+  private static final String MARK = ">>> ";
 
-  private static final Path REFUSED_BY_POSTGRESQL =
-      Path.of("src/test/resources/client-queries-refused.txt");
+  /// Longer answers list PostgreSQL's built-in objects.
+  private static final int RECORDED_ROWS_MAX = 100;
 
   @Test
-  void mostOfWhatClientsSendIsAccepted() throws IOException {
+  void areAnsweredAsByPostgresql() throws IOException {
     String shared = System.getProperty("massif.shared", "");
     Path folder = Path.of(shared, "client-queries");
     Assumptions.assumeTrue(
         !shared.isEmpty() && Files.isDirectory(folder),
         "SKIPPED: -Dmassif.shared names no folder with client-queries");
-    List<Refused> refused = new ArrayList<>();
+    List<List<ClientQuery>> recordings = ClientQuery.recordings(folder);
+    List<ClientQuery> queries = recordings.stream().flatMap(List::stream).toList();
+    if (Boolean.getBoolean("massif.record")) {
+      record(recordings, queries);
+    }
+    List<ClientAnswer> expected = recorded(queries);
+    List<ClientAnswer> actual;
     try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
-      replay(folder, cluster.sqlPort(0), refused);
+      actual = ClientQuery.replay(recordings, cluster.sqlPort(0));
     }
-    Set<String> excused = new TreeSet<>(Files.readAllLines(REFUSED_BY_POSTGRESQL));
-    int all = 0;
-    int accepted = 0;
-    List<String> report = new ArrayList<>();
-    for (Path file : files(folder)) {
-      String name = file.getFileName().toString();
-      int total = statements(file).size();
-      long excusable = excused.stream().filter(it -> it.startsWith(name + " ")).count();
-      long wrong =
-          refused.stream()
-              .filter(it -> it.file().equals(name) && !excused.contains(it.place()))
-              .count();
-      report.add("%s: %d of %d".formatted(name, total - excusable - wrong, total - excusable));
-      all += (int) (total - excusable);
-      accepted += (int) (total - excusable - wrong);
+    List<String> differences = new ArrayList<>();
+    List<String> details = new ArrayList<>();
+    for (int i = 0; i < queries.size(); i++) {
+      List<String> found = expected.get(i).differences(actual.get(i));
+      if (!found.isEmpty()) {
+        differences.add(queries.get(i).title() + " => " + String.join("; ", found));
+        details.addAll(List.of(MARK + queries.get(i).place(), queries.get(i).sql(), "PostgreSQL:"));
+        details.addAll(expected.get(i).lines());
+        details.add("MassifDB:");
+        details.addAll(actual.get(i).lines());
+      }
     }
-    report.add("all: %d of %d".formatted(accepted, all));
-    Files.createDirectories(Path.of("target"));
-    Files.write(Path.of("target/client-queries.txt"), report);
-    Files.write(
-        Path.of("target/client-queries-refused.txt"),
-        refused.stream()
-            .filter(it -> !excused.contains(it.place()))
-            .map(it -> it.place() + ": " + it.sql() + "\n    " + it.error())
-            .toList());
-    System.out.println(String.join("\n", report));
-    assertTrue(accepted * 100 >= all * ACCEPTED_PERCENT_MIN, () -> String.join("\n", report));
+    Path report = Files.createDirectories(Path.of("target")).resolve("client-queries.txt");
+    Files.write(report, details);
+    if (Boolean.getBoolean("massif.corpus.accept")) {
+      Files.write(KNOWN, differences);
+    }
+    List<String> known = Files.readAllLines(KNOWN);
+    assertThat(differences.stream().filter(it -> !known.contains(it)))
+        .as("new differences; %s has both answers", report)
+        .isEmpty();
+    assertThat(known.stream().filter(it -> !differences.contains(it)))
+        .as("no longer so; remove them from %s", KNOWN)
+        .isEmpty();
   }
 
-  /// Lists what a PostgreSQL refuses: arguments are the folder of the recordings and the port of a
-  /// server on this machine that trusts the superuser and database `massif`.
-  public static void main(String[] arguments) throws IOException {
-    List<Refused> refused = new ArrayList<>();
-    replay(Path.of(arguments[0]), Integer.parseInt(arguments[1]), refused);
-    Files.write(REFUSED_BY_POSTGRESQL, refused.stream().map(Refused::place).toList());
-  }
-
-  private record Refused(String file, int number, String sql, String error) {
-    String place() {
-      return file + " " + number;
-    }
-  }
-
-  private static List<Path> files(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.sorted().toList();
-    }
-  }
-
-  private static void replay(Path folder, int port, List<Refused> refused) throws IOException {
-    try (WireClient client = new WireClient("127.0.0.1", port, "massif", "massif")) {
-      // Who recorded.
-      client.query("CREATE ROLE app LOGIN SUPERUSER", List.of());
-    }
-    for (Path file : files(folder)) {
-      replay(file, port, file.getFileName().toString(), refused);
-    }
-  }
-
-  private static void replay(Path file, int port, String name, List<Refused> refused)
+  /// Rows count if two servers with different OIDs give the same.
+  private static void record(List<List<ClientQuery>> recordings, List<ClientQuery> queries)
       throws IOException {
-    int number = 0;
-    try (WireClient client = new WireClient("127.0.0.1", port, "massif", "massif")) {
-      for (String sql : statements(file)) {
-        number++;
-        // Parameters have no values here: such a statement is prepared only.
-        boolean parameters = sql.matches("(?s).*\\$\\d.*") && !sql.contains("$$");
-        WireClient.Answer answer = parameters ? client.prepare(sql) : client.query(sql, List.of());
-        if (answer.text().contains("ERROR ")) {
-          String error = answer.text().substring(answer.text().indexOf("ERROR "));
-          refused.add(new Refused(name, number, sql.replaceAll("\\s+", " "), error));
-          client.query("ROLLBACK", List.of());
-        }
+    List<ClientAnswer> first = ofPostgresql(recordings, 20_000);
+    List<ClientAnswer> second = ofPostgresql(recordings, 30_000);
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < queries.size(); i++) {
+      ClientAnswer answer = first.get(i);
+      boolean stable =
+          answer.equals(second.get(i))
+              && answer.rows().size() <= RECORDED_ROWS_MAX
+              && !queries.get(i).namesOid();
+      lines.add(MARK + queries.get(i).title());
+      lines.addAll((stable ? answer : answer.withAnyRows()).lines());
+    }
+    Files.createDirectories(ANSWERS.getParent());
+    Files.write(ANSWERS, lines);
+  }
+
+  private static List<ClientAnswer> ofPostgresql(
+      List<List<ClientQuery>> recordings, int skippedOids) throws IOException {
+    try (ThrowawayPostgres postgres = ThrowawayPostgres.start().orElseThrow()) {
+      try (WireClient client = new WireClient("127.0.0.1", postgres.port(), "massif", "massif")) {
+        client.query(
+            "SELECT count(lo_create(0)) FROM generate_series(1, " + skippedOids + ")", List.of());
+        client.query("DELETE FROM pg_largeobject_metadata", List.of());
       }
+      return ClientQuery.replay(recordings, postgres.port());
     }
   }
 
-  private static List<String> statements(Path file) throws IOException {
-    List<String> statements = new ArrayList<>();
-    StringBuilder sql = new StringBuilder();
-    for (String line : Files.readAllLines(file)) {
-      if (sql.isEmpty() && (line.startsWith("--") || line.isBlank())) {
-        continue;
-      }
-      sql.append(sql.isEmpty() ? "" : "\n").append(line);
-      if (line.endsWith(";")) {
-        statements.add(sql.substring(0, sql.length() - 1));
-        sql.setLength(0);
+  private static List<ClientAnswer> recorded(List<ClientQuery> queries) throws IOException {
+    List<String> titles = new ArrayList<>();
+    List<List<String>> answers = new ArrayList<>();
+    for (String line : Files.readAllLines(ANSWERS)) {
+      if (line.startsWith(MARK)) {
+        titles.add(line.substring(MARK.length()));
+        answers.add(new ArrayList<>());
+      } else {
+        answers.getLast().add(line);
       }
     }
-    return statements;
+    assertThat(titles)
+        .as("%s is of other statements: record it again", ANSWERS)
+        .isEqualTo(queries.stream().map(ClientQuery::title).toList());
+    return answers.stream().map(ClientAnswer::new).toList();
   }
 }

@@ -32,7 +32,9 @@ final class FormGenerator {
     this.table = choices.of(tables);
     this.row =
         Scope.of(
-            table.columns().stream().map(it -> new Column("t." + it.name(), it.type(), true)).toList(),
+            table.columns().stream()
+                .map(it -> new Column("t." + it.name(), it.type(), true))
+                .toList(),
             List.of());
   }
 
@@ -43,11 +45,17 @@ final class FormGenerator {
           case RECORDS -> records();
           case VOLATILE_CALLS ->
               List.of(
-                  sql("CREATE SEQUENCE s"), volatileQuery(), sql("SELECT " + NEXT + " - 1 AS calls"));
+                  sql("CREATE SEQUENCE s"),
+                  volatileQuery(),
+                  sql("SELECT " + NEXT + " - 1 AS calls"));
           case VIEWS_AND_DDL -> viewAndDdl();
         };
     return new Case(
-        new Tree.Listed(";\n", statements, 1), statements.size() > 1, false, queries.twins(), false);
+        new Tree.Listed(";\n", statements, 1),
+        statements.size() > 1,
+        false,
+        queries.twins(),
+        false);
   }
 
   private static Tree sql(Object... parts) {
@@ -128,10 +136,12 @@ final class FormGenerator {
           case 2 -> sql("SELECT (r)." + field + ", (q.r).*", rows);
           case 3 -> sql("SELECT (ROW(", anyValue(), ", ", anyValue(), ")).*", fromWhere());
           case 4 -> sql("SELECT ((SELECT t", fromWhere(), byKey() + " LIMIT 1)).*");
-          case 5 -> sql("SELECT (jsonb_each(jsonb_build_object('a', t.id, 'b', 1))).*", fromWhere());
+          case 5 ->
+              sql("SELECT (jsonb_each(jsonb_build_object('a', t.id, 'b', 1))).*", fromWhere());
           default ->
               sql(
-                  "SELECT n, r IS NULL, (r).* FROM generate_series(0, 3) AS n LEFT JOIN (SELECT t AS r",
+                  "SELECT n, r IS NULL, (r).* FROM generate_series(0, 3) AS n LEFT JOIN (SELECT t"
+                      + " AS r",
                   fromWhere(),
                   ") AS q ON (r).id = n");
         });
@@ -152,7 +162,8 @@ final class FormGenerator {
       case 2 -> sql("SELECT n + n, n FROM ", numbered, " AS q WHERE n > 1 AND n < 5");
       case 3 -> sql("SELECT id FROM ", numbered, " AS q ORDER BY id, n DESC LIMIT 2");
       case 4 -> sql("WITH w AS ", numbered, " SELECT count(*) FROM w", choices.any("", ", w AS x"));
-      case 5 -> sql("SELECT count(CASE WHEN ", condition(), " THEN ", drawn(), " END)", fromWhere());
+      case 5 ->
+          sql("SELECT count(CASE WHEN ", condition(), " THEN ", drawn(), " END)", fromWhere());
       case 6 -> sql("SELECT count(", drawn(), ") FILTER (WHERE ", condition(), ")", fromWhere());
       case 7 -> sql("SELECT count(coalesce(nullif(t.id % 3, 0), ", drawn(), "))", fromWhere());
       default -> sql("SELECT count(*) FROM (", numbered, " UNION ALL ", numbered, ") AS q");
@@ -186,7 +197,11 @@ final class FormGenerator {
     return switch (choices.below(6)) {
       case 0 -> sql(" AS SELECT *", fromWhere());
       case 1 -> sql(" AS SELECT q.* FROM (SELECT *", fromWhere(), ") AS q");
-      case 2 -> sql(" AS SELECT *", from(), " NATURAL JOIN (SELECT DISTINCT id, 1 AS x1 FROM " + other + ") AS o");
+      case 2 ->
+          sql(
+              " AS SELECT *",
+              from(),
+              " NATURAL JOIN (SELECT DISTINCT id, 1 AS x1 FROM " + other + ") AS o");
       // Names without a table, which a new column or a table of that name must not capture.
       case 3 ->
           sql(
@@ -196,7 +211,9 @@ final class FormGenerator {
       default -> {
         List<ValueType> types = queries.types(choices.between(1, 3));
         String names =
-            IntStream.rangeClosed(1, types.size()).mapToObj(i -> "x" + i).collect(Collectors.joining(", "));
+            IntStream.rangeClosed(1, types.size())
+                .mapToObj(i -> "x" + i)
+                .collect(Collectors.joining(", "));
         yield sql(" (" + names + ") AS ", queries.query(types, List.of(), 2, true));
       }
     };

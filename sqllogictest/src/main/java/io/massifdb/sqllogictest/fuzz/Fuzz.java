@@ -78,7 +78,12 @@ public final class Fuzz implements Callable<Integer> {
               + " CHECK TABLE after each. Needs --postgres-url.")
   private boolean dml;
 
-  @Option(names = "--forms", split = ",", paramLabel = "FORM", description = "Generate only cases of these forms: ${COMPLETION-CANDIDATES}. Needs --postgres-url.")
+  @Option(
+      names = "--forms",
+      split = ",",
+      paramLabel = "FORM",
+      description =
+          "Generate only cases of these forms: ${COMPLETION-CANDIDATES}. Needs --postgres-url.")
   private List<Form> forms = new ArrayList<>();
 
   @Option(names = "--missing", description = "Use what MassifDB has not yet, too.")
@@ -228,9 +233,11 @@ public final class Fuzz implements Callable<Integer> {
     Set<String> seen = new HashSet<>();
     for (int i = 0; i < CASES_PER_BATCH && run < queries; i++) {
       Choices choices = Choices.of(seed, batch * 1000L + i + 1);
-      Case tested = !forms.isEmpty() || i % CASES_PER_FORM == 0
- ? new FormGenerator(choices, dialect, schema.tables()).of(choices.of(forms.isEmpty() ? DEFAULT_FORMS : forms))
- : new QueryGenerator(choices, dialect, schema.tables(), choices.percent(10)).top();
+      Case tested =
+          !forms.isEmpty() || i % CASES_PER_FORM == 0
+              ? new FormGenerator(choices, dialect, schema.tables())
+                  .of(choices.of(forms.isEmpty() ? DEFAULT_FORMS : forms))
+              : new QueryGenerator(choices, dialect, schema.tables(), choices.percent(10)).top();
       run++;
       Optional<Finding> finding = pair.run(tested);
       if (finding.isEmpty()) {

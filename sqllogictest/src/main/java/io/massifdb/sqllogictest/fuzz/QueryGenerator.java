@@ -76,9 +76,11 @@ final class QueryGenerator implements ExpressionGenerator.Queries {
   }
 
   /** Whether what was generated so far may show either of two equal values. */
-boolean twins() { return twins; }
+  boolean twins() {
+    return twins;
+  }
 
-String alias() {
+  String alias() {
     return "a" + aliases++;
   }
 
