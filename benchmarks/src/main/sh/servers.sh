@@ -1,5 +1,6 @@
 # Starts and ends PostgreSQL 15 and MassifDB on loopback for a comparison; sourced by the scripts beside it, which set
-# -euo pipefail. POSTGRES_BIN and MASSIF name other programs. PostgreSQL does not run as root: then it runs as 'postgres'.
+# -euo pipefail. POSTGRES_BIN and MASSIF name other programs, FIRST_PORT where to look for free ports.
+# PostgreSQL does not run as root: then it runs as 'postgres'.
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../.." && pwd)
 massif=${MASSIF:-$root/massif}
 postgres_bin=${POSTGRES_BIN:-/usr/lib/postgresql/15/bin}
@@ -33,7 +34,7 @@ is_free() { # PORT
   ! (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null
 }
 
-next_port=$((21000 + RANDOM % 8000))
+next_port=${FIRST_PORT:-$((21000 + RANDOM % 8000))}
 free_port() { # VARIABLE
   while ! is_free "$next_port"; do next_port=$((next_port + 1)); done
   printf -v "$1" %s "$next_port"

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Three real nodes on loopback ports of their own, for the scripts that source this file.
-# MASSIF names another distribution's script to test. Sets: work (scratch directory), massif (the command), sql[], rpc[], http[], pid[] by node number.
+# MASSIF names another distribution's script to test, FIRST_PORT where to look for free ports.
+# Sets: work (scratch directory), massif (the command), sql[], rpc[], http[], pid[] by node number.
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../.." && pwd)
 massif=${MASSIF:-$root/massif}
@@ -56,7 +57,7 @@ is_free() { # PORT
 }
 
 choose_ports() {
-  local port=$((20000 + RANDOM % 10000))
+  local port=${FIRST_PORT:-$((20000 + RANDOM % 10000))}
   for i in "${nodes[@]}"; do
     for kind in sql rpc http; do
       while ! is_free "$port"; do port=$((port + 1)); done

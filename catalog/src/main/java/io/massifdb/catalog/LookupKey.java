@@ -58,7 +58,9 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
       case SequenceDescriptor it -> keys.add(new LookupKey(Kind.OWNED_SEQUENCE, it.ownerTableId()));
       case TableDescriptor table -> {
         for (IndexDescriptor index : table.allIndexes()) {
-          keys.add(new LookupKey(Kind.INDEX_NAME, table.schemaId(), index.name()));
+          if (!isNameless(index, table)) {
+            keys.add(new LookupKey(Kind.INDEX_NAME, table.schemaId(), index.name()));
+          }
         }
         for (ForeignKey key : table.foreignKeys()) {
           keys.add(new LookupKey(Kind.REFERENCING, key.referencedTableId()));
@@ -67,6 +69,13 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
       }
     }
     return keys;
+  }
+
+  /// The index of an implicit key, and one that is being dropped, have placeholders for names,
+  /// which other tables have too.
+  private static boolean isNameless(IndexDescriptor index, TableDescriptor table) {
+    return index.name().startsWith("........")
+        && (!index.state().isPublic() || (index.equals(table.primary()) && table.hasImplicitKey()));
   }
 
   @Override

@@ -3,9 +3,11 @@
  *
  * <p>This package and those named after kinds of objects are pure. {@link DdlStatements} takes a
  * statement and a catalog snapshot, and returns a {@link SchemaChange}: the next snapshot, and what
- * must follow in the data. The session writes that snapshot in its transaction and does the work.
+ * must follow in the data. The session keeps that snapshot until it commits, and does the work.
  *
- * <p>{@code store} reads and writes descriptors, and publishes a new version to all nodes. {@code
+ * <p>{@code store} validates a transaction's changes against concurrent ones, writes the
+ * descriptors and announces them to all nodes. DDL must resolve by name, in the snapshot that it is
+ * given, each object that it makes something depend on: those lookups are what is validated. {@code
  * lease} tracks which transactions use which version, and fences tables whose rows change meaning.
  * {@code job} holds what goes on after the statement, such as index builds and the removal of
  * dropped data.

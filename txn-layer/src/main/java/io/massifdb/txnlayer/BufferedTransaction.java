@@ -86,7 +86,8 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public void moveSnapshot() {
-    if (state.isolation == IsolationLevel.SERIALIZABLE) {
+    if (state.isolation == IsolationLevel.SERIALIZABLE
+        || (state.isolation == IsolationLevel.REPEATABLE_READ && !state.hasRead)) {
       mover.move();
     }
   }
@@ -150,6 +151,11 @@ final class BufferedTransaction implements Transaction {
   @Override
   public List<Boolean> arePresent(List<Key> keys) {
     return points.arePresent(keys);
+  }
+
+  @Override
+  public NewestValue getNewest(Key key, LockStrength lock) {
+    return points.getNewest(key, lock);
   }
 
   @Override

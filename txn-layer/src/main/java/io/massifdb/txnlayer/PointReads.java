@@ -8,6 +8,7 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
 import io.massifdb.txnlayer.routing.SendOutcome;
@@ -134,6 +135,28 @@ final class PointReads {
     Spec spec = new Spec(LockStrength.NONE, WaitPolicy.WAIT, true, false);
     round(List.of(key), List.of(0), value, Integer.MIN_VALUE, spec);
     return value[0];
+  }
+
+  NewestValue getNewest(Key key, LockStrength lock) {
+    Spec spec = new Spec(lock, WaitPolicy.WAIT, false, false);
+    Request get = new Request.Get(key, lock, WaitPolicy.WAIT);
+    state.writeThrough.awaitFlush();
+    while (true) {
+      boolean begun = state.idIfBegun() != null;
+      TransactionId id = state.id();
+      Timestamp at = begun ? state.draw() : id.begin();
+      TransactionHeader header =
+          new TransactionHeader(id, state.anchor(), state.gateway.self(), at, 0);
+      if (lock != LockStrength.NONE) {
+        state.noteLocked(get.span());
+      }
+      Answer answer =
+          state.sendPatiently(header, List.of(get), state.cancellation).getFirst().answer();
+      if (answer instanceof Answer.Value found) {
+        return new NewestValue(found.value(), at);
+      }
+      var _ = mustMove(answer, spec); // the lock is kept for the next round
+    }
   }
 
   private record Spec(

@@ -100,6 +100,12 @@ public interface Transaction {
    */
   List<Boolean> arePresent(List<Key> keys);
 
+  /**
+   * The newest committed value, whatever S is: for a counter that transactions raise in turn, at
+   * every isolation level. S stays, the own writes are not seen and the read is not validated.
+   */
+  NewestValue getNewest(Key key, LockStrength lock);
+
   ScanCursor scan(ScanSpec spec);
 
   /** Locks keys, absent ones too, without reading them. */

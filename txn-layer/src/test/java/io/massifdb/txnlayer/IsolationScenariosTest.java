@@ -44,6 +44,30 @@ class IsolationScenariosTest implements InWorld.Inhabited {
     assertThat(world.read("other")).isNull();
   }
 
+  @Test
+  void aCounterIsRaisedFromItsNewestValueUnlessItsLockWasLost() {
+    for (IsolationLevel level : LEVELS) {
+      for (boolean lost : List.of(false, true)) {
+        world.write("n", "5");
+        Transaction transaction = world.begin(level);
+        transaction.beginStatement();
+        transaction.get(key("other"));
+        world.write("n", "6");
+        NewestValue newest = transaction.getNewest(key("n"), LockStrength.EXCLUSIVE);
+        assertThat(World.text(newest.value())).isEqualTo("6");
+        transaction.put(key("n"), bytes("6+1"), newest.readAt());
+        if (lost) {
+          world.write("n", "7");
+          assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
+        } else {
+          transaction.commit();
+        }
+        assertThat(world.read("n")).isEqualTo(lost ? "7" : "6+1");
+        world.settle();
+      }
+    }
+  }
+
   /** Seed 800590 of the simulation: two workers took one job. */
   @Test
   void f31RowsThatAScanLockedBehindAProgramAreValidated() {

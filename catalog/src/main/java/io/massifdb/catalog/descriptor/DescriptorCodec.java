@@ -33,7 +33,7 @@ public final class DescriptorCodec {
   }
 
   /// Whether an earlier release wrote these bytes.
-  public static boolean isLegacy(byte[] bytes) {
+  static boolean isLegacy(byte[] bytes) {
     return bytes.length > 0 && bytes[0] == LegacyDescriptors.ENCODING;
   }
 

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +45,7 @@ public final class ClusterVersion {
   private final MetaEntries entries;
   private final Members members;
   private final Consumer<String> unfit;
-  private volatile int active;
+  private final AtomicInteger active;
   private volatile Map<NodeId, VersionRange> published;
   private volatile boolean closed;
 
@@ -62,18 +63,33 @@ public final class ClusterVersion {
     this.entries = entries;
     this.members = members;
     this.unfit = unfit;
-    this.active = spoken.oldest();
+    this.active = new AtomicInteger(spoken.oldest());
     this.published = Map.of(self, spoken);
   }
 
   /** The gate of a feature that came with this version; one volatile read. */
   public boolean isActive(int version) {
-    return active >= version;
+    return active.get() >= version;
+  }
+
+  /** As {@link #isActive}, but it looks again, and blocks, before it says no. */
+  public boolean confirmActive(int version) {
+    if (!isActive(version)) {
+      var _ = refresh();
+    }
+    return isActive(version);
+  }
+
+  /** For a cluster that is being initialised: it has no data of older versions, nor such nodes. */
+  public void activateNewest() {
+    if (entries.compareAndSet(Keys.ACTIVE_VERSION, null, encode(spoken.newest()))) {
+      active.accumulateAndGet(spoken.newest(), Math::max);
+    }
   }
 
   /** As read last, and at least the oldest version that this node speaks. */
   public int active() {
-    return active;
+    return active.get();
   }
 
   /** What each node speaks, as read last. Nodes of version 1 publish nothing. */
@@ -130,7 +146,7 @@ public final class ClusterVersion {
       }
     }
     if (spoken.contains(version)) {
-      active = version;
+      active.accumulateAndGet(version, Math::max);
     } else {
       closed = true;
       unfit.accept(

@@ -3,7 +3,6 @@ package io.massifdb.ddl.job;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.ddl.store.CatalogReader;
-import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
@@ -48,7 +47,7 @@ public final class PendingLoads {
   public void end() {
     Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
     try {
-      var _ = CatalogStore.versionIn(reader);
+      var _ = CatalogReader.version(reader);
     } finally {
       reader.rollback();
     }
@@ -71,8 +70,7 @@ public final class PendingLoads {
     try {
       sweeper.beginStatement();
       boolean committed =
-          CatalogReader.read(sweeper, CatalogStore.versionIn(sweeper))
-              .table(tableId)
+          CatalogReader.table(sweeper, tableId)
               .flatMap(table -> table.findIndex(indexId))
               .isPresent();
       if (!committed) {

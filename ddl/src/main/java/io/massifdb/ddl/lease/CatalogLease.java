@@ -13,7 +13,7 @@ import java.util.Set;
  */
 public final class CatalogLease implements AutoCloseable {
   private final LeaseBook book;
-  private final CatalogSnapshot snapshot;
+  private volatile CatalogSnapshot snapshot;
   private final NodeLease node;
 
   /** Tables that the transaction has begun to use; guarded by the book. */
@@ -30,6 +30,18 @@ public final class CatalogLease implements AutoCloseable {
 
   public CatalogSnapshot snapshot() {
     return snapshot;
+  }
+
+  /**
+   * Moves to a newer version, unless that has changed a table which the transaction has touched.
+   * The caller must not start a plan of the older version afterwards.
+   */
+  public boolean advance(CatalogSnapshot newer) {
+    return book.advance(this, newer);
+  }
+
+  void moveTo(CatalogSnapshot newer) {
+    snapshot = newer;
   }
 
   /** What it is now. In this order: an extension that came after the cap is not seen without it. */

@@ -2,6 +2,7 @@ package io.massifdb.ddl.lease;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Clock;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * acquire   a transaction gets the newest version
  * touch     it begins to use tables: waits outside of a fence, refused when the newest version
  *           has other tables under these ids than its own
+ * advance   it moves to a newer version in which the tables that it touched are the same
  * awaitIdle whoever changes tables waits here for the transactions that touched them before
  * </pre>
  *
@@ -146,6 +148,24 @@ public final class LeaseBook {
       CatalogLease lease = new CatalogLease(this, current, node);
       open.add(lease);
       return lease;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  boolean advance(CatalogLease lease, CatalogSnapshot newer) {
+    lock.lock();
+    try {
+      for (long table : lease.touched()) {
+        TableDescriptor used = lease.snapshot().table(table).orElse(null);
+        if (used != null
+            && newer.table(table).filter(it -> ChangedTables.isSame(used, it)).isEmpty()) {
+          return false;
+        }
+      }
+      lease.moveTo(newer);
+      signal();
+      return true;
     } finally {
       lock.unlock();
     }

@@ -163,9 +163,18 @@ public final class Roles {
     return withPasswordNotice(catalog, statement.options(), role.name());
   }
 
+  /** Looks the role up by id, so that the commit fails if somebody demotes it meanwhile. */
+  private static boolean hasAdministrator(CatalogSnapshot catalog) {
+    return catalog.roles().stream()
+        .filter(Roles::isAdministrator)
+        .findFirst()
+        .flatMap(role -> catalog.role(role.id()))
+        .isPresent();
+  }
+
   /** Only a superuser can make another, so the last one that can log in must stay. */
   private static void requireAdministrator(RoleDescriptor before, CatalogSnapshot after) {
-    if (isAdministrator(before) && after.roles().stream().noneMatch(Roles::isAdministrator)) {
+    if (isAdministrator(before) && !hasAdministrator(after)) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "role \"" + before.name() + "\" is the last superuser that can log in",

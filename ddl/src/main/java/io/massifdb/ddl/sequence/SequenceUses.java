@@ -1,10 +1,12 @@
 package io.massifdb.ddl.sequence;
 
+import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.parser.SequenceNames;
@@ -43,6 +45,30 @@ public final class SequenceUses {
     return !name.isEmpty()
         && name.getLast().equals(sequence.name())
         && (name.size() == 1 || name.get(name.size() - 2).equals(schema));
+  }
+
+  /**
+   * Looks up the sequences of new defaults, which are otherwise resolved only when a row is
+   * written. The lookup makes the change conflict with a concurrent DROP or RENAME of the sequence.
+   */
+  public static void lookUpNew(CatalogSnapshot before, DdlContext after) {
+    for (TableDescriptor table : after.catalog().tablesChangedSince(before)) {
+      List<ColumnDescriptor> old =
+          before.table(table.id()).map(TableDescriptor::columns).orElse(List.of());
+      for (ColumnDescriptor column : table.columns()) {
+        String value = column.defaultSql();
+        List<String> name =
+            value == null || old.contains(column) ? List.of() : SequenceNames.in(value);
+        if (!name.isEmpty()) {
+          var _ =
+              CatalogNames.relation(
+                  name.subList(Math.max(0, name.size() - 2), name.size()),
+                  after.catalog(),
+                  after.databaseId(),
+                  after.searchPath());
+        }
+      }
+    }
   }
 
   /**

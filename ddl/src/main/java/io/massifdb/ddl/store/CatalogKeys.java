@@ -1,5 +1,10 @@
 package io.massifdb.ddl.store;
 
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.ddl.job.DroppedData;
 import io.massifdb.ddl.job.PendingLoads;
 import io.massifdb.ddl.job.SchemaJob;
@@ -12,14 +17,18 @@ import java.nio.ByteBuffer;
 
 /**
  * Where the catalog lies. Versioned (area {@code Keys.CATALOG_START}): {@code 01} version, {@code
- * 10..13} + id: databases, schemas, relations, roles, {@code 20} + prefix: rows that were dropped
- * but still take space ({@link DroppedData}). Unversioned (system area): {@code 70} + node:
- * descriptor leases, {@code 71} row id blocks, {@code 72} + sequence id: last value of a sequence,
- * {@code 74} + table id: fences ({@link FenceEntries}), {@code 75} blocks of ids, {@code 76} + id:
- * jobs ({@link SchemaJob}), {@code 7A} + table id + index id: {@link PendingLoads}.
+ * 02} + begin timestamp: only ever deleted, as a DDL transaction's first write, {@code 03} + slot:
+ * {@link CatalogLog}, {@code 10..13} + id: databases, schemas, relations, roles, {@code 20} +
+ * prefix: rows that were dropped but still take space ({@link DroppedData}). Unversioned (system
+ * area): {@code 70} + node: descriptor leases, {@code 71} row id blocks, {@code 72} + sequence id:
+ * last value of a sequence, {@code 74} + table id: fences ({@link FenceEntries}), {@code 75} blocks
+ * of ids, {@code 76} + id: jobs ({@link SchemaJob}), {@code 7A} + table id + index id: {@link
+ * PendingLoads}.
  */
 public final class CatalogKeys {
   static final Key VERSION = Key.of(0x03, 0x01);
+  static final Key ANCHORS = Key.of(0x03, 0x02);
+  static final Key LOG = Key.of(0x03, 0x03);
   static final Key DATABASES = Key.of(0x03, 0x10);
   static final Key SCHEMAS = Key.of(0x03, 0x11);
   static final Key RELATIONS = Key.of(0x03, 0x12);
@@ -38,6 +47,17 @@ public final class CatalogKeys {
 
   static Key object(Key kind, long id) {
     return Keys.append(kind, longBytes(id));
+  }
+
+  static Key of(Descriptor descriptor) {
+    Key kind =
+        switch (descriptor) {
+          case DatabaseDescriptor _ -> DATABASES;
+          case SchemaDescriptor _ -> SCHEMAS;
+          case Relation _ -> RELATIONS;
+          case RoleDescriptor _ -> ROLES;
+        };
+    return object(kind, descriptor.id());
   }
 
   /** Of an object's key. */

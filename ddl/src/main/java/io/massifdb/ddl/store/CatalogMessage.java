@@ -59,6 +59,17 @@ record CatalogMessage(
     }
   }
 
+  static CatalogMessage move(CatalogCommit commit, long nonce, Set<Long> tables) {
+    return new CatalogMessage(
+        Kind.MOVE,
+        commit.after().version(),
+        nonce,
+        Timestamp.ZERO,
+        tables,
+        commit.before().version(),
+        commit.writes());
+  }
+
   static CatalogMessage fence(long nonce, Set<Long> tables) {
     return new CatalogMessage(
         Kind.FENCE, Long.MAX_VALUE, nonce, Timestamp.ZERO, tables, 0, List.of());

@@ -1,88 +1,78 @@
 package io.massifdb.ddl.store;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.DescriptorCodec;
-import io.massifdb.catalog.descriptor.Relation;
-import io.massifdb.catalog.descriptor.RoleDescriptor;
-import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads all descriptors in one transaction. */
+/** Reads the stored catalog as a transaction sees it. */
 public final class CatalogReader {
-  private final List<DatabaseDescriptor> databases = new ArrayList<>();
-  private final List<SchemaDescriptor> schemas = new ArrayList<>();
-  private final List<Relation> relations = new ArrayList<>();
-  private final List<RoleDescriptor> roles = new ArrayList<>();
-
   private CatalogReader() {}
 
-  public static CatalogSnapshot read(Transaction transaction, long version) {
-    CatalogReader reader = new CatalogReader();
+  /** 0 while there is no catalog. */
+  public static long version(Transaction transaction) {
+    return version(transaction.get(CatalogKeys.VERSION));
+  }
+
+  static long version(byte @Nullable [] stored) {
+    return stored == null ? 0 : CatalogKeys.longValue(stored);
+  }
+
+  public static Optional<TableDescriptor> table(Transaction transaction, long id) {
+    byte[] stored = transaction.get(CatalogKeys.object(CatalogKeys.RELATIONS, id));
+    return stored != null && DescriptorCodec.decode(stored) instanceof TableDescriptor table
+        ? Optional.of(table)
+        : Optional.empty();
+  }
+
+  /** Every descriptor. */
+  static CatalogSnapshot all(Transaction transaction) {
+    CatalogSnapshot catalog = CatalogSnapshot.empty();
     try (ScanCursor cursor = transaction.scan(ScanSpec.all(CatalogKeys.OBJECTS))) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         if (chunk instanceof ScanChunk.Pairs(var pairs)) {
-          pairs.forEach(reader::add);
+          for (KeyValue pair : pairs) {
+            catalog = with(catalog, pair.key(), pair.value());
+          }
         }
       }
     }
-    return CatalogSnapshot.of(
-        version, reader.databases, reader.schemas, reader.relations, reader.roles);
+    return catalog;
   }
 
-  /** A snapshot after changes as {@link CatalogWriter#difference} gives them. */
-  static CatalogSnapshot changed(CatalogSnapshot before, long version, List<KeyValue> changes) {
-    CatalogSnapshot after = before;
-    for (KeyValue change : changes) {
-      after = changed(after, change.key(), change.value());
+  /** The snapshot with the descriptors of these keys read again. */
+  static CatalogSnapshot refreshed(Transaction transaction, CatalogSnapshot old, List<Key> keys) {
+    List<byte @Nullable []> values = transaction.get(keys);
+    CatalogSnapshot catalog = old;
+    for (int i = 0; i < keys.size(); i++) {
+      catalog = with(catalog, keys.get(i), values.get(i));
     }
-    return after.withVersion(version);
+    return catalog;
   }
 
-  private static CatalogSnapshot changed(CatalogSnapshot before, Key key, byte @Nullable [] value) {
+  /** The snapshot with a stored descriptor; without the key's object if the value is null. */
+  static CatalogSnapshot with(CatalogSnapshot catalog, Key key, byte @Nullable [] value) {
+    if (value != null) {
+      return catalog.with(new DescriptorChange(null, DescriptorCodec.decode(value)));
+    }
     long id = CatalogKeys.idOf(key);
     if (key.startsWith(CatalogKeys.DATABASES)) {
-      return value == null
-          ? before.withoutDatabase(id)
-          : before.with((DatabaseDescriptor) DescriptorCodec.decode(value));
+      return catalog.withoutDatabase(id);
     }
     if (key.startsWith(CatalogKeys.SCHEMAS)) {
-      return value == null
-          ? before.withoutSchema(id)
-          : before.with((SchemaDescriptor) DescriptorCodec.decode(value));
+      return catalog.withoutSchema(id);
     }
-    if (key.startsWith(CatalogKeys.RELATIONS)) {
-      return value == null
-          ? before.withoutRelation(id)
-          : before.with((Relation) DescriptorCodec.decode(value));
-    }
-    return value == null
-        ? before.withoutRole(id)
-        : before.with((RoleDescriptor) DescriptorCodec.decode(value));
-  }
-
-  private void add(KeyValue pair) {
-    byte[] value = pair.value();
-    if (value == null) {
-      return;
-    }
-    Key key = pair.key();
-    if (key.startsWith(CatalogKeys.DATABASES)) {
-      databases.add((DatabaseDescriptor) DescriptorCodec.decode(value));
-    } else if (key.startsWith(CatalogKeys.SCHEMAS)) {
-      schemas.add((SchemaDescriptor) DescriptorCodec.decode(value));
-    } else if (key.startsWith(CatalogKeys.RELATIONS)) {
-      relations.add((Relation) DescriptorCodec.decode(value));
-    } else {
-      roles.add((RoleDescriptor) DescriptorCodec.decode(value));
-    }
+    return key.startsWith(CatalogKeys.RELATIONS)
+        ? catalog.withoutRelation(id)
+        : catalog.withoutRole(id);
   }
 }

@@ -1,85 +1,119 @@
 package io.massifdb.ddl.store;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.DescriptorCodec;
-import io.massifdb.catalog.descriptor.Relation;
-import io.massifdb.catalog.descriptor.RoleDescriptor;
-import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.job.DroppedPrefixes;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.ToLongFunction;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
-/** What differs between two snapshots, as entries of the catalog. */
+/** Writes a change of the catalog into a transaction. */
 final class CatalogWriter {
   private CatalogWriter() {}
 
-  static void write(Transaction transaction, CatalogSnapshot before, CatalogSnapshot after) {
-    for (KeyValue change : difference(before, after)) {
-      byte[] value = change.value();
-      if (value == null) {
-        transaction.delete(change.key(), null);
-      } else {
-        transaction.put(change.key(), value, null);
-      }
-    }
+  /** Hands the rows that the change leaves without a descriptor to the garbage collector. */
+  static void noteDropped(Transaction transaction, CatalogSnapshot before, CatalogSnapshot after) {
     for (byte[] prefix : DroppedPrefixes.between(before, after)) {
       transaction.put(Keys.append(CatalogKeys.DROPPED, prefix), new byte[0], null);
     }
   }
 
-  /** Entries with their new values, null for those that go. */
-  static List<KeyValue> difference(CatalogSnapshot before, CatalogSnapshot after) {
-    List<KeyValue> changes = new ArrayList<>();
-    addKind(
-        changes,
-        CatalogKeys.DATABASES,
-        index(before.databases(), DatabaseDescriptor::id),
-        index(after.databases(), DatabaseDescriptor::id));
-    addKind(
-        changes,
-        CatalogKeys.SCHEMAS,
-        index(before.schemas(), SchemaDescriptor::id),
-        index(after.schemas(), SchemaDescriptor::id));
-    addKind(
-        changes,
-        CatalogKeys.RELATIONS,
-        index(before.relations(), Relation::id),
-        index(after.relations(), Relation::id));
-    addKind(
-        changes,
-        CatalogKeys.ROLES,
-        index(before.roles(), RoleDescriptor::id),
-        index(after.roles(), RoleDescriptor::id));
-    return changes;
+  /**
+   * Writes the descriptors that differ, the log entry and the next version.
+   *
+   * @param before the newest catalog
+   * @param lockedAt when the transaction read that version; it cannot commit if there is a later
+   * @param read ids of the objects that its DDL read
+   */
+  static CatalogCommit write(
+      Transaction transaction,
+      CatalogSnapshot before,
+      CatalogSnapshot changed,
+      Timestamp lockedAt,
+      Set<Long> read) {
+    CatalogSnapshot after = versioned(before, changed);
+    transaction.put(CatalogKeys.VERSION, CatalogKeys.longBytes(after.version()), lockedAt);
+    List<KeyValue> writes = new ArrayList<>();
+    SortedSet<Long> onlyRead = new TreeSet<>(read);
+    for (DescriptorChange change : after.changesSince(before)) {
+      Descriptor descriptor = change.after();
+      writes.add(
+          new KeyValue(
+              CatalogKeys.of(change.descriptor()),
+              descriptor == null ? null : DescriptorCodec.encode(descriptor)));
+      onlyRead.remove(change.id());
+    }
+    // Not those that it created and dropped again.
+    onlyRead.removeIf(id -> !exists(id, after));
+    List<Key> keys = writes.stream().map(KeyValue::key).toList();
+    CatalogLog.stored(new CatalogLog.Entry(after.version(), keys, List.copyOf(onlyRead)))
+        .ifPresent(writes::add);
+    for (KeyValue write : writes) {
+      byte[] value = write.value();
+      if (value == null) {
+        transaction.delete(write.key(), null);
+      } else {
+        transaction.put(write.key(), value, null);
+      }
+    }
+    return new CatalogCommit(before, after, writes);
   }
 
-  private static <T> Map<Long, T> index(Collection<? extends T> objects, ToLongFunction<T> id) {
-    Map<Long, T> byId = new TreeMap<>();
-    objects.forEach(object -> byId.put(id.applyAsLong(object), object));
-    return byId;
+  private static boolean exists(long id, CatalogSnapshot catalog) {
+    return catalog.relation(id).isPresent()
+        || catalog.schema(id).isPresent()
+        || catalog.database(id).isPresent()
+        || catalog.role(id).isPresent();
   }
 
-  private static <T extends Descriptor> void addKind(
-      List<KeyValue> changes, Key kind, Map<Long, T> before, Map<Long, T> after) {
-    before.forEach((id, _) -> {
-      if (!after.containsKey(id)) {
-        changes.add(new KeyValue(CatalogKeys.object(kind, id), null));
+  /**
+   * Raises the version of each changed object, and of each table whose referencing keys changed.
+   */
+  private static CatalogSnapshot versioned(CatalogSnapshot before, CatalogSnapshot changed) {
+    CatalogSnapshot after = changed.withVersion(before.version() + 1);
+    for (DescriptorChange change : changed.changesSince(before)) {
+      after = raised(after, change.before(), change.after());
+      for (long parent : parentsOfChangedKeys(change)) {
+        after = raised(after, before.table(parent).orElse(null), after.table(parent).orElse(null));
       }
-    });
-    after.forEach((id, object) -> {
-      if (!object.equals(before.get(id))) {
-        changes.add(new KeyValue(CatalogKeys.object(kind, id), DescriptorCodec.encode(object)));
+    }
+    return after;
+  }
+
+  private static CatalogSnapshot raised(
+      CatalogSnapshot catalog, @Nullable Descriptor old, @Nullable Descriptor now) {
+    return old == null || now == null || now.version() > old.version()
+        ? catalog
+        : catalog.with(new DescriptorChange(old, now.withVersion(old.version() + 1)));
+  }
+
+  private static List<Long> parentsOfChangedKeys(DescriptorChange change) {
+    List<ForeignKey> old = foreignKeys(change.before());
+    List<ForeignKey> now = foreignKeys(change.after());
+    List<Long> parents = new ArrayList<>();
+    for (List<ForeignKey> keys : List.of(old, now)) {
+      for (ForeignKey key : keys) {
+        if (!(old.contains(key) && now.contains(key))) {
+          parents.add(key.referencedTableId());
+        }
       }
-    });
+    }
+    return parents;
+  }
+
+  private static List<ForeignKey> foreignKeys(@Nullable Descriptor descriptor) {
+    return descriptor instanceof TableDescriptor table ? table.foreignKeys() : List.of();
   }
 }

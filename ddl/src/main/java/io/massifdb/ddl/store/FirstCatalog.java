@@ -28,15 +28,22 @@ public final class FirstCatalog {
 
   private FirstCatalog() {}
 
-  /** Writes it unless it is there: safe to repeat and to run on several nodes. */
+  /**
+   * Writes it unless it is there: safe to repeat and to run on several nodes.
+   *
+   * @param activateFormat makes {@link CatalogStore#FORMAT} the active version of a new cluster
+   */
   public static void write(
-      CatalogStore store, TransactionCoordinator transactions, @Nullable String scramVerifier) {
+      CatalogStore store,
+      TransactionCoordinator transactions,
+      @Nullable String scramVerifier,
+      Runnable activateFormat) {
     Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, false);
     try {
-      CatalogSnapshot before = store.read(transaction);
-      if (before.version() > 0) {
+      if (CatalogReader.version(transaction) > 0) {
         return;
       }
+      activateFormat.run();
       CatalogSnapshot first =
           CatalogSnapshot.of(
               0,
@@ -51,7 +58,7 @@ public final class FirstCatalog {
                   RoleDescriptor.superuser(RoleDescriptor.BOOTSTRAP_ID, NAME)
                       .withScramVerifier(scramVerifier),
                   RoleDescriptor.databaseOwner()));
-      store.write(transaction, before, first);
+      var _ = store.write(transaction, before -> before.version() > 0 ? before : first);
       transaction.commit();
     } finally {
       transaction.rollback();

@@ -179,7 +179,8 @@ public final class Node implements ClusterService, AutoCloseable {
             settings.catalogLease(),
             seams.clock(),
             seams.scheduler(),
-            this::askCatalog);
+            this::askCatalog,
+            this::catalogFormatIsActive);
     this.registry =
         new NodeRegistry(
             catalog.entries(),
@@ -444,6 +445,10 @@ public final class Node implements ClusterService, AutoCloseable {
     return registry.admit(candidate, isFresh);
   }
 
+  private boolean catalogFormatIsActive() {
+    return version.confirmActive(CatalogStore.FORMAT);
+  }
+
   @Override
   public void completeInitialisation(String password) {
     String verifier = null;
@@ -454,7 +459,7 @@ public final class Node implements ClusterService, AutoCloseable {
     }
     while (!catalog.isInitialised()) {
       try {
-        FirstCatalog.write(catalog, transactions, verifier);
+        FirstCatalog.write(catalog, transactions, verifier, version::activateNewest);
       } catch (RuntimeException e) {
         LOG.debug("first catalog not written yet", e);
         if (closed) {

@@ -64,6 +64,25 @@ class ClusterVersionTest {
   }
 
   @Test
+  void aNodeLooksAgainBeforeItDeniesAVersion() {
+    startAll(2, 2);
+    ClusterVersion first = start(1, 2, 3);
+    start(2, 2, 3);
+    assertThat(first.confirmActive(3)).isFalse();
+    start(3, 2, 3);
+    assertThat(first.isActive(3)).isFalse();
+    assertThat(first.confirmActive(3)).isTrue();
+  }
+
+  @Test
+  void aNewClusterHasTheNewestVersionBeforeAllFoundersRun() {
+    ClusterVersion first = start(1, 2, 3);
+    first.activateNewest();
+    assertThat(first.isActive(3)).isTrue();
+    assertThat(start(2, 2, 3).isActive(3)).isTrue();
+  }
+
+  @Test
   void aNodeThatHasLeftHoldsNothingUpAndStopsIfItReturns() {
     startAll(2, 2);
     start(1, 2, 3);

@@ -84,6 +84,22 @@ class LeaseBookTest {
   }
 
   @Test
+  void aLeaseAdvancesUnlessATableThatItTouchedHasChanged() throws InterruptedException {
+    CatalogLease user = lease();
+    CatalogLease another = lease();
+    book.touch(user, TABLES);
+    book.touch(another, Set.of(OTHER));
+    book.install(catalog(2, 3));
+
+    assertThat(user.advance(book.current())).isFalse();
+    assertThat(another.advance(book.current())).isTrue();
+    assertThat(book.touch(another, TABLES)).isInstanceOf(Touch.Done.class);
+    assertThat(isIdle(2, NOW)).isFalse();
+    user.close();
+    assertThat(isIdle(2, NOW)).isTrue();
+  }
+
+  @Test
   void whoIsInTheWayIsNotProlongedAnyMore() throws InterruptedException {
     CatalogLease user = lease();
     book.touch(user, TABLES);

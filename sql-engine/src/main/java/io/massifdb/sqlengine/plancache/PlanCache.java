@@ -116,7 +116,9 @@ public final class PlanCache {
     switch (shapes.getIfPresent(key)) {
       case null ->
           shapes.put(key, new Shape.Seen(planned.columns(), planned.catalogVersion(), constants));
-      case Shape.Seen seen when seen.catalogVersion() != planned.catalogVersion() ->
+      case Shape.Seen seen
+          when seen.catalogVersion() != planned.catalogVersion()
+              && !seen.columns().equals(planned.columns()) ->
           shapes.put(key, new Shape.Seen(planned.columns(), planned.catalogVersion(), constants));
       case Shape.Seen seen when seen.constants() == constants -> {}
       case Shape.Seen seen -> shapes.put(key, shape(key, seen, planned, planner));

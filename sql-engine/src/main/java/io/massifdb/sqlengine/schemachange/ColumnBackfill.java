@@ -117,7 +117,7 @@ final class ColumnBackfill {
             .withPrimary(table.primary().withId(table.nextIndexId()))
             .withVersion(table.version() + 1);
     SchemaChange change = IndexIds.madeUnique(before, SchemaChange.of(before.with(moved)), newId);
-    transaction.change(before, change.catalog(), List.of());
+    transaction.change(change.catalog(), List.of());
   }
 
   /**

@@ -6,6 +6,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.job.SchemaJob;
+import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
@@ -37,6 +38,7 @@ public final class DdlCommit {
   public void beforeCommit() {
     CatalogSnapshot before = transaction.catalogBefore();
     if (before != null) {
+      transaction.requireNoConflict();
       transaction.fence(
           ChangedTables.incompatible(before, transaction.catalog()), session.interruption()::check);
     }
@@ -47,8 +49,7 @@ public final class DdlCommit {
    * behind.
    */
   public void afterCommit(SessionTransaction.Committed committed) {
-    CatalogSnapshot before = requireNonNull(committed.before());
-    CatalogSnapshot changed = requireNonNull(committed.catalog());
+    CatalogCommit commit = requireNonNull(committed.ddl());
     try {
       // First, because publishing may wait for other transactions or be cancelled.
       for (SchemaWork item : committed.work()) {
@@ -60,9 +61,8 @@ public final class DdlCommit {
       services
           .catalog()
           .publish(
-              before,
-              changed,
-              ChangedTables.of(before, changed),
+              commit,
+              ChangedTables.of(commit.before(), commit.after()),
               committed.fences(),
               session.interruption()::check);
     }

@@ -6,6 +6,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.DdlStatements;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexIds;
+import io.massifdb.ddl.sequence.SequenceUses;
 import io.massifdb.ddl.table.StoredExpressions;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.expression.SqlException;
@@ -93,16 +94,16 @@ public final class DdlRunner {
               + " in a read-only transaction");
     }
     switch (parsed.statement()) {
-      case Statement.Truncate truncate -> truncate(truncate);
+      case Statement.Truncate truncate -> transaction.runDdl(() -> truncate(truncate));
       case Statement.Alter alter when isSplit(alter) -> split(alter);
-      case Statement statement -> changeCatalog(statement, parsed.sql(), arguments);
+      case Statement statement ->
+          transaction.runDdl(() -> changeCatalog(statement, parsed.sql(), arguments));
     }
     writer.commandComplete(DdlTags.of(parsed.statement(), rowsWritten));
   }
 
   private void changeCatalog(Statement statement, String sql, Arguments arguments) {
-    transaction.open().beginStatement();
-    CatalogSnapshot before = transaction.catalogForChange();
+    CatalogSnapshot before = transaction.catalog();
     session.user().requireRole(before);
     DdlContext context = contexts.of(before);
     Authorizer.check(statement, () -> context);
@@ -141,9 +142,10 @@ public final class DdlRunner {
       // A unique index that is still maintained would refuse the transaction's next rows.
       dropped.forEach(it -> fences.fence(Set.of(it.index().tableId())));
     }
-    transaction.change(before, after, work);
+    transaction.change(after, work);
     if (statement instanceof Statement.CreateTable || statement instanceof Statement.Alter) {
       StoredExpressions.check(before, contexts.of(after), executor.own()::planOnly);
+      SequenceUses.lookUpNew(before, contexts.of(after));
     }
     rows.adapt(change, before, own, knownEmpty);
     rowsWritten = rows.fillFromQuery(statement, arguments, before);
@@ -173,8 +175,7 @@ public final class DdlRunner {
   }
 
   private void truncate(Statement.Truncate statement) {
-    transaction.open().beginStatement();
-    CatalogSnapshot before = transaction.catalogForChange();
+    CatalogSnapshot before = transaction.catalog();
     DdlContext context = contexts.of(before);
     Authorizer.check(statement, () -> context);
     CatalogSnapshot after = before;
@@ -185,7 +186,7 @@ public final class DdlRunner {
       }
     }
     after = IndexIds.madeUnique(before, SchemaChange.of(after), context.newId()).catalog();
-    transaction.change(before, after, List.of());
+    transaction.change(after, List.of());
   }
 
   private static boolean isSplit(Statement.Alter alter) {

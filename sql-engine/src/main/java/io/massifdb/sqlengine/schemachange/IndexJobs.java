@@ -63,6 +63,9 @@ public final class IndexJobs implements AutoCloseable {
   }
 
   private void round() {
+    if (!services.catalog().isWritable()) {
+      return;
+    }
     CatalogSnapshot catalog = services.catalog().latest();
     Map<Place, SchemaJob> running = new HashMap<>();
     for (SchemaJob job : services.catalog().jobs().all()) {

@@ -9,6 +9,8 @@ import io.massifdb.ddl.job.SchemaJob;
 import io.massifdb.ddl.job.SchemaJobs;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.StaleCatalogException;
+import io.massifdb.ddl.store.CatalogCommit;
+import io.massifdb.ddl.store.CatalogReader;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.BulkServices;
@@ -30,6 +32,7 @@ import io.massifdb.txnlayer.TransactionCoordinator;
 import io.massifdb.txnlayer.TransactionException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -175,12 +178,9 @@ final class IndexSteps {
         : catalog.with(table.withIndex(index.withState(to)).withVersion(table.version() + 1));
   }
 
-  private boolean publish(SchemaJob job, @Nullable Change change) {
-    if (change == null) {
-      return false;
-    }
-    catalog.publish(change.before(), change.after(), Set.of(job.tableId()), List.of(), cancelled);
-    return true;
+  private boolean publish(SchemaJob job, Optional<CatalogCommit> commit) {
+    commit.ifPresent(it -> catalog.publish(it, Set.of(job.tableId()), List.of(), cancelled));
+    return commit.isPresent();
   }
 
   // ---- dropping
@@ -249,7 +249,7 @@ final class IndexSteps {
     private void fill(Transaction reader) {
       // No lease is held during the scan: it would hold up other DDL on the table.
       Timestamp snapshot = reader.readTimestamp();
-      TableDescriptor table = catalog.read(reader).table(job.tableId()).orElseThrow(Dropped::new);
+      TableDescriptor table = CatalogReader.table(reader, job.tableId()).orElseThrow(Dropped::new);
       IndexDescriptor index = table.findIndex(job.indexId()).orElseThrow(Dropped::new);
       IndexProgress listener = new IndexProgress(progress, table, index);
       shown = listener;
@@ -309,26 +309,14 @@ final class IndexSteps {
 
   // ---- transactions of its own
 
-  /** A committed change of the catalog. */
-  record Change(CatalogSnapshot before, CatalogSnapshot after) {}
-
-  /** Null when there was nothing to change. */
-  @Nullable Change inOwnTransaction(UnaryOperator<CatalogSnapshot> change) {
-    Done done =
-        own(own -> {
-          CatalogSnapshot before = catalog.read(own);
-          CatalogSnapshot after = change.apply(before);
-          if (after == before) {
-            return new Done(null);
-          }
-          CatalogSnapshot written = catalog.write(own, before, after);
-          own.commit();
-          return new Done(new Change(before, written));
-        });
-    return done.change();
+  /** Empty when there was nothing to change. */
+  Optional<CatalogCommit> inOwnTransaction(UnaryOperator<CatalogSnapshot> change) {
+    return own(own -> {
+      Optional<CatalogCommit> written = catalog.write(own, change);
+      own.commit();
+      return written;
+    });
   }
-
-  private record Done(@Nullable Change change) {}
 
   /** The body commits; run again on a conflict. */
   private <T> T own(Function<Transaction, T> body) {

@@ -53,9 +53,12 @@ public final class TemporaryTables {
           case DELETE_ROWS ->
               statements.runUnwatched("DELETE FROM " + Names.qualified(table, catalog), catalog);
           case DROP -> {
-            CatalogSnapshot before = transaction.catalogForChange();
+            CatalogSnapshot rest = transaction.catalog().withoutRelation(table.id());
+            for (Relation sequence : catalog.ownedSequences(table.id())) {
+              rest = rest.withoutRelation(sequence.id());
+            }
             transaction.open().beginStatement();
-            transaction.change(before, before.withoutRelation(table.id()), List.of());
+            transaction.change(rest, List.of());
           }
         }
       }
@@ -67,12 +70,9 @@ public final class TemporaryTables {
     if (session.searchPath().temporarySchema().isEmpty()) {
       return;
     }
-    IndexSteps.Change change =
-        new IndexSteps(services, statements.evaluation(), session.interruption()::check)
-            .inOwnTransaction(this::without);
-    if (change != null) {
-      services.catalog().publish(change.before(), change.after(), Set.of(), List.of(), () -> {});
-    }
+    new IndexSteps(services, statements.evaluation(), session.interruption()::check)
+        .inOwnTransaction(this::without)
+        .ifPresent(commit -> services.catalog().publish(commit, Set.of(), List.of(), () -> {}));
   }
 
   private Optional<SchemaDescriptor> schema(CatalogSnapshot catalog) {

@@ -105,6 +105,7 @@ public final class StatementLifecycle {
   /** Parsing and planning outside of a running statement obey cancel requests and timeouts too. */
   public <T extends @Nullable Object> T stoppable(String sql, Supplier<T> step) {
     transaction.audit().statementBegins(sql);
+    transaction.statementBegins();
     transaction.clearCancel();
     interruption.begin(sql);
     Clock.Timer timeout = startTimeout();
@@ -123,6 +124,7 @@ public final class StatementLifecycle {
 
   public void begin(String sql) {
     transaction.audit().statementBegins(sql);
+    transaction.statementBegins();
     transaction.clearCancel();
     interruption.begin(sql);
     activity.begins(sql);

@@ -96,7 +96,7 @@ public final class SessionCommit {
     }
     SessionTransaction.Committed committed = transaction.commit();
     round.giveUp(); // a retry of the round would do the committed work again
-    if (committed.catalog() != null) {
+    if (committed.ddl() != null) {
       ddl.afterCommit(committed);
     }
     notifications.afterCommit(requests, readOnly);

@@ -3,7 +3,10 @@ package io.massifdb.sqlengine.transaction;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.ddl.lease.CatalogLease;
+import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.TableFence;
+import io.massifdb.ddl.store.CatalogCommit;
+import io.massifdb.ddl.store.CatalogDraft;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -30,6 +33,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,10 +56,11 @@ public final class SessionTransaction {
   private Status status = Status.IDLE;
   private volatile @Nullable Transaction transaction;
   private @Nullable CatalogLease lease;
-  private @Nullable CatalogSnapshot changedCatalog;
 
-  /** What the first definition of the transaction found. */
-  private @Nullable CatalogSnapshot catalogBefore;
+  /** From the first DDL on. Its base is the lease's snapshot. */
+  private @Nullable CatalogDraft draft;
+
+  private boolean inDdl;
 
   /** Around tables that it changes. */
   private List<TableFence> fences = new ArrayList<>();
@@ -88,7 +93,7 @@ public final class SessionTransaction {
   private record NamedSavepoint(
       String name,
       Savepoint at,
-      @Nullable CatalogSnapshot catalog,
+      CatalogDraft.@Nullable Mark catalog,
       int schemaWork,
       int notifications,
       int audited,
@@ -232,7 +237,7 @@ public final class SessionTransaction {
     if (status == Status.IMPLICIT && clause.equals(pastClause)) {
       return; // the same statement, described before
     }
-    if (transaction != null || lease != null || changedCatalog != null) {
+    if (transaction != null || lease != null) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
           "AS OF SYSTEM TIME must be set before any query of the transaction",
@@ -255,7 +260,7 @@ public final class SessionTransaction {
     }
     if (open == null) {
       CatalogLease held = heldLease();
-      open = coordinator.begin(isolation, readOnly && changedCatalog == null);
+      open = coordinator.begin(isolation, readOnly && !isChanged());
       open.limitTo(() -> limit(held));
       transaction = open;
       applyLockTimeout();
@@ -295,7 +300,7 @@ public final class SessionTransaction {
 
   /** Nothing was done below yet, nor defined. */
   public boolean isUntouched() {
-    return transaction == null && changedCatalog == null;
+    return transaction == null && !isChanged();
   }
 
   private CatalogLease heldLease() {
@@ -311,45 +316,104 @@ public final class SessionTransaction {
 
   /** The catalog with this transaction's own changes. */
   public CatalogSnapshot catalog() {
-    CatalogSnapshot own = changedCatalog;
     if (past != null) {
-      own = pastCatalog;
-      if (own == null) {
-        own = catalogStore.read(open());
-        pastCatalog = own;
+      if (pastCatalog == null) {
+        pastCatalog = catalogStore.read(open());
+      }
+      return pastCatalog;
+    }
+    if (draft == null) {
+      return heldLease().snapshot();
+    }
+    return inDdl ? draft.recording() : draft.catalog();
+  }
+
+  /** At READ COMMITTED, each statement sees the DDL that was acknowledged before it. */
+  public void statementBegins() {
+    if (lease != null && isolation == IsolationLevel.READ_COMMITTED) {
+      if (!isChanged()) {
+        draft = null; // what earlier statements read need not hold at this level
+      }
+      CatalogSnapshot newest = catalogStore.latest();
+      if (draft == null || draft.conflictWith(newest).isEmpty()) {
+        advance(newest);
       }
     }
-    return own == null ? heldLease().snapshot() : own;
+  }
+
+  private void advance(CatalogSnapshot newest) {
+    CatalogLease held = heldLease();
+    if (newest.version() > held.snapshot().version() && held.advance(newest) && draft != null) {
+      draft.rebase(newest);
+    }
   }
 
   public boolean readsPast() {
     return past != null;
   }
 
+  /** Whether {@link #catalog} is the transaction's own, so that plans cannot be shared. */
   public boolean hasOwnSchemaChanges() {
-    return changedCatalog != null;
+    return inDdl || isChanged();
   }
 
-  /** The catalog as a basis for a change: its version is read in the transaction. */
-  public CatalogSnapshot catalogForChange() {
-    CatalogSnapshot own = changedCatalog;
-    return own == null ? catalogStore.read(open()) : own;
-  }
-
-  /** The catalog without this transaction's definitions; null when it has none. */
-  public @Nullable CatalogSnapshot catalogBefore() {
-    return catalogBefore;
+  private boolean isChanged() {
+    return draft != null && draft.hasChanges();
   }
 
   /**
-   * A definition took effect in this transaction; {@code after} is applied to the key space at
-   * once.
+   * Runs a DDL statement, on the newest catalog if the isolation level allows it. What the
+   * statement looks up in {@link #catalog} is validated at the commit.
    */
-  public void change(CatalogSnapshot before, CatalogSnapshot after, List<SchemaWork> work) {
-    if (catalogBefore == null) {
-      catalogBefore = before;
+  public void runDdl(Runnable statement) {
+    boolean mayMove = isolation != IsolationLevel.REPEATABLE_READ || transaction == null;
+    boolean first = draft == null;
+    CatalogSnapshot base = draft().base();
+    if (mayMove && first) {
+      catalogStore.catchUp(open());
     }
-    changedCatalog = catalogStore.write(open(), before, after);
+    CatalogSnapshot newest = catalogStore.latest();
+    if (mayMove && newest.version() > base.version()) {
+      requireNoConflict(newest);
+      open().moveSnapshot(); // rows must not be older than their descriptors
+      advance(newest);
+    }
+    open().beginStatement();
+    inDdl = true;
+    try {
+      statement.run();
+    } finally {
+      inDdl = false;
+    }
+  }
+
+  private CatalogDraft draft() {
+    if (draft == null) {
+      draft = catalogStore.draft(heldLease().snapshot());
+    }
+    return draft;
+  }
+
+  /** Fails the transaction early if a commit that this node knows of conflicts with its DDL. */
+  public void requireNoConflict() {
+    requireNoConflict(catalogStore.latest());
+  }
+
+  private void requireNoConflict(CatalogSnapshot newest) {
+    StaleCatalogException conflict = draft().conflictWith(newest).orElse(null);
+    if (conflict != null) {
+      throw conflict;
+    }
+  }
+
+  /** The catalog without this transaction's DDL; null when it has changed nothing. */
+  public @Nullable CatalogSnapshot catalogBefore() {
+    return isChanged() ? draft().base() : null;
+  }
+
+  /** DDL took effect in this transaction: {@code after} was made from {@link #catalog}. */
+  public void change(CatalogSnapshot after, List<SchemaWork> work) {
+    catalogStore.change(open(), draft(), after);
     schemaWork.addAll(work);
   }
 
@@ -366,10 +430,11 @@ public final class SessionTransaction {
 
   /** A statement may write these tables, or keep a cursor on them. */
   public void noteUse(Set<Long> tables) {
-    CatalogSnapshot own = changedCatalog;
-    if (own != null) {
+    if (isChanged()) {
       for (long id : tables) {
-        own.table(id).ifPresent(table -> usedTables.add(List.of(id, (long) table.primary().id())));
+        catalog()
+            .table(id)
+            .ifPresent(table -> usedTables.add(List.of(id, (long) table.primary().id())));
       }
     }
   }
@@ -379,13 +444,14 @@ public final class SessionTransaction {
    * whatever undoes the next statement undoes that too.
    */
   public boolean isPrivateAndUnused(TableLayout table) {
-    CatalogSnapshot base = savepoints.isEmpty() ? null : savepoints.getLast().catalog();
-    if (base == null) {
-      base = catalogBefore;
-    }
+    CatalogSnapshot committed = catalogBefore();
+    CatalogDraft.Mark saved = savepoints.isEmpty() ? null : savepoints.getLast().catalog();
     int primary = table.primary().indexId();
-    return base != null
-        && base.table(table.tableId()).flatMap(it -> it.findIndex(primary)).isEmpty()
+    Predicate<CatalogSnapshot> lacksIt =
+        catalog -> catalog.table(table.tableId()).flatMap(it -> it.findIndex(primary)).isEmpty();
+    return committed != null
+        && lacksIt.test(committed)
+        && (saved == null || lacksIt.test(saved.changed()))
         && table.indexes().stream().allMatch(index -> index.state().isPublic())
         && !usedTables.contains(List.of(table.tableId(), (long) primary));
   }
@@ -419,7 +485,7 @@ public final class SessionTransaction {
   }
 
   boolean canRestart() {
-    return !clientHasSeen && changedCatalog == null;
+    return !clientHasSeen && !isChanged();
   }
 
   // ---- savepoints
@@ -429,7 +495,7 @@ public final class SessionTransaction {
         new NamedSavepoint(
             name,
             open().savepoint(),
-            changedCatalog,
+            draft == null ? null : draft.mark(),
             schemaWork.size(),
             notifications.mark(),
             audit.mark(),
@@ -448,9 +514,8 @@ public final class SessionTransaction {
     NamedSavepoint savepoint = savepoints.get(at);
     open().clearCancel();
     open().rollbackTo(savepoint.at());
-    changedCatalog = savepoint.catalog();
-    if (changedCatalog == null) {
-      catalogBefore = null;
+    if (draft != null) {
+      draft.rollBackTo(savepoint.catalog());
     }
     schemaWork = new ArrayList<>(schemaWork.subList(0, savepoint.schemaWork()));
     notifications.rollbackTo(savepoint.notifications());
@@ -480,16 +545,20 @@ public final class SessionTransaction {
   /** Commits; afterwards IDLE in any case. Returns what remains to be done for definitions. */
   public Committed commit() {
     Transaction open = transaction;
-    try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
+    try {
+      CatalogCommit written = isChanged() ? catalogStore.write(open(), draft()) : null;
       if (open != null) {
-        open.commit();
+        try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
+          open.commit();
+        }
       }
-      Committed committed =
-          new Committed(catalogBefore, changedCatalog, List.copyOf(schemaWork), fences);
-      if (changedCatalog != null) {
+      Committed committed = new Committed(written, List.copyOf(schemaWork), fences);
+      if (written != null) {
         fences = new ArrayList<>(); // they stand until the change is published
       }
-      end(true);
+      try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
+        end(true);
+      }
       return committed;
     } catch (CommitAmbiguousException e) {
       fateIsUnknown();
@@ -514,10 +583,7 @@ public final class SessionTransaction {
 
   /** What was defined by a committed transaction; null and empty when nothing was. */
   public record Committed(
-      @Nullable CatalogSnapshot before,
-      @Nullable CatalogSnapshot catalog,
-      List<SchemaWork> work,
-      List<TableFence> fences) {}
+      @Nullable CatalogCommit ddl, List<SchemaWork> work, List<TableFence> fences) {}
 
   public void rollback() {
     Transaction open = transaction;
@@ -560,8 +626,7 @@ public final class SessionTransaction {
     if (held != null) {
       held.close();
     }
-    changedCatalog = null;
-    catalogBefore = null;
+    draft = null;
     pastCatalog = null;
     schemaWork.clear();
     usedTables.clear();

@@ -1,0 +1,141 @@
+package io.massifdb.ddl.store;
+
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.ddl.lease.CatalogLease;
+import io.massifdb.ddl.lease.LeaseBook;
+import io.massifdb.ddl.lease.LeaseBook.Fence;
+import io.massifdb.ddl.lease.NodeLeases;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.txnlayer.TransactionCoordinator;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the nodes that hold a lease of commits and fences, and serves what they tell. Thread-safe.
+ */
+final class CatalogBroadcast {
+  private final NodeId self;
+  private final TransactionCoordinator transactions;
+  private final NodeLeases leases;
+  private final CatalogStore.CatalogPeers peers;
+  private final Waits waits;
+  private final LeaseBook book;
+  private final CatalogCache cache;
+  private final LeaseRenewal renewal;
+
+  CatalogBroadcast(
+      NodeId self,
+      TransactionCoordinator transactions,
+      MetaEntries entries,
+      CatalogStore.CatalogPeers peers,
+      Clock clock,
+      LeaseBook book,
+      CatalogCache cache,
+      LeaseRenewal renewal) {
+    this.self = self;
+    this.transactions = transactions;
+    this.leases = new NodeLeases(entries);
+    this.peers = peers;
+    this.waits = new Waits(clock);
+    this.book = book;
+    this.cache = cache;
+    this.renewal = renewal;
+  }
+
+  /** Tells the other nodes and awaits no answer. */
+  void tellAll(CatalogMessage message) {
+    byte[] bytes = message.encode();
+    for (NodeId node : leases.all().keySet()) {
+      if (!node.equals(self)) {
+        var _ = peers.ask(node, bytes, Waits.CALL);
+      }
+    }
+  }
+
+  /** Asks this node and all others that may use an older version until they have done it. */
+  void askAll(CatalogMessage asked, @Nullable CatalogLease owner, Runnable cancelled) {
+    Set<NodeId> done = new TreeSet<>();
+    long version = asked.version();
+    // An old present will do at first: more leases count as alive, and those nodes answer.
+    for (Timestamp now = renewal.lastPresent(); ; now = transactions.now()) {
+      CatalogMessage message = asked.at(now);
+      Map<NodeId, CompletableFuture<byte[]>> answers = new TreeMap<>();
+      leases
+          .all()
+          .forEach((node, entry) -> {
+            boolean matters = entry.isAlive(message.now()) && entry.version() < version;
+            if (matters && !node.equals(self) && !done.contains(node)) {
+              answers.put(node, peers.ask(node, message.encode(), Waits.CALL));
+            }
+          });
+      boolean late = !isIdle(message, version, owner, Waits.SLICE);
+      boolean unreachable = false;
+      for (Map.Entry<NodeId, CompletableFuture<byte[]>> sent : answers.entrySet()) {
+        byte[] answer =
+            waits.await(sent.getValue(), Waits.CALL, cancelled) ? valueOf(sent.getValue()) : null;
+        unreachable |= answer == null;
+        if (answer != null && Arrays.equals(answer, CatalogMessage.DONE)) {
+          done.add(sent.getKey());
+        } else {
+          late = true;
+        }
+      }
+      if (!late) {
+        return;
+      }
+      cancelled.run();
+      if (unreachable) {
+        waits.pause();
+      }
+    }
+  }
+
+  private static byte @Nullable [] valueOf(CompletableFuture<byte[]> answer) {
+    return answer.isCompletedExceptionally() ? null : answer.join();
+  }
+
+  private boolean isIdle(
+      CatalogMessage message, long olderThan, @Nullable CatalogLease owner, Duration patience) {
+    try {
+      return book.awaitIdle(
+          message.tables(),
+          olderThan,
+          owner,
+          message.now(),
+          renewal.later(message.now()),
+          patience);
+    } catch (InterruptedException e) {
+      throw Waits.stopping();
+    }
+  }
+
+  byte[] serve(byte[] bytes) {
+    CatalogMessage message = CatalogMessage.decode(bytes);
+    boolean done =
+        switch (message.kind()) {
+          case MOVE -> {
+            cache.install(message.base(), message.version(), message.changes());
+            book.lift(message.nonce());
+            yield isIdle(message, message.version(), null, Waits.PATIENCE);
+          }
+          case FENCE -> {
+            Fence foreign = new Fence(message.nonce(), null);
+            message.tables().forEach(table -> book.fence(table, foreign));
+            yield isIdle(message, Long.MAX_VALUE, null, Waits.PATIENCE);
+          }
+          case LIFT -> {
+            book.lift(message.nonce());
+            yield true;
+          }
+        };
+    return done ? CatalogMessage.DONE : CatalogMessage.NOT_YET;
+  }
+}

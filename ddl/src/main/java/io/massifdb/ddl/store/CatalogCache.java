@@ -1,0 +1,133 @@
+package io.massifdb.ddl.store;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.ddl.lease.LeaseBook;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionCoordinator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Keeps the node's copy of the catalog up to date: from commits that are announced, else from the
+ * {@link CatalogLog}, else by reading every descriptor. Thread-safe.
+ */
+final class CatalogCache {
+  private final TransactionCoordinator transactions;
+  private final LeaseBook book;
+  private final CommittedReads reads = new CommittedReads();
+  private final PastCatalogs past = new PastCatalogs();
+
+  /** Held while every descriptor is read, so that concurrent callers do not all read them. */
+  private final ReentrantLock loading = new ReentrantLock();
+
+  CatalogCache(TransactionCoordinator transactions, LeaseBook book) {
+    this.transactions = transactions;
+    this.book = book;
+  }
+
+  /** Covers every version that is installed. */
+  CommittedReads reads() {
+    return reads;
+  }
+
+  /** A commit of this node. */
+  void install(CatalogCommit commit) {
+    if (book.current().version() < commit.before().version()) {
+      throw new AssertionError("a commit on a version that the node does not have");
+    }
+    install(commit.after(), commit.writes());
+  }
+
+  /** A commit of another node: {@code writes} turn version {@code base} into {@code version}. */
+  void install(long base, long version, List<KeyValue> writes) {
+    CatalogSnapshot catalog = book.current();
+    if (catalog.version() != base) {
+      var _ = atLeast(version);
+    } else if (version > base) {
+      for (KeyValue write : writes) {
+        if (CatalogKeys.OBJECTS.contains(write.key())) {
+          catalog = CatalogReader.with(catalog, write.key(), write.value());
+        }
+      }
+      install(catalog.withVersion(version), writes);
+    }
+  }
+
+  private void install(CatalogSnapshot catalog, List<KeyValue> writes) {
+    writes.stream()
+        .filter(write -> write.key().startsWith(CatalogKeys.LOG))
+        .findFirst()
+        .map(write -> CatalogLogCodec.decode(Objects.requireNonNull(write.value())))
+        .ifPresentOrElse(reads::add, () -> reads.unknownUpTo(catalog.version()));
+    book.install(catalog);
+  }
+
+  /** The node's catalog, after catching up if it is older than a committed version. */
+  CatalogSnapshot atLeast(long version) {
+    CatalogSnapshot catalog = book.current();
+    return catalog.version() >= version ? catalog : loadNewest();
+  }
+
+  /** Includes every commit that ended before the call. */
+  CatalogSnapshot loadNewest() {
+    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
+    try {
+      long version = CatalogReader.version(reader);
+      if (!catchUpFromLog(reader, version)) {
+        loadAll(reader, version);
+      }
+      return book.current();
+    } finally {
+      reader.rollback();
+    }
+  }
+
+  private boolean catchUpFromLog(Transaction reader, long version) {
+    CatalogSnapshot cached = book.current();
+    if (cached.version() >= version) {
+      return true;
+    }
+    List<CatalogLog.Entry> entries =
+        CatalogLog.read(reader, cached.version(), version).orElse(null);
+    if (entries == null) {
+      return false;
+    }
+    List<Key> keys = entries.stream().flatMap(it -> it.written().stream()).distinct().toList();
+    CatalogSnapshot catalog = CatalogReader.refreshed(reader, cached, keys);
+    entries.forEach(reads::add);
+    book.install(catalog.withVersion(version));
+    return true;
+  }
+
+  private void loadAll(Transaction reader, long version) {
+    loading.lock();
+    try {
+      if (!catchUpFromLog(reader, version)) {
+        CatalogSnapshot catalog = CatalogReader.all(reader);
+        reads.unknownUpTo(version);
+        book.install(catalog.withVersion(version));
+      }
+    } finally {
+      loading.unlock();
+    }
+  }
+
+  /** The catalog at the snapshot of a read-only transaction. */
+  CatalogSnapshot seenBy(Transaction reader) {
+    long version = CatalogReader.version(reader);
+    CatalogSnapshot cached = book.current();
+    if (cached.version() == version) {
+      return cached;
+    }
+    CatalogSnapshot older = past.get(version);
+    if (older == null) {
+      older = CatalogReader.all(reader).withVersion(version);
+      past.put(older);
+    }
+    return older;
+  }
+}

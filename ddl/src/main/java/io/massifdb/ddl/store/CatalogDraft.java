@@ -1,0 +1,161 @@
+package io.massifdb.ddl.store;
+
+import io.massifdb.catalog.CatalogReads;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.ddl.lease.StaleCatalogException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The uncommitted DDL of one transaction: its changes over a committed catalog, the base, and what
+ * it read. It can move to a newer base unless a commit in between
+ *
+ * <ul>
+ *   <li>changed an object that it read or wrote,
+ *   <li>took or freed a name that it looked up or took, or
+ *   <li>read a relation that it changes, or a database, schema or role that it drops or renames.
+ * </ul>
+ *
+ * <p>Confined to the session's thread.
+ */
+public final class CatalogDraft {
+  private final CommittedReads committedReads;
+  private final CatalogReads reads = new CatalogReads();
+
+  /** Committed objects whose dependents it had to know, by id. */
+  private final Map<Long, Descriptor> dependedOn = new HashMap<>();
+
+  private CatalogSnapshot base;
+
+  /** Null while nothing is changed. */
+  private @Nullable CatalogSnapshot changed;
+
+  /** Kept because sessions cache by the identity of a snapshot. */
+  private @Nullable CatalogSnapshot recording;
+
+  /** The draft's changes at a savepoint. */
+  public record Mark(CatalogSnapshot base, CatalogSnapshot changed) {}
+
+  CatalogDraft(CatalogSnapshot base, CommittedReads committedReads) {
+    this.base = base;
+    this.committedReads = committedReads;
+  }
+
+  public CatalogSnapshot base() {
+    return base;
+  }
+
+  public boolean hasChanges() {
+    return changed != null;
+  }
+
+  /** The base with the changes. */
+  public CatalogSnapshot catalog() {
+    return changed == null ? base : changed;
+  }
+
+  /** The same for a DDL statement, whose lookups are validated. */
+  public CatalogSnapshot recording() {
+    if (recording == null) {
+      recording = catalog().recording(reads);
+    }
+    return recording;
+  }
+
+  Set<Long> objectsRead() {
+    return reads.objects();
+  }
+
+  void change(CatalogSnapshot after) {
+    for (DescriptorChange change : after.changesSince(catalog())) {
+      reads.addWrite(change);
+      Descriptor old = change.before();
+      Descriptor now = change.after();
+      boolean concernsDependents =
+          old != null
+              && (old instanceof Relation
+                  ? base.relation(old.id()).isPresent()
+                  : now == null || !now.name().equals(old.name()));
+      if (old != null && concernsDependents) {
+        dependedOn.putIfAbsent(old.id(), old);
+      }
+    }
+    set(after);
+  }
+
+  private void set(@Nullable CatalogSnapshot catalog) {
+    // Not the base's version, so that no plan of the base is taken for current.
+    changed = catalog == null ? null : catalog.withVersion(base.version() + 1);
+    recording = null;
+  }
+
+  /** Null while nothing is changed. */
+  public @Nullable Mark mark() {
+    return changed == null ? null : new Mark(base, changed);
+  }
+
+  /** Undoes the changes since the mark. What they read is still validated. */
+  public void rollBackTo(@Nullable Mark mark) {
+    set(mark == null ? null : applied(base.changesSince(mark.base()), mark.changed()));
+  }
+
+  /** Why it cannot move to a newer catalog; empty if it can. */
+  public Optional<StaleCatalogException> conflictWith(CatalogSnapshot newer) {
+    if (newer.version() == base.version()) {
+      return Optional.empty();
+    }
+    for (DescriptorChange change : newer.changesSince(base)) {
+      if (reads.areInvalidatedBy(change)) {
+        String verb =
+            change.before() == null ? "created" : change.after() == null ? "dropped" : "changed";
+        return Optional.of(conflict(change.descriptor(), "was " + verb + " by"));
+      }
+    }
+    return dependedOn.values().stream()
+        .filter(object -> committedReads.mayHaveReadAfter(object.id(), base.version()))
+        .findFirst()
+        .map(object -> conflict(object, "was used by DDL of"));
+  }
+
+  private static StaleCatalogException conflict(Descriptor object, String what) {
+    String kind =
+        switch (object) {
+          case Relation relation -> relation.kindName();
+          case DatabaseDescriptor _ -> "database";
+          case SchemaDescriptor _ -> "schema";
+          case RoleDescriptor _ -> "role";
+        };
+    return new StaleCatalogException(
+        "%s \"%s\" %s a concurrent transaction".formatted(kind, object.name(), what));
+  }
+
+  /** The caller has found no {@link #conflictWith} it. */
+  public void rebase(CatalogSnapshot newer) {
+    CatalogSnapshot rebased = changed == null ? null : applied(newer.changesSince(base), changed);
+    base = newer;
+    set(rebased);
+  }
+
+  /** A newer catalog with the changes. It shares its structure with that one, as commits must. */
+  CatalogSnapshot appliedTo(CatalogSnapshot newer) {
+    return applied(catalog().changesSince(base), newer);
+  }
+
+  private static CatalogSnapshot applied(List<DescriptorChange> changes, CatalogSnapshot to) {
+    CatalogSnapshot catalog = to;
+    for (DescriptorChange change : changes) {
+      catalog = catalog.with(change);
+    }
+    return catalog;
+  }
+}

@@ -1,0 +1,60 @@
+package io.massifdb.ddl.store;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.txnlayer.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/**
+ * The recent DDL commits, so that a node reads only the descriptors that changed. It is a ring of
+ * keys: an entry overwrites the one of {@link #LENGTH} versions before. A version has no entry if
+ * it is too old, if it named too many objects, or if format 2 wrote it.
+ */
+final class CatalogLog {
+  static final int LENGTH = 1024;
+
+  /** Keeps an entry far below the size limit of a row. */
+  private static final int OBJECTS_MAX = 10_000;
+
+  /**
+   * One commit.
+   *
+   * @param written keys of descriptors
+   * @param read ids of the other objects that its DDL read
+   */
+  record Entry(long version, List<Key> written, List<Long> read) {}
+
+  private CatalogLog() {}
+
+  /** The key and value to write; empty if the entry is too large. */
+  static Optional<KeyValue> stored(Entry entry) {
+    return entry.written().size() + entry.read().size() > OBJECTS_MAX
+        ? Optional.empty()
+        : Optional.of(new KeyValue(key(entry.version()), CatalogLogCodec.encode(entry)));
+  }
+
+  /** The entries of the versions after one, up to another; empty if any is missing. */
+  static Optional<List<Entry>> read(Transaction reader, long after, long upTo) {
+    if (upTo - after > LENGTH) {
+      return Optional.empty();
+    }
+    List<Entry> entries = new ArrayList<>();
+    for (byte[] value :
+        reader.get(LongStream.rangeClosed(after + 1, upTo).mapToObj(CatalogLog::key).toList())) {
+      Entry entry = value == null ? null : CatalogLogCodec.decode(value);
+      if (entry == null || entry.version() != after + 1 + entries.size()) {
+        return Optional.empty();
+      }
+      entries.add(entry);
+    }
+    return Optional.of(entries);
+  }
+
+  private static Key key(long version) {
+    return Keys.append(CatalogKeys.LOG, CatalogKeys.longBytes(version % LENGTH));
+  }
+}

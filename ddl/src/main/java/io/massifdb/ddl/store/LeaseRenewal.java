@@ -1,0 +1,146 @@
+package io.massifdb.ddl.store;
+
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.ddl.lease.CatalogLease;
+import io.massifdb.ddl.lease.FenceEntries;
+import io.massifdb.ddl.lease.LeaseBook;
+import io.massifdb.ddl.lease.LeaseBook.Fence;
+import io.massifdb.ddl.lease.NodeLeases;
+import io.massifdb.ddl.lease.SharedRefresh;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.txnlayer.TransactionCoordinator;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes and prolongs the node's lease, under which its transactions get theirs. Thread-safe. */
+final class LeaseRenewal {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaseRenewal.class);
+  private static final Duration RETRY = Duration.ofMillis(200);
+
+  private final NodeId self;
+  private final TransactionCoordinator transactions;
+  private final NodeLeases leases;
+  private final FenceEntries fences;
+  private final Duration leaseLength;
+  private final Clock clock;
+  private final Waits waits;
+  private final LeaseBook book;
+  private final CatalogCache cache;
+  private final SharedRefresh sharedRefresh;
+
+  /** Held by whoever changes this node's lease entry. */
+  private final ReentrantLock renewal = new ReentrantLock();
+
+  private volatile Timestamp lastPresent = Timestamp.ZERO;
+  private volatile boolean closed;
+
+  LeaseRenewal(
+      NodeId self,
+      TransactionCoordinator transactions,
+      MetaEntries entries,
+      Duration leaseLength,
+      Clock clock,
+      Scheduler scheduler,
+      LeaseBook book,
+      CatalogCache cache) {
+    this.self = self;
+    this.transactions = transactions;
+    this.leases = new NodeLeases(entries);
+    this.fences = new FenceEntries(entries);
+    this.leaseLength = leaseLength;
+    this.clock = clock;
+    this.waits = new Waits(clock);
+    this.book = book;
+    this.cache = cache;
+    this.sharedRefresh = new SharedRefresh(scheduler, this::refresh);
+  }
+
+  /** The oracle's present of some seconds ago. */
+  Timestamp lastPresent() {
+    return lastPresent;
+  }
+
+  /** One lease length after a time. */
+  Timestamp later(Timestamp now) {
+    return Timestamp.ofMillis(now.millis() + leaseLength.toMillis());
+  }
+
+  CatalogLease acquire() {
+    while (true) {
+      CatalogLease lease = book.tryAcquire();
+      if (lease != null) {
+        return lease;
+      }
+      awaitRefresh(Work::checkpoint);
+    }
+  }
+
+  void awaitRefresh(Runnable cancelled) {
+    CompletableFuture<Void> outcome = sharedRefresh.start();
+    while (!waits.await(outcome, Waits.SLICE)) {
+      cancelled.run();
+      if (closed) {
+        throw Waits.stopping();
+      }
+    }
+    if (outcome.isCompletedExceptionally()) {
+      if (outcome.exceptionNow() instanceof Error error) {
+        throw error;
+      }
+      throw (RuntimeException) outcome.exceptionNow();
+    }
+  }
+
+  /** Takes or prolongs the node's lease, and loads the newest version. */
+  void refresh() {
+    renewal.lock();
+    try {
+      Timestamp end = book.node().expiry();
+      long started = clock.monotonicNanos();
+      Timestamp until = later(transactions.now());
+      leases.write(self, new NodeLeases.Entry(book.oldestInUse(), until));
+      Timestamp written = transactions.now();
+      boolean unbroken = written.isBefore(end);
+      if (!unbroken) {
+        fences.all().forEach((table, entry) -> book.fence(table, new Fence(entry.nonce(), null)));
+      }
+      if (cache.loadNewest().version() > 0) {
+        book.renewed(until, started + leaseLength.toNanos() * 9 / 10, unbroken);
+        lastPresent = written;
+        book.forgetEnded(written);
+      }
+    } finally {
+      renewal.unlock();
+    }
+  }
+
+  /** Renews the lease until {@link #close}, and runs {@code also} after each renewal. */
+  void keepRenewing(Runnable also) {
+    try {
+      while (!closed) {
+        Duration pause = leaseLength.multipliedBy(3).dividedBy(10);
+        try {
+          refresh();
+          also.run();
+        } catch (RuntimeException e) {
+          LOG.debug("catalog lease not renewed", e);
+          pause = RETRY;
+        }
+        clock.sleep(pause);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  void close() {
+    closed = true;
+  }
+}

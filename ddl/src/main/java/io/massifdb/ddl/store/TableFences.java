@@ -1,0 +1,215 @@
+package io.massifdb.ddl.store;
+
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.ddl.lease.CatalogLease;
+import io.massifdb.ddl.lease.FenceEntries;
+import io.massifdb.ddl.lease.FenceEntries.FenceEntry;
+import io.massifdb.ddl.lease.LeaseBook;
+import io.massifdb.ddl.lease.LeaseBook.Fence;
+import io.massifdb.ddl.lease.StaleCatalogException;
+import io.massifdb.ddl.lease.TableFence;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.txnlayer.TransactionCoordinator;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Raises, prolongs and removes this node's fences, and waits outside those of others. Thread-safe.
+ */
+final class TableFences {
+  private static final Logger LOG = LoggerFactory.getLogger(TableFences.class);
+
+  /** How long a change waits for another one's fence. */
+  private static final Duration FENCE_WAIT = Duration.ofSeconds(30);
+
+  private final TransactionCoordinator transactions;
+  private final FenceEntries fences;
+  private final Clock clock;
+  private final Waits waits;
+  private final Scheduler scheduler;
+  private final LeaseBook book;
+  private final CatalogCache cache;
+  private final LeaseRenewal renewal;
+  private final CatalogBroadcast broadcast;
+
+  /** The fences of this node's transactions. */
+  private final Set<TableFence> ownFences = ConcurrentHashMap.newKeySet();
+
+  TableFences(
+      TransactionCoordinator transactions,
+      MetaEntries entries,
+      Clock clock,
+      Scheduler scheduler,
+      LeaseBook book,
+      CatalogCache cache,
+      LeaseRenewal renewal,
+      CatalogBroadcast broadcast) {
+    this.transactions = transactions;
+    this.fences = new FenceEntries(entries);
+    this.clock = clock;
+    this.waits = new Waits(clock);
+    this.scheduler = scheduler;
+    this.book = book;
+    this.cache = cache;
+    this.renewal = renewal;
+    this.broadcast = broadcast;
+  }
+
+  void touch(CatalogLease lease, Set<Long> tables, Runnable cancelled) {
+    long lastLook = clock.monotonicNanos();
+    while (true) {
+      switch (book.touch(lease, tables)) {
+        case LeaseBook.Touch.Done _ -> {
+          return;
+        }
+        case LeaseBook.Touch.Lapsed _ -> renewal.awaitRefresh(cancelled);
+        case LeaseBook.Touch.Fenced(long tableId, long nonce, CompletableFuture<Void> change) -> {
+          var _ = waits.await(change, Waits.SLICE);
+          cancelled.run();
+          if (clock.monotonicNanos() - lastLook >= Waits.PATIENCE.toNanos()) {
+            lookAfter(tableId, nonce);
+            lastLook = clock.monotonicNanos();
+          }
+        }
+      }
+    }
+  }
+
+  /** A fence has stood for long: it may have been forgotten here, or its owner died with it. */
+  private void lookAfter(long tableId, long nonce) {
+    FenceEntry entry = fences.get(tableId);
+    boolean gone = entry == null || entry.nonce() != nonce;
+    if (entry != null && !gone && !transactions.now().isBefore(entry.deadline())) {
+      gone = fences.remove(tableId, entry);
+    }
+    if (gone) {
+      // What its owner committed lies before this reading.
+      var _ = cache.loadNewest();
+      book.lift(nonce);
+    }
+  }
+
+  TableFence fence(Set<Long> tables, CatalogLease owner, Runnable cancelled) {
+    Timestamp now = transactions.now();
+    TableFence fence = new TableFence(new FenceEntry(now.value(), renewal.later(now)));
+    ownFences.add(fence);
+    try {
+      for (long table : new TreeSet<>(tables)) {
+        take(table, fence, owner, cancelled);
+        book.fence(table, new Fence(fence.nonce(), owner));
+      }
+      broadcast.askAll(CatalogMessage.fence(fence.nonce(), tables), owner, cancelled);
+      return fence;
+    } catch (RuntimeException e) {
+      release(fence);
+      throw e;
+    }
+  }
+
+  private void take(long table, TableFence fence, CatalogLease owner, Runnable cancelled) {
+    long started = clock.monotonicNanos();
+    for (Timestamp now = new Timestamp(fence.nonce()); ; now = transactions.now()) {
+      fence.changing.lock();
+      try {
+        if (fences.take(table, fence.entry(), now)) {
+          fence.tables().add(table);
+          return;
+        }
+      } finally {
+        fence.changing.unlock();
+      }
+      cancelled.run();
+      if (book.hasTouched(owner)) {
+        // The other change may be waiting for us.
+        throw new StaleCatalogException("a table is being changed by another transaction");
+      }
+      if (clock.monotonicNanos() - started > FENCE_WAIT.toNanos()) {
+        throw new SqlException(
+            SqlState.LOCK_NOT_AVAILABLE, "another change of the table does not come to its end");
+      }
+      waits.pause();
+    }
+  }
+
+  void release(TableFence fence) {
+    forsake(fence);
+    book.lift(fence.nonce());
+    try {
+      remove(fence);
+      broadcast.tellAll(CatalogMessage.lift(fence.nonce()));
+    } catch (RuntimeException e) {
+      LOG.debug("a fence stays until its deadline: tables={}", fence.tables(), e);
+    }
+  }
+
+  void forsake(TableFence fence) {
+    ownFences.remove(fence);
+  }
+
+  private void remove(TableFence fence) {
+    fence.changing.lock();
+    try {
+      for (long table : fence.tables()) {
+        var _ = fences.remove(table, fence.entry());
+      }
+    } finally {
+      fence.changing.unlock();
+    }
+  }
+
+  void prolongAll() {
+    ownFences.forEach(this::prolong);
+  }
+
+  private void prolong(TableFence fence) {
+    FenceEntry present = fence.entry();
+    FenceEntry longer = new FenceEntry(fence.nonce(), renewal.later(transactions.now()));
+    fence.changing.lock();
+    try {
+      for (long table : fence.tables()) {
+        if (!fences.prolong(table, present, longer)) {
+          ownFences.remove(fence); // broken: its change does not commit
+          return;
+        }
+      }
+      fence.prolonged(longer);
+    } finally {
+      fence.changing.unlock();
+    }
+  }
+
+  /** Lifts the fences of a committed change here, and removes their entries in the background. */
+  CompletableFuture<Void> removeAll(List<TableFence> held) {
+    for (TableFence fence : held) {
+      forsake(fence);
+      book.lift(fence.nonce());
+    }
+    CompletableFuture<Void> removed = new CompletableFuture<>();
+    if (held.isEmpty()) {
+      removed.complete(null);
+      return removed;
+    }
+    scheduler.spawn(
+        "catalog-fence",
+        () -> {
+          try {
+            held.forEach(this::remove);
+          } catch (RuntimeException e) {
+            LOG.debug("fences stay until their deadline", e);
+          } finally {
+            removed.complete(null);
+          }
+        });
+    return removed;
+  }
+}

@@ -1,0 +1,52 @@
+package io.massifdb.ddl.store;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.seam.Clock;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** How the catalog's protocol waits: in slices, and with 57P01 when the node stops. */
+record Waits(Clock clock) {
+  /** How long a wait goes on without asking whether it was cancelled. */
+  static final Duration SLICE = Duration.ofMillis(100);
+
+  /** How long a node that is asked waits for its transactions before it says "not yet". */
+  static final Duration PATIENCE = Duration.ofSeconds(1);
+
+  static final Duration CALL = Duration.ofSeconds(3);
+
+  private static final Duration POLL = Duration.ofMillis(20);
+
+  boolean await(CompletableFuture<?> future, Duration timeout, Runnable cancelled) {
+    long deadline = clock.monotonicNanos() + timeout.toNanos();
+    while (!await(future, SLICE)) {
+      cancelled.run();
+      if (clock.monotonicNanos() - deadline >= 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  boolean await(CompletableFuture<?> future, Duration timeout) {
+    try {
+      return clock.await(future, timeout);
+    } catch (InterruptedException e) {
+      throw stopping();
+    }
+  }
+
+  void pause() {
+    try {
+      clock.sleep(POLL);
+    } catch (InterruptedException e) {
+      throw stopping();
+    }
+  }
+
+  static SqlException stopping() {
+    Thread.currentThread().interrupt();
+    return new SqlException(SqlState.ADMIN_SHUTDOWN, "the node is stopping");
+  }
+}
