@@ -39,7 +39,9 @@ public enum WorkloadKind {
   /** A table that is truncated and loaded again by ingestion. */
   INGESTION,
   /** Values of sequences, taken on all nodes while they are set. */
-  SEQUENCES;
+  SEQUENCES,
+  /** DDL of all clients at once, on their own objects and on common ones. */
+  CATALOG;
 
   /** A workload with the details drawn. */
   public Workload draw(SeededRandom random) {
@@ -67,6 +69,7 @@ public enum WorkloadKind {
       case LARGE -> new LargeTransactionWorkload(random);
       case INGESTION -> new IngestionWorkload();
       case SEQUENCES -> new SequenceWorkload(isolation, random);
+      case CATALOG -> new CatalogWorkload(isolation);
       case SETS -> new SetWorkload(SetWorkload.Changes.NONE);
       case DDL -> new SetWorkload(SetWorkload.Changes.INDEXES);
       case DDL_COLUMNS -> new SetWorkload(SetWorkload.Changes.COLUMNS);
