@@ -1,0 +1,228 @@
+package io.massifdb.distribution.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Nodes that the launcher starts on loopback, numbered from 1. The first three found the cluster.
+ */
+final class Cluster implements AutoCloseable {
+  static final List<Integer> FOUNDERS = List.of(1, 2, 3);
+  static final String HOST = "127.0.0.1";
+
+  private static final int NODES_MAX = 5;
+
+  private final Path directory;
+  private final Map<String, String> environment;
+  private final List<String> options;
+  private final int firstPort = Ports.reserve(3 * NODES_MAX);
+  private final Map<Integer, Program> running = new TreeMap<>();
+  private final List<Program> started = new ArrayList<>();
+
+  /**
+   * @param environment of all nodes and commands
+   * @param options of {@code massif start}
+   */
+  Cluster(Path directory, Map<String, String> environment, String... options) {
+    this.directory = directory;
+    this.environment = environment;
+    this.options = List.of(options);
+  }
+
+  int sqlPort(int node) {
+    return firstPort + 3 * (node - 1);
+  }
+
+  int rpcPort(int node) {
+    return sqlPort(node) + 1;
+  }
+
+  int httpPort(int node) {
+    return sqlPort(node) + 2;
+  }
+
+  String rpc(int node) {
+    return HOST + ":" + rpcPort(node);
+  }
+
+  Path data(int node) {
+    return directory.resolve("data" + node);
+  }
+
+  /** The driver's URL with these nodes. */
+  String url(List<Integer> nodes) {
+    return nodes.stream()
+        .map(node -> HOST + ":" + sqlPort(node))
+        .collect(Collectors.joining(",", "jdbc:massif://", "/massif"));
+  }
+
+  // ---- nodes
+
+  /** Starts the founders that do not run yet and initialises them. */
+  void found(String... initOptions) throws Exception {
+    for (int node : FOUNDERS) {
+      if (!running.containsKey(node)) {
+        launch(node);
+      }
+    }
+    String[] init = concat(List.of("init", "--rpc", rpc(1)), initOptions);
+    // A node that was just started may not listen yet.
+    await("init", Duration.ofSeconds(60), () -> massif(init).status() == 0);
+    for (int node : FOUNDERS) {
+      awaitReady(node);
+    }
+  }
+
+  /**
+   * @param wrapper a command that runs its further arguments
+   */
+  void launch(int node, String... wrapper) throws IOException {
+    List<String> command = new ArrayList<>(List.of(wrapper));
+    command.addAll(List.of(Program.MASSIF, "start", "--data", data(node).toString()));
+    command.addAll(List.of("--sql", HOST + ":" + sqlPort(node), "--rpc", rpc(node)));
+    command.addAll(List.of("--http", HOST + ":" + httpPort(node)));
+    command.addAll(
+        List.of("--join", FOUNDERS.stream().map(this::rpc).collect(Collectors.joining(","))));
+    command.addAll(options);
+    Program program = new Program(directory, environment, command);
+    running.put(node, program);
+    started.add(program);
+  }
+
+  /** Starts all, then waits until each is ready. */
+  void start(List<Integer> nodes) throws Exception {
+    for (int node : nodes) {
+      launch(node);
+    }
+    for (int node : nodes) {
+      awaitReady(node);
+    }
+  }
+
+  private void awaitReady(int node) throws Exception {
+    Program program = running.get(node);
+    await(
+        "node " + node + " is ready",
+        Duration.ofSeconds(90),
+        () -> {
+          assertThat(program.isAlive()).as("node %s runs: %s", node, program.log()).isTrue();
+          return program.log().lines().anyMatch(line -> line.startsWith("ready"));
+        });
+  }
+
+  /** Gracefully, one after the other. */
+  void stop(List<Integer> nodes) throws Exception {
+    for (int node : nodes) {
+      Program program = running.remove(node);
+      program.terminate();
+      Program.Result end = program.await(Duration.ofSeconds(20));
+      assertThat(end.status()).as("after SIGTERM: %s", end).isIn(0, 143);
+    }
+  }
+
+  /** As a crash. */
+  void kill(int node) {
+    running.remove(node).close();
+  }
+
+  /** Of all nodes, those that have ended too. */
+  String logs() throws IOException {
+    StringBuilder logs = new StringBuilder();
+    for (Program program : started) {
+      logs.append(program.log());
+    }
+    return logs.toString();
+  }
+
+  /** A failure shows the end of each node's log. */
+  void await(String what, Duration patience, Callable<Boolean> condition) throws Exception {
+    long deadline = System.nanoTime() + patience.toNanos();
+    while (!condition.call()) {
+      if (System.nanoTime() > deadline) {
+        StringBuilder message = new StringBuilder("not within " + patience + ": " + what);
+        for (Map.Entry<Integer, Program> node : running.entrySet()) {
+          String log = node.getValue().log();
+          message.append("\nnode ").append(node.getKey()).append(": ");
+          message.append(log, Math.max(0, log.length() - 2000), log.length());
+        }
+        throw new AssertionError(message);
+      }
+      Thread.sleep(200);
+    }
+  }
+
+  // ---- clients
+
+  Program.Result massif(String... arguments) throws Exception {
+    return Program.run(directory, environment, concat(List.of(Program.MASSIF), arguments));
+  }
+
+  /** The command line of psql for a node. */
+  String[] psql(int node, String... arguments) {
+    String target =
+        "host=%s port=%d user=massif dbname=massif connect_timeout=10"
+            .formatted(HOST, sqlPort(node));
+    return concat(List.of("psql", "-X", "-At", "-v", "VERBOSITY=verbose", "-d", target), arguments);
+  }
+
+  private static String[] concat(List<String> first, String... rest) {
+    return Stream.concat(first.stream(), Stream.of(rest)).toArray(String[]::new);
+  }
+
+  /** The first row, with bars between its values; empty for a statement without rows. */
+  String query(int node, String sql) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url(List.of(node)), "massif", "");
+        Statement statement = connection.createStatement()) {
+      if (!statement.execute(sql)) {
+        return "";
+      }
+      try (ResultSet rows = statement.getResultSet()) {
+        assertThat(rows.next()).as("a row of %s", sql).isTrue();
+        List<String> values = new ArrayList<>();
+        for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
+          values.add(rows.getString(i));
+        }
+        return String.join("|", values);
+      }
+    }
+  }
+
+  /** Status line, headers and body. */
+  String get(int node, String path) throws IOException {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), httpPort(node))) {
+      socket.setSoTimeout(10_000);
+      String request =
+          "GET %s HTTP/1.0\r\nHost: %s:%d\r\nConnection: close\r\n\r\n"
+              .formatted(path, HOST, httpPort(node));
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  int status(int node, String path) throws IOException {
+    return Integer.parseInt(get(node, path).split(" ", 3)[1]);
+  }
+
+  @Override
+  public void close() {
+    started.forEach(Program::close);
+  }
+}
