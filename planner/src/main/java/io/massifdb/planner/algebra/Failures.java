@@ -112,11 +112,13 @@ public final class Failures {
     SqlType from = type(operand);
     SqlType to = type(cast);
     boolean widens =
-        from.kind().isInteger()
-            && (to.kind() == TypeKind.INT8
-                || to.kind() == TypeKind.FLOAT8
-                || (from.kind() == TypeKind.INT2 && to.kind() == TypeKind.INT4));
-    boolean unlimited =
+        switch (to.kind()) {
+          case INT4 -> from.kind() == TypeKind.INT2;
+          case INT8, FLOAT4 -> from.kind().isInteger();
+          case FLOAT8 -> from.kind().isInteger() || from.kind() == TypeKind.FLOAT4;
+          default -> false;
+        };
+boolean unlimited =
         to.precision() < 0
             && to.user() == null
             && (from.sameKind(to)
