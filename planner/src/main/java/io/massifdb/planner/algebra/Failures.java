@@ -118,7 +118,7 @@ public final class Failures {
           case FLOAT8 -> from.kind().isInteger() || from.kind() == TypeKind.FLOAT4;
           default -> false;
         };
-boolean unlimited =
+    boolean unlimited =
         to.precision() < 0
             && to.user() == null
             && (from.sameKind(to)

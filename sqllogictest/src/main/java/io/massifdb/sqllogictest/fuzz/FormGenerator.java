@@ -205,7 +205,7 @@ final class FormGenerator {
       // Names without a table, which a new column or a table of that name must not capture.
       case 3 ->
           sql(
-              " AS SELECT id, n AS " + other + ", (SELECT max(n) FROM " + other + ") AS m",
+              " AS SELECT id, n AS " + other + ", (SELECT count(*) + n FROM " + other + ") AS m",
               from(),
               ", generate_series(1, 2) AS n");
       default -> {
