@@ -4,7 +4,7 @@
   <parent><groupId>io.massifdb</groupId><artifactId>massifdb</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>sql-frontend</artifactId>
   <name>MassifDB sql-frontend</name>
-  <description>Lexer, parser, validator and system tables: SQL text to relational algebra.</description>
+  <description>Lexer, parser, binder and system tables: SQL text to relational algebra.</description>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>expression</artifactId></dependency>
@@ -38,7 +38,7 @@
         </dependencies>
       </plugin>
       <plugin>
-        <!-- The generated parser compiles first, alone and without lint; then ours, against its classes. -->
+        <!-- The generated parser compiles first, without lint, and only reads the tree's sources; then ours, against its classes. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
@@ -47,10 +47,14 @@
             <phase>process-sources</phase>
             <goals><goal>compile</goal></goals>
             <configuration>
-              <compileSourceRoots><root>${project.build.directory}/generated-sources/javacc</root></compileSourceRoots>
+              <compileSourceRoots>
+                <root>${project.build.directory}/generated-sources/javacc</root>
+                <root>${project.basedir}/src/main/java</root>
+              </compileSourceRoots>
+              <includes><include>**/generated/*.java</include></includes>
               <failOnWarning>false</failOnWarning>
               <showWarnings>false</showWarnings>
-              <compilerArgs combine.self="override"><arg>-Xlint:none</arg><arg>-nowarn</arg></compilerArgs>
+              <compilerArgs combine.self="override"><arg>-Xlint:none</arg><arg>-nowarn</arg><arg>-implicit:none</arg></compilerArgs>
               <annotationProcessorPaths combine.self="override"/>
               <proc>none</proc>
             </configuration>

@@ -19,9 +19,7 @@ SELECT id, twice FROM g ORDER BY id;
 ALTER TABLE g ALTER COLUMN twice DROP EXPRESSION;
 UPDATE g SET twice = 1 WHERE id = 1;
 SELECT id, twice FROM g ORDER BY id;
--- differs: not supported yet
 SELECT attname, attgenerated, pg_get_expr(adbin, adrelid) FROM pg_attribute JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum WHERE attrelid = 'g'::regclass ORDER BY attnum;
--- differs: not supported yet
 SELECT column_name, is_generated, generation_expression FROM information_schema.columns WHERE table_name = 'g' ORDER BY ordinal_position;
 -- section: identity
 CREATE TABLE i (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, v text);
@@ -99,7 +97,6 @@ INSERT INTO d (id, d, e) VALUES (2, 5, 4);
 INSERT INTO d (id, a) VALUES (2, DEFAULT), (3, 7) RETURNING a;
 UPDATE d SET a = DEFAULT, b = DEFAULT WHERE id = 3 RETURNING a, b;
 INSERT INTO d DEFAULT VALUES;
--- differs: not supported yet
 SELECT conname, pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'd'::regclass ORDER BY conname;
 CREATE TABLE like1 (LIKE d INCLUDING ALL);
 INSERT INTO like1 (id, d) VALUES (1, -1);

@@ -103,7 +103,6 @@ SELECT count(CASE floor(random() * 3) WHEN 0 THEN 1 WHEN 1 THEN 1 WHEN 2 THEN 1 
 INSERT INTO s (a, b) WITH r AS (SELECT nextval('n') AS v) SELECT x.v, y.v FROM r x, r y RETURNING a, b;
 CREATE TABLE drawn AS WITH r AS (SELECT random() AS v) SELECT x.v = y.v AS same FROM r x, r y;
 SELECT * FROM drawn;
--- differs: below the top level it would be computed for each reader
 SELECT * FROM (WITH r AS (SELECT random() AS v) SELECT x.v = y.v FROM r x, r y) q;
 SELECT (ARRAY['a', 'b'])[ceil(random() * 0 + 1.5)], (ARRAY[1, 2, 3])[count(*):2.2] FROM u WHERE id = 1;
 SELECT sum(id) OVER (ORDER BY id ROWS BETWEEN 9223372036854775807 PRECEDING AND 9223372036854775807 FOLLOWING) FROM u;

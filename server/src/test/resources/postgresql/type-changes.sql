@@ -10,7 +10,6 @@ INSERT INTO diary (id) VALUES (2);
 SELECT * FROM diary ORDER BY id;
 SELECT id, to_json(diary) FROM diary WHERE ms::text = '{ok,fine}' AND f::text = '(fine,1)';
 ALTER TABLE diary ADD CHECK (m <> 'ok');
--- differs: checks, indexes and views are kept as text
 ALTER TYPE mood RENAME VALUE 'ok' TO 'so so';
 -- section: fields of composite types
 CREATE TYPE pair AS (x int, y varchar(3));

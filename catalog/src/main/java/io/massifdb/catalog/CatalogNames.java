@@ -1,5 +1,6 @@
 package io.massifdb.catalog;
 
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -54,11 +55,14 @@ public final class CatalogNames {
     return path;
   }
 
-  /// The relation, a type among them, that a name of one to three parts means.
+  /// The relation, a type among them, that a name of one to three parts or an id reference means.
   ///
   /// @throws SqlException as [#withoutDatabase]
   public static Optional<Relation> relation(
       List<String> parts, CatalogSnapshot catalog, long databaseId, List<String> searchPath) {
+    if (StoredText.isReference(parts.getLast())) {
+      return catalog.relation(StoredText.objectId(parts.getLast()));
+    }
     List<String> name = withoutDatabase(parts, catalog, databaseId);
     return name.size() == 1
         ? catalog.relation(databaseId, searchPath, name.getFirst())

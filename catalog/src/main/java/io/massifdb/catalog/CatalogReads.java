@@ -25,8 +25,8 @@ public final class CatalogReads {
     objects.add(id);
   }
 
-  /// A write relies on the object that it replaces, on the names that it takes being free, and on
-  /// the schema that it puts a relation in.
+  /// A write relies on the object that it replaces, on the names that it takes being free, on what
+  /// its definitions refer to, and on the schema that it puts a relation in.
   public void addWrite(DescriptorChange change) {
     objects.add(change.id());
     if (change.after() instanceof Relation relation) {
@@ -38,7 +38,8 @@ public final class CatalogReads {
       switch (key.kind()) {
         case DATABASE_NAME, ROLE_NAME, SCHEMA_NAME -> names.add(key);
         case RELATION_NAME, INDEX_NAME -> addNameInSchema(key.scope(), key.name());
-        case TYPE, REFERENCING, FOREIGN_KEY, OWNED_SEQUENCE -> {}
+        case TYPE, REFERENCING, FOREIGN_KEY, OWNED_SEQUENCE, UNRESOLVED -> {}
+        case DEPENDENT -> objects.add(key.scope());
       }
     }
   }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.LookupKey.Kind;
 import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.catalog.dependency.CatalogDependencies.Question;
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
@@ -213,6 +214,21 @@ public final class CatalogSnapshot {
   public List<TableDescriptor> referencing(long tableId) {
     var _ = relation(tableId);
     return indexed(Kind.REFERENCING, tableId, TableDescriptor.class);
+  }
+
+  /// The definitions of other objects that refer to a relation or a type.
+  public List<Definition> dependents(long id) {
+    noteEverything();
+    return indexed(Kind.DEPENDENT, id, Relation.class).stream()
+        .flatMap(owner -> Definition.of(owner).stream())
+        .filter(it -> it.dependsOn(id, 0))
+        .toList();
+  }
+
+  /// The objects of a database with definitions that an earlier release kept as written.
+  public List<Relation> unresolved(long databaseId) {
+    noteEverything();
+    return indexed(Kind.UNRESOLVED, databaseId, Relation.class);
   }
 
   private <T> List<T> indexed(Kind kind, long scope, Class<T> type) {

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -42,14 +43,20 @@ public final class CatalogTypes {
       return descriptor.type();
     }
     if (found.isPresent() && found.get() instanceof TableDescriptor table) {
-      return SqlType.row(
-          RowType.of(
-              table.visibleColumns().stream()
-                  .map(column -> new RowType.Field(column.name(), column.type()))
-                  .toList()));
+      return SqlType.row(rowType(table));
     }
     throw new SqlException(
         SqlState.UNDEFINED_OBJECT, "type \"" + name.name() + "\" does not exist");
+  }
+
+  /// The type of a whole row of the table.
+  public static RowType rowType(TableDescriptor table) {
+    return RowType.ofTable(
+        Math.toIntExact(table.id()),
+        Quoting.identifier(table.name()),
+        table.visibleColumns().stream()
+            .map(column -> new RowType.Field(column.name(), column.type()))
+            .toList());
   }
 
   /// The type of this oid, of an array of it too; null when no user defined it.
@@ -62,7 +69,12 @@ public final class CatalogTypes {
         return SqlType.declaredArray(type.type());
       }
     }
-    return null;
+    TableDescriptor table = catalog.table(RowType.tableOf(oid)).orElse(null);
+    if (table == null || table.databaseId() != databaseId) {
+      return null;
+    }
+    SqlType row = SqlType.row(rowType(table));
+    return row.oid() == oid ? row : SqlType.declaredArray(row);
   }
 
   /// An array of arrays is one of more dimensions, whose elements are not those of the domain.

@@ -1,5 +1,7 @@
 package io.massifdb.catalog;
 
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
@@ -35,7 +37,11 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
     /// The table that has the foreign key of an oid.
     FOREIGN_KEY,
     /// Of a table.
-    OWNED_SEQUENCE
+    OWNED_SEQUENCE,
+    /// The others whose definitions refer to a relation or a type.
+    DEPENDENT,
+    /// Of a database: who has a definition that is still as it was written.
+    UNRESOLVED
   }
 
   LookupKey(Kind kind, long scope) {
@@ -47,6 +53,14 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
     Set<LookupKey> keys = new TreeSet<>();
     if (descriptor instanceof Relation relation) {
       keys.add(new LookupKey(Kind.RELATION_NAME, relation.schemaId(), relation.name()));
+      for (Definition definition : Definition.of(relation)) {
+        if (!StoredText.isResolved(definition.text())) {
+          keys.add(new LookupKey(Kind.UNRESOLVED, relation.databaseId()));
+        }
+        definition.references().stream()
+            .filter(it -> it.objectId() != relation.id())
+            .forEach(it -> keys.add(new LookupKey(Kind.DEPENDENT, it.objectId())));
+      }
     }
     switch (descriptor) {
       case null -> {}

@@ -1,8 +1,11 @@
 package io.massifdb.ddl;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
@@ -12,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What a CASCADE took along, for the client to read: everything that is gone but for what was asked
@@ -31,7 +35,9 @@ public final class Cascades {
    */
   public static SchemaChange told(SchemaChange change, Set<Long> asked, DdlContext context) {
     Cascades cascades = new Cascades(context);
-    context.catalog().relations().stream()
+    change.catalog().changesSince(context.catalog()).stream()
+        .flatMap(
+            it -> it.before() instanceof Relation relation ? Stream.of(relation) : Stream.empty())
         .filter(relation ->
             relation.databaseId() == context.databaseId() && !asked.contains(relation.id()))
         .sorted(Comparator.comparingLong(Relation::id))
@@ -73,11 +79,35 @@ public final class Cascades {
         gone.add("default value for column " + column.name() + of);
       }
     }
+    for (CheckConstraint check : before.checks()) {
+      if (!after.hasConstraint(check.name()) && isWhole(check.columnIds(), after)) {
+        gone.add("constraint " + check.name() + " on table " + name(before));
+      }
+    }
+    for (IndexDescriptor index : before.indexes()) {
+      List<Integer> read = new ArrayList<>();
+      for (ColumnDescriptor column : before.columns()) {
+        if (index.uses(column.id())) {
+          String text = column.defaultSql();
+          read.addAll(
+              column.hidden() && text != null ? StoredText.ownColumns(text) : List.of(column.id()));
+        }
+      }
+      if (after.index(index.name()).isEmpty() && isWhole(read, after)) {
+        gone.add("index " + index.name());
+      }
+    }
     for (ForeignKey key : before.foreignKeys()) {
       if (after.foreignKeys().stream().noneMatch(left -> left.name().equals(key.name()))) {
         gone.add("constraint " + key.name() + " on table " + name(before));
       }
     }
+  }
+
+  /** What goes with a column of its own table is not told. */
+  private static boolean isWhole(List<Integer> columnIds, TableDescriptor table) {
+    return columnIds.stream()
+        .allMatch(id -> table.findColumn(id).filter(it -> !it.hidden()).isPresent());
   }
 
   /** With its schema where the search path does not lead to it. */

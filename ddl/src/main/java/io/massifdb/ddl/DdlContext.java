@@ -16,7 +16,7 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.parser.RelationNames;
+import io.massifdb.sqlfrontend.deparse.Deparser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,17 +51,8 @@ public record DdlContext(
     /** A condition over a value of the type, which it calls VALUE; the value is column 0. */
     Expression condition(String sql, SqlType type);
 
-    /** A query with the columns in place of `*`. */
-    String withoutStars(String query);
-
-    /**
-     * A query that reads the table, after a column was renamed; null when it cannot follow.
-     *
-     * @param table under the old name
-     * @param after the catalog with the new one
-     */
-    @Nullable String renamed(
-        String query, TableDescriptor table, int columnId, CatalogSnapshot after);
+    /** Binds and prints definitions as the session would under this catalog. */
+    Deparser deparser(CatalogSnapshot catalog);
   }
 
   public DdlContext with(CatalogSnapshot changed) {
@@ -72,6 +63,17 @@ public record DdlContext(
   /** For CREATE TEMPORARY: the session's own schema, which is made here if need be, comes first. */
   public DdlContext forTemporary() {
     return forTemporary(temporaryName.get());
+  }
+
+  /** For the creation of a relation, which TEMPORARY or a name in `pg_temp` makes temporary. */
+  public DdlContext forCreating(SqlIdentifier name, boolean saysTemporary) {
+    int parts = name.names.size();
+    boolean named = parts > 1 && CatalogNames.meansTemporary(name.names.get(parts - 2));
+    return saysTemporary || named ? forTemporary() : this;
+  }
+
+  public Deparser deparser() {
+    return values.deparser(catalog);
   }
 
   /** What the user may do. */
@@ -296,24 +298,6 @@ public record DdlContext(
     return CatalogNames.relation(parts, catalog, databaseId, searchPath);
   }
 
-  /** The text of a view's query: it means the same whatever comes later. */
-  public String settled(String query) {
-    return values.withoutStars(withSchemas(query));
-  }
-
-  /** It means the same relations under every search path. */
-  private String withSchemas(String query) {
-    return RelationNames.replace(
-        query,
-        parts ->
-            parts.size() > 1
-                ? parts
-                : CatalogNames.relation(parts, catalog, databaseId, searchPath)
-                    .flatMap(relation -> catalog.schema(relation.schemaId()))
-                    .map(schema -> List.of(schema.name(), parts.getFirst()))
-                    .orElse(parts));
-  }
-
   private void requireUsage(SchemaDescriptor schema) {
     requireUsable(schema);
     if (!rights().mayUse(schema)) {
@@ -323,7 +307,7 @@ public record DdlContext(
 
   /** The type that a name of the parser's means. */
   public SqlType resolve(SqlType type) {
-    return CatalogTypes.resolve(type, catalog, databaseId, searchPath);
+    return CatalogTypes.resolve(type, catalog, databaseId, searchPath).withoutTableNames();
   }
 
   /** A table (not a view) that must exist. */
@@ -391,13 +375,10 @@ public record DdlContext(
     }
   }
 
-  /** {@code base}, or with the first number that makes it free, cut to 63 bytes. */
-  public String freeName(long schemaId, String base, List<String> alsoTaken) {
-    for (int i = 0; ; i++) {
-      String name = i == 0 ? base : base + i;
-      if (!isTaken(schemaId, name) && !alsoTaken.contains(name)) {
-        return name;
-      }
-    }
+  /** A name for an index or a sequence of the table that no relation has. */
+  public String freeName(
+      long schemaId, String table, List<String> columns, String label, List<String> alsoTaken) {
+    return GeneratedNames.choose(
+        table, columns, label, name -> isTaken(schemaId, name) || alsoTaken.contains(name));
   }
 }

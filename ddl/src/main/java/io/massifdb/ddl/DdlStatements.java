@@ -180,7 +180,7 @@ public final class DdlStatements {
       List<String> queryColumns,
       List<SqlType> types,
       DdlContext given) {
-    DdlContext context = statement.temporary() ? given.forTemporary() : given;
+    DdlContext context = given.forCreating(statement.name(), statement.temporary());
     SchemaDescriptor schema = context.targetSchema(statement.name());
     String name = last(statement.name());
     List<String> names = named(statement.columns(), queryColumns);
@@ -210,10 +210,11 @@ public final class DdlStatements {
                 schema.id(),
                 name,
                 columns,
-                context.settled(statement.querySql()),
+                statement.querySql(),
                 context.user())
             .withVersion(existing.map(Relation::version).orElse(0L) + 1)
             .withProperties(TableProperties.NONE.withCheckOption(statement.checkOption()));
+    view = Definitions.resolved(view, context);
     if (existing.orElse(null) instanceof TableDescriptor replaced) {
       view =
           view.withProperties(replaced.properties().withCheckOption(statement.checkOption()))

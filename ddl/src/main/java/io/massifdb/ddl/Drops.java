@@ -11,7 +11,6 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.role.Roles;
-import io.massifdb.ddl.sequence.SequenceUses;
 import io.massifdb.ddl.table.ExpressionColumns;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -35,7 +34,16 @@ public final class Drops {
             .collect(toSet());
     SchemaChange change = SchemaChange.of(context.catalog());
     for (SqlIdentifier name : statement.names()) {
-      change = change.then(drop(statement, name, leaving, context.with(change.catalog())));
+      DdlContext next = context.with(change.catalog());
+      if (context
+          .findRelation(name)
+          .filter(it -> next.catalog().relation(it.id()).isEmpty())
+          .isEmpty()) {
+        change = change.then(drop(statement, name, leaving, next));
+      } else {
+        // It went with an earlier name, which is right only if it could be dropped by itself.
+        var _ = drop(statement, name, leaving, context);
+      }
     }
     return statement.cascade() ? Cascades.told(change, leaving, context) : change;
   }
@@ -97,7 +105,7 @@ public final class Drops {
               .formatted(word(kindOf(relation)).toUpperCase(Locale.ROOT), word(kindOf(relation))));
     }
     if (relation instanceof SequenceDescriptor sequence) {
-      SequenceUses.requireNone(sequence, statement.cascade(), context.catalog());
+      Dependencies.requireNoIdentity(sequence, context.catalog());
     }
     boolean ownsSchema =
         context.catalog().schema(relation.schemaId()).stream()

@@ -7,7 +7,10 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
@@ -68,14 +71,8 @@ class ReplacedViewTest {
     }
 
     @Override
-    public String withoutStars(String query) {
-      return query;
-    }
-
-    @Override
-    public @Nullable String renamed(
-        String query, TableDescriptor table, int columnId, CatalogSnapshot after) {
-      throw new AssertionError(query);
+    public Deparser deparser(CatalogSnapshot catalog) {
+      return new Deparser(BindContext.of(catalog, 1), EvaluationContext.NONE);
     }
   }
 }

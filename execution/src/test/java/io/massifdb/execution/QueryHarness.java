@@ -28,6 +28,8 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.statistics.StatisticsCodec;
 import io.massifdb.planner.statistics.StatisticsSample;
 import io.massifdb.planner.statistics.TableStatistics;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.Binder;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.system.SystemContext;
 import io.massifdb.sqlfrontend.system.SystemState;
@@ -35,8 +37,6 @@ import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
-import io.massifdb.sqlfrontend.validate.Binder;
-import io.massifdb.sqlfrontend.validate.ValidationContext;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedDisk;
 import java.io.IOException;
@@ -115,8 +115,9 @@ public final class QueryHarness {
   }
 
   PhysicalPlan plan(Statement statement) {
-    ValidationContext context = ValidationContext.of(catalog, DATABASE);
-    return new Planner(settings).plan(Binder.bind(statement, context), catalog, statistics);
+    Planner planner = new Planner(settings);
+    Binder binder = planner.binder(BindContext.of(catalog, DATABASE));
+    return planner.plan(binder.bind(statement).statement(), catalog, statistics);
   }
 
   private Answer run(Statement statement, @Nullable Object[] parameters) {

@@ -2,7 +2,7 @@ package io.massifdb.expression;
 
 /// The limits of size, nesting and count that SQL meets; `docs/sql/limits.md` lists them.
 public final class Limits {
-  /// Nodes that the copies of one operand, or of the CTEs and views of a statement, may have.
+  /// Nodes that the copies of the CTEs and views of a statement, may have.
   public static final int COPIED_NODES = 200_000;
 
   /// Parentheses and brackets inside each other.
@@ -22,9 +22,6 @@ public final class Limits {
   public static final int RESULT_COLUMNS = Short.MAX_VALUE;
 
   public static final int GROUPING_SETS = 65_536;
-
-  /// Sets that are compared with one another, as by GROUP BY DISTINCT.
-  public static final int COMPARED_GROUPING_SETS = 4096;
 
   /// GROUPING answers with one bit of an integer for each argument.
   public static final int GROUPING_ARGUMENTS = 31;
@@ -53,7 +50,7 @@ public final class Limits {
     return new SqlException(
         SqlState.STATEMENT_TOO_COMPLEX,
         "statement is too complex",
-        "Its repeated operands, CTEs and views expand to more than " + COPIED_NODES + " nodes.",
+        "Its CTEs and views expand to more than " + COPIED_NODES + " nodes.",
         null);
   }
 }

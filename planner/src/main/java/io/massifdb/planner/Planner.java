@@ -4,24 +4,21 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.expression.Expression;
 import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.cost.CardinalityEstimator;
-import io.massifdb.planner.cost.ValueConditions;
 import io.massifdb.planner.dml.DmlPlanner;
 import io.massifdb.planner.join.JoinOrder;
 import io.massifdb.planner.metadata.Metadata;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.translate.RelTranslator;
-import io.massifdb.sqlfrontend.validate.BoundStatement;
-import io.massifdb.sqlfrontend.validate.BoundStatement.RowExpressions;
-import io.massifdb.sqlfrontend.validate.RelConversion;
-import io.massifdb.sqlfrontend.validate.ValidatedQuery;
-import io.massifdb.sqlfrontend.validate.ValidationContext;
+import io.massifdb.sqlfrontend.algebra.Clusters;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.Binder;
+import io.massifdb.sqlfrontend.bind.BoundStatement;
+import io.massifdb.sqlfrontend.bind.BoundStatement.RowExpressions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import org.apache.calcite.plan.RelOptCluster;
-import org.apache.calcite.plan.hep.HepPlanner;
-import org.apache.calcite.plan.hep.HepProgramBuilder;
 
 /// Makes physical plans. Pure: the same statement, catalogue, statistics and settings give the same
 /// plan. Confined to one thread.
@@ -44,16 +41,15 @@ public final class Planner {
   public Planner(PlannerSettings settings, Consumer<String> trace) {
     this.trace = trace;
     this.settings = settings;
-    this.cluster = RelConversion.cluster(new HepPlanner(new HepProgramBuilder().build()));
+    this.cluster = Clusters.create();
     Metadata.install(cluster, Statistics.UNKNOWN);
   }
 
-  /// The context in which plain queries become this planner's algebra at once.
-  public ValidationContext binding(ValidationContext context) {
-    return settings.allows(Technique.DIRECT_BINDING) ? context.withCluster(cluster) : context;
+  /// Binds the statements that this planner takes.
+  public Binder binder(BindContext context) {
+    return new Binder(context, cluster);
   }
 
-  /// Plans a statement; it is used up.
   public PhysicalPlan plan(
       BoundStatement statement, CatalogSnapshot catalog, Statistics statistics) {
     if (statement instanceof BoundStatement.WithSteps steps) {
@@ -86,17 +82,12 @@ public final class Planner {
         PhysicalPlan.Outcome.valueOf(statement.outcome().name()));
   }
 
-  /// Plans a query; it is used up.
-  public PhysicalPlan plan(ValidatedQuery query, CatalogSnapshot catalog, Statistics statistics) {
-    return new QueryPlanner(catalog, statistics, settings, cluster, trace).plan(query);
-  }
-
-  /// A condition over a value ([io.massifdb.sqlfrontend.validate.Binder#valueCondition]), the value
-  /// being the only column.
+  /// The condition of a domain ([Binder#valueCondition]), the value being the only column.
   public Expression condition(
       RowExpressions condition, CatalogSnapshot catalog, Statistics statistics) {
-    return ValueConditions.translate(
-        condition, new QueryPlanner(catalog, statistics, settings, cluster, trace));
+    return new QueryPlanner(catalog, statistics, settings, cluster, trace)
+        .translate(condition, column -> column)
+        .getFirst();
   }
 
   /// How many rows the plan is expected to deliver; valid for every node of it.

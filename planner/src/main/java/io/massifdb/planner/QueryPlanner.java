@@ -4,21 +4,31 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.planner.access.IndexExpressions;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.metadata.Metadata;
 import io.massifdb.planner.phase.Phases;
+import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.translate.ConstantFolder;
 import io.massifdb.planner.translate.Leaves;
 import io.massifdb.planner.translate.RelTranslator;
 import io.massifdb.planner.translate.RexTranslator;
-import io.massifdb.sqlfrontend.validate.RelConversion;
-import io.massifdb.sqlfrontend.validate.ValidatedQuery;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.Binder;
+import io.massifdb.sqlfrontend.bind.BoundQuery;
+import io.massifdb.sqlfrontend.bind.BoundStatement.RowExpressions;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 
 /// Plans the queries of one statement.
 public final class QueryPlanner {
@@ -46,14 +56,8 @@ public final class QueryPlanner {
     this.rex = new RexTranslator(cluster.getRexBuilder());
   }
 
-  public PhysicalPlan plan(ValidatedQuery query) {
-    RelNode node = toRel(query);
-    List<String> names = query.columns().stream().map(ValidatedQuery.Column::name).toList();
-    return plan(node, names);
-  }
-
-  PhysicalPlan plan(RelNode node, List<String> names) {
-    return translator(settings.allows(Technique.DECORRELATION)).root(node, names);
+  public PhysicalPlan plan(BoundQuery query) {
+    return translator(settings.allows(Technique.DECORRELATION)).root(query.rows(), query.names());
   }
 
   /// Sub-queries of a single row gain nothing from becoming joins.
@@ -65,9 +69,22 @@ public final class QueryPlanner {
     return new RelTranslator(rex, leaves, estimator, settings, new Phases(decorrelates, trace));
   }
 
-  /// The query's algebra; its columns are those of the result, in order.
-  public RelNode toRel(ValidatedQuery query) {
-    return RelConversion.rows(query, cluster);
+  /// @param columns from a column of the input row to its place in the executor's row
+  public List<Expression> translate(RowExpressions expressions, IntUnaryOperator columns) {
+    Project project = expressions.values();
+    if (RexUtil.SubQueryFinder.containsSubQuery(project)) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "subqueries are not supported in this place");
+    }
+    List<RexNode> values = project.getProjects().subList(0, expressions.columns().size());
+    return rex.translate(values, RelTranslator.types(project.getInput())).stream()
+        .map(value -> ExpressionTree.mapColumns(ConstantFolder.fold(value), columns))
+        .toList();
+  }
+
+  /// For the expressions of a table of this database.
+  public Binder binder(long databaseId) {
+    return new Binder(BindContext.of(catalog, databaseId), cluster);
   }
 
   private Map<Integer, Expression> indexExpressions(TableDescriptor table) {

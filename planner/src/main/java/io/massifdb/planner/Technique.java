@@ -18,9 +18,7 @@ public enum Technique {
   /// Ranges aggregate their rows before they answer.
   PARTIAL_AGGREGATE,
   /// Joins, sorts and aggregations run on the nodes of a large scan.
-  FLOWS,
-  /// Plain queries become algebra in one walk; else all go through Calcite's validator.
-  DIRECT_BINDING;
+  FLOWS;
 
   private final String setting = "enable_" + name().replace("_", "").toLowerCase(Locale.ROOT);
 

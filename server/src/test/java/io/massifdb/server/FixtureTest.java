@@ -66,6 +66,7 @@ class FixtureTest {
     try (FixtureCluster cluster = FixtureCluster.start(directory);
         Connection session = cluster.connect(1, "massif")) {
       checkWritten(session);
+      checkDefinitions(session);
     }
     Path data = directory.resolve("node1");
     assertThat(data.resolve("format")).hasContent(Integer.toString(StoreFormat.CURRENT));
@@ -116,6 +117,23 @@ class FixtureTest {
             assertThatThrownBy(() -> rows(session, sql))
                 .isInstanceOfSatisfying(
                     SQLException.class, e -> assertThat(e.getSQLState()).as(sql).isEqualTo(state)));
+  }
+
+  /** The first DDL has resolved what the release kept as written. */
+  private static void checkDefinitions(Connection session) throws SQLException {
+    try (Statement statement = session.createStatement()) {
+      statement.execute("ALTER TABLE accounts RENAME balance TO cents");
+      statement.execute("ALTER SEQUENCE shop.orders_number_seq RENAME TO numbers");
+      statement.execute("ALTER TABLE accounts RENAME TO ledger");
+      assertThatThrownBy(() -> statement.execute("ALTER TABLE ledger DROP cents"))
+          .hasMessageContainingAll("view rich", "materialized view totals", "column doubled");
+    }
+    assertThat(rows(session, "SELECT count(*) FROM rich WHERE balance = 123456"))
+        .containsExactly("3");
+    assertThat(rows(session, "UPDATE ledger SET cents = 4 WHERE id = 5 RETURNING doubled"))
+        .containsExactly("8");
+    assertThat(rows(session, "INSERT INTO shop.orders (account) VALUES (5) RETURNING number > 1"))
+        .containsExactly("t");
   }
 
   private static void checkWritten(Connection session) throws SQLException {

@@ -1,9 +1,18 @@
-/// From bytes on the wire to a validated tree: PostgreSQL's protocol, lexer, grammar, Calcite's
-/// validator over our types and functions, and the catalog.
+/// SQL text to relational algebra.
 ///
-/// Packages: `protocol` (the connection's state machine, without I/O), `parser` (text to
-/// statements), `catalog` (descriptors and snapshots), `system` (computed tables), `validate`
-/// (statements to validated trees and relational algebra).
+/// ```
+/// lexer    text -> tokens, as PostgreSQL's scanner cuts them
+/// parser   tokens -> the immutable records of `tree`
+/// bind     tree + catalog -> Calcite's algebra, with the operators and types of `algebra`
+/// deparse  bound tree -> the text of a definition, as it is stored or as PostgreSQL prints it
+/// ```
+///
+/// Beside that way stand `fingerprint`, which finds the shape of a text without parsing it, and
+/// `system`, the tables that are computed of the catalog.
+///
+/// Nothing here does I/O or keeps state between statements: the same text and catalog give the same
+/// algebra. An error is an `SqlException` with PostgreSQL's SQLSTATE, message and position. Time is
+/// linear in the size of a statement, and every loop that grows with it can be cancelled.
 @NullMarked
 package io.massifdb.sqlfrontend;
 

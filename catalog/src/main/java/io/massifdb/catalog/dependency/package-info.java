@@ -1,4 +1,4 @@
-/** The parts of the catalog that a cached plan relies on. */
+/** What relies on the objects of the catalog: stored definitions, and cached plans. */
 @NullMarked
 package io.massifdb.catalog.dependency;
 

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// One column. Immutable.
 ///
 /// @param id stable within its table, never reused; also PostgreSQL's `attnum`, from 1
-/// @param defaultSql the default expression as SQL text, parsed and bound when a statement needs
-///   it; of a generated column the expression that gives its value
+/// @param defaultSql the default expression as stored SQL text, parsed and bound when a statement
+///   needs it; of a generated column the expression that gives its value
 /// @param hidden left out of `*` and of INSERT without a column list: the implicit primary key, the
 ///   value of an index's expression, the truth of a partial index's predicate
 /// @param ownedSequenceId the sequence that belongs to a serial or identity column, 0 for none
@@ -46,7 +46,7 @@ public record ColumnDescriptor(
 
   public ColumnDescriptor {
     requireNonNull(name);
-    requireNonNull(type);
+    type = type.withoutTableNames();
     requireNonNull(state);
     requireNonNull(filling);
     if (id <= 0) {

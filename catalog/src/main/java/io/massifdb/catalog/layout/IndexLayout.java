@@ -154,7 +154,7 @@ public record IndexLayout(
   }
 
   private static List<String> names(TableDescriptor table, List<Integer> ids) {
-    return ids.stream().map(id -> TableLayout.shownName(table.column(id))).toList();
+    return ids.stream().map(id -> TableLayout.shownName(table, table.column(id))).toList();
   }
 
   /// What rows older than the column have in its place.

@@ -1,5 +1,6 @@
 package io.massifdb.catalog.layout;
 
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -29,7 +30,7 @@ public record TableLayout(
       columns.add(
           new TableColumn(
               column.id(),
-              shownName(column),
+              shownName(table, column),
               column.type(),
               column.nullable(),
               column.hidden(),
@@ -50,10 +51,10 @@ public record TableLayout(
   }
 
   /// What stands in error messages and plans: of the column behind an index on an expression that.
-  static String shownName(ColumnDescriptor column) {
+  static String shownName(TableDescriptor table, ColumnDescriptor column) {
     String expression = column.defaultSql();
     return column.hidden() && column.isGenerated() && expression != null
-        ? expression
+        ? StoredText.readable(expression, table)
         : column.name();
   }
 

@@ -17,6 +17,8 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.Shards;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.bind.query.TargetNames;
+import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.IndexElement;
 import java.util.ArrayList;
@@ -35,7 +37,6 @@ public final class IndexDefinition {
     checkSupported(statement);
     List<IndexColumn> keys = new ArrayList<>();
     List<String> parts = new ArrayList<>();
-    parts.add(table.name());
     if (isHash(statement)) {
       ExpressionColumns.Added shard =
           ExpressionColumns.add(table, shard(table, statement), context);
@@ -57,14 +58,13 @@ public final class IndexDefinition {
       }
       TableDefinition.requireKeyType(column);
       keys.add(new IndexColumn(column.id(), element.descending(), element.nullsFirst()));
-      parts.add(named == null ? nameOf(element.expression().sql()) : column.name());
+      parts.add(named == null ? nameOf(element.expression().node()) : column.name());
     }
     statement.include().forEach(included -> parts.add(last(included)));
-    parts.add("idx");
     SqlIdentifier given = statement.name();
     String name =
         given == null
-            ? context.freeName(table.schemaId(), String.join("_", parts), List.of())
+            ? context.freeName(table.schemaId(), table.name(), parts, "idx", List.of())
             : last(given);
     if (given != null && context.isTaken(table.schemaId(), name)) {
       if (statement.ifNotExists()) {
@@ -104,7 +104,7 @@ public final class IndexDefinition {
                 stored,
                 SchemaState.DELETE_ONLY,
                 false,
-                where == null ? null : where.sql(),
+                where == null ? null : table.column(condition).defaultSql(),
                 condition,
                 false,
                 statement.nullsNotDistinct()));
@@ -112,11 +112,9 @@ public final class IndexDefinition {
   }
 
   /** What PostgreSQL calls the part of an expression in an index's name. */
-  private static String nameOf(String expression) {
-    java.util.regex.Matcher call =
-        java.util.regex.Pattern.compile("([a-z_][a-z0-9_]*)\\(.*", java.util.regex.Pattern.DOTALL)
-            .matcher(expression);
-    return call.matches() ? call.group(1) : "expr";
+  private static String nameOf(Expr expression) {
+    String name = TargetNames.of(expression);
+    return name.equals("?column?") ? "expr" : name;
   }
 
   public static SchemaChange add(DdlContext context, TableDescriptor table, IndexDescriptor index) {

@@ -52,7 +52,7 @@ public final class IdentityChanges {
                 null,
                 List.of()),
             schema,
-            context.freeName(schema.id(), table.name() + "_" + column.name() + "_seq", List.of()),
+            context.freeName(schema.id(), table.name(), List.of(column.name()), "seq", List.of()),
             table.id(),
             column.id(),
             context);
@@ -61,7 +61,7 @@ public final class IdentityChanges {
             column.id(),
             it ->
                 it.withFilling(add.filling())
-                    .withDefault(Sequences.nextValue(schema, sequence))
+                    .withDefault(Sequences.nextValue(sequence))
                     .withOwnedSequence(sequence.id())),
         context.with(context.catalog().with(sequence)));
   }

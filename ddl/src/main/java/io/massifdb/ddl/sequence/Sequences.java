@@ -2,6 +2,7 @@ package io.massifdb.ddl.sequence;
 
 import static io.massifdb.ddl.DdlContext.last;
 
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -12,7 +13,6 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -25,7 +25,7 @@ public final class Sequences {
   private Sequences() {}
 
   public static SchemaChange create(Statement.CreateSequence statement, DdlContext given) {
-    DdlContext context = statement.temporary() ? given.forTemporary() : given;
+    DdlContext context = given.forCreating(statement.name(), statement.temporary());
     SchemaDescriptor schema = context.targetSchema(statement.name());
     String name = last(statement.name());
     if (statement.ifNotExists() && context.isTaken(schema.id(), name)) {
@@ -73,9 +73,8 @@ public final class Sequences {
         .ownedBy(tableId, columnId);
   }
 
-  public static String nextValue(SchemaDescriptor schema, SequenceDescriptor sequence) {
-    String name = Quoting.identifier(schema.name()) + "." + Quoting.identifier(sequence.name());
-    return "nextval('" + name.replace("'", "''") + "'::regclass)";
+  public static String nextValue(SequenceDescriptor sequence) {
+    return StoredText.resolved("nextval(" + StoredText.oid(sequence.id()) + "::regclass)");
   }
 
   private static SequenceDescriptor define(

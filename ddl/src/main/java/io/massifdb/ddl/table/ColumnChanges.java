@@ -4,25 +4,27 @@ import static io.massifdb.ddl.DdlContext.last;
 import static io.massifdb.ddl.table.TableAlterations.change;
 import static io.massifdb.ddl.table.TableAlterations.column;
 import static io.massifdb.ddl.table.TableAlterations.store;
-import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Dependencies;
+import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -56,15 +58,12 @@ public final class ColumnChanges {
           Sequences.ofColumn(
               definition,
               schema,
-              context.freeName(schema.id(), table.name() + "_" + name + "_seq", List.of()),
+              context.freeName(schema.id(), table.name(), List.of(name), "seq", List.of()),
               table.id(),
               column.id(),
               context);
       catalog = catalog.with(sequence);
-      column =
-          column
-              .withDefault(Sequences.nextValue(schema, sequence))
-              .withOwnedSequence(sequence.id());
+      column = column.withDefault(Sequences.nextValue(sequence)).withOwnedSequence(sequence.id());
     }
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
     columns.add(column);
@@ -136,10 +135,7 @@ public final class ColumnChanges {
               .formatted(name, table.name()));
     }
     ColumnDescriptor column = column(table, drop.column());
-    if (table.primary().columnIds().contains(column.id())) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "dropping a column of the primary key is not supported");
-    }
+    requireNoKey(table, column);
     List<String> dependants = dependants(table, column, context);
     if (!dependants.isEmpty() && !drop.cascade()) {
       throw new SqlException(
@@ -149,28 +145,58 @@ public final class ColumnChanges {
           String.join("\n", dependants),
           "Use DROP ... CASCADE to drop the dependent objects too.");
     }
+    return withoutColumn(table, column.id(), context);
+  }
+
+  private static void requireNoKey(TableDescriptor table, ColumnDescriptor column) {
+    if (table.primary().columnIds().contains(column.id())) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "dropping a column of the primary key is not supported");
+    }
+  }
+
+  /** With all that depends on it. */
+  public static SchemaChange withoutColumn(
+      TableDescriptor table, int columnId, DdlContext context) {
+    ColumnDescriptor column = table.column(columnId);
     CatalogSnapshot catalog = context.catalog();
-    for (TableDescriptor view : Dependencies.viewsOverColumn(table, column.name(), catalog)) {
-      if (catalog.relation(view.id()).isPresent()) {
-        catalog = Dependencies.withoutRelation(view, true, context.with(catalog));
+    for (ColumnDescriptor other : table.columns()) {
+      if (other.id() == columnId || reads(other, column)) {
+        requireNoKey(table, other);
+        catalog = Dependents.without(table.id(), other.id(), context.with(catalog));
+        catalog = Dependencies.withoutReferencesTo(table, other.id(), catalog);
       }
     }
-    catalog = Dependencies.withoutReferencesTo(table, column.id(), catalog);
-    if (column.ownedSequenceId() != 0) {
-      catalog = catalog.withoutRelation(column.ownedSequenceId());
-    }
-    return store(
-        ExpressionColumns.withoutUnused(without(catalog.table(table.id()).orElse(table), column)),
-        context.with(catalog));
+    catalog =
+        store(
+                ExpressionColumns.withoutUnused(
+                    without(catalog.table(table.id()).orElse(table), column)),
+                context.with(catalog))
+            .catalog();
+    long sequence = column.ownedSequenceId();
+    return SchemaChange.of(
+        sequence == 0
+            ? catalog
+            : Dependents.without(sequence, 0, context.with(catalog.withoutRelation(sequence))));
   }
 
   private static List<String> dependants(
       TableDescriptor table, ColumnDescriptor column, DdlContext context) {
-    List<String> found = new ArrayList<>();
-    String what = " depends on column " + column.name() + " of table " + table.name();
-    for (TableDescriptor view :
-        Dependencies.viewsOverColumn(table, column.name(), context.catalog())) {
-      found.add("view " + view.name() + what);
+    CatalogSnapshot catalog = context.catalog();
+    String object = "column " + column.name() + " of table " + table.name();
+    String what = " depends on " + object;
+    List<String> found =
+        new ArrayList<>(Dependents.lines(Dependents.ofColumn(table, column.id(), catalog), object));
+    Relation sequence = catalog.relation(column.ownedSequenceId()).orElse(null);
+    if (sequence != null) {
+      List<Definition> others =
+          catalog.dependents(sequence.id()).stream()
+              .filter(it ->
+                  it.owner().id() != table.id()
+                      || it.kind() != Definition.Kind.DEFAULT
+                      || it.number() != column.id())
+              .toList();
+      found.addAll(Dependents.lines(others, "sequence " + sequence.name()));
     }
     for (TableDescriptor child : context.catalog().referencing(table.id())) {
       for (ForeignKey key : child.foreignKeys()) {
@@ -193,8 +219,7 @@ public final class ColumnChanges {
     String sql = generated.defaultSql();
     return generated.isGenerated()
         && sql != null
-        && TableDefinition.columnsIn(SqlParser.parseExpression(sql).node(), List.of(column))
-            .contains(column);
+        && StoredText.ownColumns(sql).contains(column.id());
   }
 
   /** The column goes with all that needs it: indexes, checks, generated columns, references. */
@@ -235,58 +260,20 @@ public final class ColumnChanges {
 
   static SchemaChange rename(
       TableDescriptor table, SqlIdentifier column, String newName, DdlContext context) {
+    SchemaChange change = change(table, column, it -> it.withName(newName), context);
     if (table.column(newName).isPresent()) {
       throw new SqlException(
           SqlState.DUPLICATE_COLUMN,
           "column \"%s\" of relation \"%s\" already exists".formatted(newName, table.name()));
     }
-    ColumnDescriptor old = column(table, column);
-    TableDescriptor changed =
-        table
-            .withColumn(old.id(), it -> it.withName(newName))
-            .withChecks(
-                table.checks().stream()
-                    .map(check ->
-                        check.withExpression(
-                            renamed(check.expressionSql(), old.name(), newName, table)))
-                    .toList())
-            .withIndexes(
-                table.indexes().stream()
-                    .map(index ->
-                        index.predicateSql() == null
-                            ? index
-                            : index.withCondition(
-                                renamed(index.predicateSql(), old.name(), newName, table),
-                                index.conditionColumnId()))
-                    .toList());
-    for (ColumnDescriptor other : table.columns()) {
-      String sql = other.defaultSql();
-      if (other.isGenerated() && sql != null) {
-        changed =
-            changed.withColumn(
-                other.id(), it -> it.withDefault(renamed(sql, old.name(), newName, table)));
-      }
+    for (Definition view : Dependents.brokenBy(change.catalog(), table.id(), context)) {
+      // A field of a whole row that has passed through a sub-query is known by its name alone.
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "column \"%s\" cannot be renamed because of how view %s reads it"
+              .formatted(last(column), view.owner().name()));
     }
-    SchemaChange change = store(changed, context);
-    CatalogSnapshot catalog = change.catalog();
-    for (TableDescriptor view :
-        Dependencies.viewsOverColumn(table, old.name(), context.catalog())) {
-      String query = requireNonNull(view.viewSql());
-      String followed = context.values().renamed(query, table, old.id(), change.catalog());
-      if (followed == null) {
-        throw new SqlException(
-            SqlState.FEATURE_NOT_SUPPORTED,
-            "column \"%s\" cannot be renamed because of how view %s reads it"
-                .formatted(old.name(), view.name()));
-      }
-      catalog = catalog.with(view.withViewSql(followed).withVersion(view.version() + 1));
-    }
-    return change.then(SchemaChange.of(catalog));
-  }
-
-  private static String renamed(
-      String expression, String oldName, String newName, TableDescriptor table) {
-    return SqlParser.renameColumn(expression, oldName, Quoting.identifier(newName), table.name());
+    return change;
   }
 
   static SchemaChange setDefault(

@@ -3,6 +3,8 @@ package io.massifdb.ddl.table;
 import static io.massifdb.ddl.table.TableAlterations.column;
 import static io.massifdb.ddl.table.TableAlterations.store;
 
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
@@ -10,7 +12,8 @@ import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.Dependencies;
+import io.massifdb.ddl.Definitions;
+import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.sequence.Sequences;
@@ -40,7 +43,7 @@ final class ColumnTypeChange {
           SqlState.INVALID_COLUMN_DEFINITION,
           "cannot specify USING when altering type of generated column");
     }
-    if (!Dependencies.viewsOverColumn(table, column.name(), context.catalog()).isEmpty()) {
+    if (!Dependents.ofColumn(table, column.id(), context.catalog()).isEmpty()) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "cannot alter type of a column used by a view or rule");
     }
@@ -59,7 +62,9 @@ final class ColumnTypeChange {
       return SchemaChange.of(context.catalog());
     }
     if (using == null && readsSameBytes(column.type(), set.type())) {
-      return store(table.withColumn(column.id(), it -> it.withType(set.type())), context);
+      return store(
+          byName(table, column, context).withColumn(column.id(), it -> it.withType(set.type())),
+          context);
     }
     if (using == null && !Casts.isAssignable(column.type(), set.type())) {
       throw new SqlException(
@@ -73,10 +78,41 @@ final class ColumnTypeChange {
     SchemaChange change =
         withSequence(replaced(table, column, set, context), column, set.type(), context);
     TableDescriptor changed = change.catalog().table(table.id()).orElseThrow();
+    ColumnDescriptor retyped = column(changed, set.column());
+    String value = retyped.defaultSql();
+    if (value != null
+        && StoredText.isResolved(value)
+        && !context
+            .with(change.catalog())
+            .deparser()
+            .isValid(Definition.of(changed, retyped.id()))) {
+      throw new SqlException(
+          SqlState.DATATYPE_MISMATCH,
+          "%s for column \"%s\" cannot be cast automatically to type %s"
+              .formatted(
+                  column.isGenerated() ? "generation expression" : "default",
+                  column.name(),
+                  set.type().displayName()));
+    }
     return change.then(
         SchemaChange.of(
             ForeignKeyDefinition.following(
                 change.catalog(), changed, column.id(), column(changed, set.column()).id())));
+  }
+
+  /**
+   * What reads the column is printed, to be resolved again over the new type. So a check keeps the
+   * conversions that it showed, as in PostgreSQL.
+   */
+  private static TableDescriptor byName(
+      TableDescriptor table, ColumnDescriptor column, DdlContext context) {
+    return (TableDescriptor)
+        Definition.rewritten(
+            table,
+            it ->
+                it.dependsOn(table.id(), column.id())
+                    ? Definitions.byName(it, context)
+                    : it.text());
   }
 
   private static boolean readsSameBytes(SqlType from, SqlType to) {
@@ -100,8 +136,8 @@ final class ColumnTypeChange {
     Statement.Expression using = set.using();
     SchemaChange change =
         key
-            ? KeyChange.type(table, column, set, context)
-            : succeeded(table, column, set.type(), context)
+            ? KeyChange.type(table, byName(table, column, context), column, set, context)
+            : succeeded(byName(table, column, context), column, set.type(), context)
                 .with(
                     new SchemaChange.NewValue(
                         table.id(),
@@ -110,13 +146,11 @@ final class ColumnTypeChange {
                         using == null ? Names.quoted(column.name()) : using.sql()));
     for (ColumnDescriptor other : table.columns()) {
       if (ColumnChanges.reads(other, column)) {
+        TableDescriptor changed = change.catalog().table(table.id()).orElseThrow();
         change =
             change.then(
                 recomputed(
-                    change.catalog().table(table.id()).orElseThrow(),
-                    other,
-                    key,
-                    context.with(change.catalog())));
+                    changed, changed.column(other.id()), key, context.with(change.catalog())));
       }
     }
     return change;

@@ -135,11 +135,9 @@ final class ConstraintChanges {
       boolean notDistinct,
       DdlContext context) {
     List<String> parts = new ArrayList<>();
-    parts.add(table.name());
     if (!primary) {
       keys.forEach(key -> parts.add(last(key)));
     }
-    parts.add(primary ? "pkey" : "key");
     List<IndexColumn> columns = new ArrayList<>();
     for (SqlIdentifier key : keys) {
       ColumnDescriptor column = column(table, key);
@@ -148,7 +146,8 @@ final class ConstraintChanges {
     }
     String name =
         given == null
-            ? context.freeName(table.schemaId(), String.join("_", parts), List.of())
+            ? context.freeName(
+                table.schemaId(), table.name(), parts, primary ? "pkey" : "key", List.of())
             : last(given);
     if (given != null) {
       context.requireFree(table.schemaId(), name);

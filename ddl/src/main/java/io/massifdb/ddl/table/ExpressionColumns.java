@@ -1,5 +1,6 @@
 package io.massifdb.ddl.table;
 
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
@@ -25,8 +26,10 @@ public final class ExpressionColumns {
   }
 
   public static Added add(TableDescriptor table, String sql, DdlContext context) {
+    String stored =
+        context.deparser().stored(new Definition(table, Definition.Kind.INDEXED, 0, sql));
     for (ColumnDescriptor column : table.columns()) {
-      if (column.hidden() && column.isGenerated() && sql.equals(column.defaultSql())) {
+      if (column.hidden() && column.isGenerated() && stored.equals(column.defaultSql())) {
         return new Added(table, column, false);
       }
     }
@@ -42,8 +45,8 @@ public final class ExpressionColumns {
             .withHidden(true);
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
     GeneratedColumnRules.check(column, columns);
-    columns.add(column);
-    return new Added(table.withColumns(columns), column, true);
+    columns.add(column.withDefault(stored));
+    return new Added(table.withColumns(columns), columns.getLast(), true);
   }
 
   /** An expression that no index needs any more must not fail a write. */

@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
@@ -181,16 +182,8 @@ final class ForeignKeyDefinition {
       }
       return last(given);
     }
-    List<String> parts = new ArrayList<>();
-    parts.add(table.name());
-    columns.forEach(column -> parts.add(column.name()));
-    parts.add("fkey");
-    String base = String.join("_", parts);
-    String name = base;
-    for (int i = 1; table.hasConstraint(name); i++) {
-      name = base + i;
-    }
-    return name;
+    List<String> names = columns.stream().map(ColumnDescriptor::name).toList();
+    return GeneratedNames.choose(table.name(), names, "fkey", table::hasConstraint);
   }
 
   // ---- existing rows

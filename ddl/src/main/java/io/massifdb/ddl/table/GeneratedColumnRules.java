@@ -6,13 +6,9 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Trees;
 import java.util.List;
-import java.util.Optional;
-import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What may stand in GENERATED ALWAYS AS (...): columns that are not generated, and functions that
@@ -28,33 +24,21 @@ final class GeneratedColumnRules {
     }
   }
 
-  private static void check(SqlNode expression, List<ColumnDescriptor> columns) {
-    expression.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlIdentifier identifier) {
-            String name = identifier.names.getLast();
-            Optional<ColumnDescriptor> found =
-                columns.stream().filter(it -> it.name().equals(name)).findFirst();
-            if (found.isPresent() && found.get().isGenerated()) {
-              throw new SqlException(
-                  SqlState.INVALID_OBJECT_DEFINITION,
-                  "cannot use generated column \"" + name + "\" in column generation expression",
-                  "A generated column cannot reference another generated column.",
-                  null);
-            }
-            return null;
-          }
-
-          @Override
-          public @Nullable Void visit(SqlCall call) {
-            if (isVolatile(call.getOperator().getName())) {
-              throw new SqlException(
-                  SqlState.INVALID_OBJECT_DEFINITION, "generation expression is not immutable");
-            }
-            return super.visit(call);
-          }
-        });
+  private static void check(Expr expression, List<ColumnDescriptor> columns) {
+    for (ColumnDescriptor column : RowNames.columns(expression, columns)) {
+      if (column.isGenerated()) {
+        throw new SqlException(
+            SqlState.INVALID_OBJECT_DEFINITION,
+            "cannot use generated column \"" + column.name() + "\" in column generation expression",
+            "A generated column cannot reference another generated column.",
+            null);
+      }
+    }
+    if (Trees.any(
+        expression, node -> node instanceof Expr.Call call && isVolatile(call.simpleName()))) {
+      throw new SqlException(
+          SqlState.INVALID_OBJECT_DEFINITION, "generation expression is not immutable");
+    }
   }
 
   private static boolean isVolatile(String function) {

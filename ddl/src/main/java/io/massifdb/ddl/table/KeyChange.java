@@ -24,15 +24,23 @@ import java.util.Map;
 final class KeyChange {
   private KeyChange() {}
 
-  /** The column keeps its id: no row of the old type is left that could be read by it. */
+  /**
+   * The column keeps its id: no row of the old type is left that could be read by it.
+   *
+   * @param table the old one, with the definitions that the new one is to have
+   */
   static SchemaChange type(
-      TableDescriptor table, ColumnDescriptor column, AlterAction.SetType set, DdlContext context) {
+      TableDescriptor old,
+      TableDescriptor table,
+      ColumnDescriptor column,
+      AlterAction.SetType set,
+      DdlContext context) {
     Statement.Expression using = set.using();
     String value = using == null ? Names.quoted(column.name()) : using.sql();
     TableDescriptor changed =
         Truncation.emptied(table).withColumn(column.id(), it -> it.withType(set.type()));
     return SchemaChange.of(context.catalog().with(changed))
-        .with(new SchemaChange.Rewrite(table, Map.of(column.id(), value)));
+        .with(new SchemaChange.Rewrite(old, Map.of(column.id(), value)));
   }
 
   /** Without its primary key: the rows lie under a hidden number, as in a table made without. */

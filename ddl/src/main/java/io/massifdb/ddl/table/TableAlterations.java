@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
@@ -15,7 +16,9 @@ import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.Cascades;
 import io.massifdb.ddl.Databases;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.MovedRelations;
+import io.massifdb.ddl.Definitions;
+import io.massifdb.ddl.Dependencies;
+import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.role.Roles;
@@ -25,6 +28,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -38,24 +42,19 @@ public final class TableAlterations {
     SchemaChange change = SchemaChange.of(context.catalog());
     SqlIdentifier name = statement.name();
     for (AlterAction action : statement.actions()) {
-      change = change.then(alter(statement, name, action, context.with(change.catalog())));
+      DdlContext next = context.with(change.catalog());
+      change = change.then(Definitions.settled(alter(statement, name, action, next), next));
       if (action instanceof AlterAction.RenameTo(var newName)) {
         name = newName;
       }
     }
     change = ColumnTypeChange.withConstraints(change);
-    if (statement.actions().stream().anyMatch(TableAlterations::moves)) {
-      change = MovedRelations.followed(change, context);
-    }
+
     Set<Long> asked =
         context.findRelation(statement.name()).stream().map(Relation::id).collect(toSet());
     return statement.actions().stream().anyMatch(TableAlterations::cascades)
         ? Cascades.told(change, asked, context)
         : change;
-  }
-
-  private static boolean moves(AlterAction action) {
-    return action instanceof AlterAction.RenameTo || action instanceof AlterAction.SetSchema;
   }
 
   private static boolean cascades(AlterAction action) {
@@ -130,14 +129,7 @@ public final class TableAlterations {
           case AlterAction.SetOwner(var owner) -> schema.withOwner(Owners.newOwner(owner, context));
           default -> throw unsupported(action);
         };
-    CatalogSnapshot catalog = context.catalog().with(changed);
-    for (SequenceDescriptor sequence : catalog.sequences(context.databaseId())) {
-      TableDescriptor owner = catalog.table(sequence.ownerTableId()).orElse(null);
-      if (sequence.schemaId() == schema.id() && owner != null) {
-        catalog = renamed(sequence, sequence.name(), catalog);
-      }
-    }
-    return SchemaChange.of(catalog);
+    return SchemaChange.of(context.catalog().with(changed));
   }
 
   private static SchemaChange missing(
@@ -170,7 +162,7 @@ public final class TableAlterations {
     return switch (action) {
       case AlterAction.RenameTo(var newName) -> {
         context.requireFree(sequence.schemaId(), last(newName));
-        yield SchemaChange.of(renamed(sequence, last(newName), context.catalog()));
+        yield SchemaChange.of(context.catalog().with(Sequences.renamed(sequence, last(newName))));
       }
       case AlterAction.SetOwner(var owner) ->
           SchemaChange.of(
@@ -189,27 +181,6 @@ public final class TableAlterations {
     return new SqlException(
         SqlState.FEATURE_NOT_SUPPORTED,
         "this form of ALTER is not supported yet: " + action.getClass().getSimpleName());
-  }
-
-  /** The default of the column that owns it follows. */
-  private static CatalogSnapshot renamed(
-      SequenceDescriptor sequence, String name, CatalogSnapshot catalog) {
-    SequenceDescriptor changed = Sequences.renamed(sequence, name);
-    CatalogSnapshot result = catalog.with(changed);
-    TableDescriptor owner = catalog.table(sequence.ownerTableId()).orElse(null);
-    return owner == null
-        ? result
-        : result.with(
-            owner
-                .withColumn(
-                    sequence.ownerColumnId(),
-                    column ->
-                        column.ownedSequenceId() == sequence.id()
-                            ? column.withDefault(
-                                Sequences.nextValue(
-                                    catalog.schema(sequence.schemaId()).orElseThrow(), changed))
-                            : column)
-                .withVersion(owner.version() + 1));
   }
 
   private static SchemaChange table(TableDescriptor table, AlterAction action, DdlContext context) {
@@ -234,7 +205,8 @@ public final class TableAlterations {
           IdentityChanges.drop(table, column, ifExists, context);
       case AlterAction.AddConstraint(var constraint, boolean notValid) ->
           ConstraintChanges.add(table, constraint, notValid, context);
-      case AlterAction.DropConstraint drop -> ConstraintChanges.drop(table, drop, context);
+      case AlterAction.DropConstraint drop ->
+          withoutBrokenViews(ConstraintChanges.drop(table, drop, context), table, drop, context);
       case AlterAction.ValidateConstraint(var constraint) ->
           ConstraintChanges.validate(table, last(constraint), context);
       case AlterAction.AlterConstraint(var constraint, var timing) ->
@@ -259,6 +231,24 @@ public final class TableAlterations {
       case AlterAction.SplitAt _, AlterAction.Unsplit _, AlterAction.SetLimits _ ->
           throw unsupported(action);
     };
+  }
+
+  /** A view that groups by a primary key may select the other columns. */
+  private static SchemaChange withoutBrokenViews(
+      SchemaChange change,
+      TableDescriptor table,
+      AlterAction.DropConstraint drop,
+      DdlContext context) {
+    CatalogSnapshot catalog = change.catalog();
+    List<Definition> views = Dependents.brokenBy(catalog, table.id(), context);
+    String object = "constraint " + last(drop.constraint()) + " on table " + table.name();
+    if (!views.isEmpty() && !drop.cascade()) {
+      throw Dependents.refusal(object, Dependents.lines(views, object));
+    }
+    for (Definition view : views) {
+      catalog = Dependencies.withoutRelation(view.owner(), true, context.with(catalog));
+    }
+    return change.then(SchemaChange.of(catalog));
   }
 
   /** The sequences of the table's columns change their owner with it. */
@@ -293,14 +283,6 @@ public final class TableAlterations {
     TableDescriptor changed = table.withSchema(schemaId).withVersion(table.version() + 1);
     for (SequenceDescriptor sequence : catalog.ownedSequences(table.id())) {
       result = result.with(sequence.withSchema(schemaId));
-      String next = Sequences.nextValue(catalog.schema(schemaId).orElseThrow(), sequence);
-      changed =
-          changed.withColumn(
-              sequence.ownerColumnId(),
-              column ->
-                  column.ownedSequenceId() == sequence.id() && column.defaultSql() != null
-                      ? column.withDefault(next)
-                      : column);
     }
     return result.with(changed);
   }

@@ -1,6 +1,7 @@
 package io.massifdb.ddl.table;
 
-import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ColumnDescriptor.Filling;
 import io.massifdb.catalog.descriptor.HashSharding;
@@ -11,6 +12,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.Definitions;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.expression.SqlException;
@@ -94,7 +96,7 @@ final class TableCopies {
     boolean generated = column.filling() == Filling.GENERATED;
     boolean filled = copy.has(identity ? Including.IDENTITY : Including.GENERATED);
     boolean hasDefault = !identity && (generated ? filled : copy.has(Including.DEFAULTS));
-    String defaultSql = column.defaultSql();
+
     return new ColumnDefinition(
         name(column.name()),
         column.type(),
@@ -102,7 +104,9 @@ final class TableCopies {
         (identity || generated) && filled ? column.filling() : Filling.DEFAULT,
         identity && filled ? options(column) : null,
         column.nullable(),
-        hasDefault && defaultSql != null ? SqlParser.parseExpression(defaultSql) : null,
+        hasDefault && column.defaultSql() != null
+            ? copied(Definition.of(copy.source(), column.id()))
+            : null,
         List.of());
   }
 
@@ -126,13 +130,24 @@ final class TableCopies {
         : null;
   }
 
-  private static void addConstraints(Copy copy, List<TableConstraint> constraints) {
+  /** The new table's columns have other ids. */
+  private Statement.Expression copied(Definition definition) {
+    if (definition.text().contains(StoredText.OWN_ROW)) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "cannot convert whole-row table reference");
+    }
+    return SqlParser.parseExpression(Definitions.byName(definition, context));
+  }
+
+  private void addConstraints(Copy copy, List<TableConstraint> constraints) {
     TableDescriptor source = copy.source();
     if (copy.has(Including.CONSTRAINTS)) {
-      for (CheckConstraint check : source.checks()) {
-        constraints.add(
-            new TableConstraint.Check(
-                name(check.name()), SqlParser.parseExpression(check.expressionSql())));
+      for (Definition check : Definition.of(source)) {
+        if (check.kind() == Definition.Kind.CHECK) {
+          constraints.add(
+              new TableConstraint.Check(
+                  name(source.checks().get(check.number()).name()), copied(check)));
+        }
       }
     }
     if (!copy.has(Including.INDEXES)) {
@@ -182,15 +197,17 @@ final class TableCopies {
     List<Statement.IndexElement> elements = new ArrayList<>();
     for (IndexColumn key : HashSharding.columns(source, index)) {
       ColumnDescriptor column = source.column(key.columnId());
-      String expression = column.hidden() ? column.defaultSql() : Quoting.identifier(column.name());
+
       elements.add(
           new Statement.IndexElement(
               column.hidden() ? null : name(column.name()),
-              SqlParser.parseExpression(String.valueOf(expression)),
+              column.hidden()
+                  ? copied(Definition.of(source, column.id()))
+                  : SqlParser.parseExpression(Quoting.identifier(column.name())),
               key.descending(),
               key.nullsFirst()));
     }
-    String where = index.predicateSql();
+    int where = index.conditionColumnId();
     return new Statement.CreateIndex(
         null,
         written.name(),
@@ -202,7 +219,7 @@ final class TableCopies {
         columnNames(source, index.storedColumnIds()),
         index.nullsNotDistinct(),
         HashSharding.options(source, index),
-        where == null ? null : SqlParser.parseExpression(where));
+        where == 0 ? null : copied(Definition.of(source, where)));
   }
 
   private static SchemaChange comments(long tableId, TableDescriptor source, SchemaChange change) {

@@ -12,6 +12,8 @@ import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.Definitions;
+import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
@@ -28,8 +30,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /** CREATE TABLE: names of constraints, implicit keys and sequences as PostgreSQL chooses them. */
@@ -61,7 +61,7 @@ public final class TableDefinition {
   }
 
   public static SchemaChange create(Statement.CreateTable written, DdlContext given) {
-    DdlContext context = written.temporary() ? given.forTemporary() : given;
+    DdlContext context = given.forCreating(written.name(), written.temporary());
     SchemaDescriptor schema = context.targetSchema(written.name());
     String name = last(written.name());
     if (written.ifNotExists() && context.isTaken(schema.id(), name)) {
@@ -101,7 +101,7 @@ public final class TableDefinition {
       List<String> columnNames,
       List<SqlType> types,
       DdlContext given) {
-    DdlContext context = statement.temporary() ? given.forTemporary() : given;
+    DdlContext context = given.forCreating(statement.name(), statement.temporary());
     SqlIdentifier name = statement.name();
     long schemaId = context.targetSchema(name).id();
     if (statement.ifNotExists() && context.isTaken(schemaId, last(name))) {
@@ -123,8 +123,7 @@ public final class TableDefinition {
           TableDescriptor result =
               table.withProperties(table.properties().withOnCommit(statement.onCommit()));
           return statement.materializedView()
-              ? result
-                  .asMaterializedView(context.settled(statement.querySql()))
+              ? Definitions.resolved(result.asMaterializedView(statement.querySql()), context)
                   .withProperties(result.properties().withPopulated(statement.withData()))
               : result;
         }));
@@ -170,7 +169,7 @@ public final class TableDefinition {
 
   private void addOwnedSequence(ColumnDefinition definition, int columnId) {
     String column = last(definition.name());
-    String sequenceName = context.freeName(schema.id(), name + "_" + column + "_seq", names);
+    String sequenceName = context.freeName(schema.id(), name, List.of(column), "seq", names);
     names.add(sequenceName);
     SequenceDescriptor sequence =
         Sequences.ofColumn(definition, schema, sequenceName, tableId, columnId, context);
@@ -179,7 +178,7 @@ public final class TableDefinition {
         columnId - 1,
         columns
             .get(columnId - 1)
-            .withDefault(Sequences.nextValue(schema, sequence))
+            .withDefault(Sequences.nextValue(sequence))
             .withOwnedSequence(sequence.id()));
   }
 
@@ -229,11 +228,7 @@ public final class TableDefinition {
       }
       context.requireFree(schema.id(), chosen);
     } else {
-      List<String> parts = new ArrayList<>();
-      parts.add(name);
-      parts.addAll(keys);
-      parts.add(suffix);
-      chosen = context.freeName(schema.id(), String.join("_", parts), names);
+      chosen = context.freeName(schema.id(), name, keys, suffix, names);
     }
     names.add(chosen);
     return chosen;
@@ -291,22 +286,18 @@ public final class TableDefinition {
         SqlState.UNDEFINED_COLUMN, "column \"" + last(column) + "\" named in key does not exist");
   }
 
-  /** A check under its given or chosen name; the columns it reads are found by their names. */
+  /** A check under its given or chosen name. */
   static CheckConstraint check(
       @Nullable String given,
       Statement.Expression condition,
       String table,
       List<ColumnDescriptor> columns,
       List<CheckConstraint> existing) {
-    List<ColumnDescriptor> used = columnsIn(condition.node(), columns);
+    List<ColumnDescriptor> used = RowNames.columns(condition.node(), columns);
     String chosen = given;
     if (chosen == null) {
-      String base =
-          used.size() == 1 ? table + "_" + used.getFirst().name() + "_check" : table + "_check";
-      chosen = base;
-      for (int i = 1; isNamed(existing, chosen); i++) {
-        chosen = base + i;
-      }
+      List<String> column = used.size() == 1 ? List.of(used.getFirst().name()) : List.of();
+      chosen = GeneratedNames.choose(table, column, "check", it -> isNamed(existing, it));
     } else if (isNamed(existing, chosen)) {
       throw new SqlException(
           SqlState.DUPLICATE_OBJECT,
@@ -318,19 +309,6 @@ public final class TableDefinition {
 
   private static boolean isNamed(List<CheckConstraint> checks, String name) {
     return checks.stream().anyMatch(check -> check.name().equals(name));
-  }
-
-  static List<ColumnDescriptor> columnsIn(SqlNode node, List<ColumnDescriptor> columns) {
-    Set<String> mentioned = new LinkedHashSet<>();
-    node.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlIdentifier identifier) {
-            mentioned.add(last(identifier));
-            return null;
-          }
-        });
-    return columns.stream().filter(column -> mentioned.contains(column.name())).toList();
   }
 
   private CatalogSnapshot finish(UnaryOperator<TableDescriptor> last) {

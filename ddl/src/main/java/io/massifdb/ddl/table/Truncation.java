@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.Definitions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -79,18 +80,24 @@ public final class Truncation {
   public static CatalogSnapshot restarted(
       long tableId, CatalogSnapshot catalog, LongSupplier newId) {
     CatalogSnapshot result = catalog;
-    TableDescriptor table = catalog.table(tableId).orElseThrow();
     for (SequenceDescriptor sequence : catalog.ownedSequences(tableId)) {
       long id = newId.getAsLong();
-      result = result.withoutRelation(sequence.id()).with(sequence.withId(id));
-      table =
-          table.withColumn(
-              sequence.ownerColumnId(),
-              column ->
-                  column.ownedSequenceId() == sequence.id()
-                      ? column.withOwnedSequence(id)
-                      : column);
+      TableDescriptor table =
+          result
+              .table(tableId)
+              .orElseThrow()
+              .withColumn(
+                  sequence.ownerColumnId(),
+                  column ->
+                      column.ownedSequenceId() == sequence.id()
+                          ? column.withOwnedSequence(id)
+                          : column);
+      result =
+          Definitions.following(
+              sequence.id(),
+              id,
+              result.withoutRelation(sequence.id()).with(sequence.withId(id)).with(table));
     }
-    return result.with(table);
+    return result;
   }
 }

@@ -1,5 +1,6 @@
 package io.massifdb.ddl.type;
 
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
@@ -31,10 +32,9 @@ final class CompositeFields {
     List<RowType.Field> fields = new ArrayList<>(row.fields());
     for (FieldChange change : alter.changes()) {
       apply(change, fields, type, context);
-      TypeTexts.requireNoField(type, change.field(), context);
     }
     RowType changed = new RowType(row.oid(), row.arrayOid(), row.name(), fields);
-    return TypeDefinitions.changed(type, SqlType.row(changed), context);
+    return TypeUses.respelled(type, SqlType.row(changed), context);
   }
 
   private static void apply(
@@ -90,13 +90,21 @@ final class CompositeFields {
     return member;
   }
 
-  /** The conditions of a domain know fields by place too. */
+  /** Constants and the conditions of a domain know fields by place too. */
   private static void requireUnused(TypeDescriptor type, DdlContext context) {
     for (TableDescriptor table : TypeUses.tables(type, context.catalog())) {
       throw TypeUses.inUse(
           type, table, Objects.requireNonNull(TypeUses.column(table, type.type())));
     }
     for (TypeDescriptor other : context.catalog().types(type.databaseId())) {
+      if (TypeUses.uses(other.type(), type.type())) {
+        for (Definition dependent : context.catalog().dependents(other.id())) {
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "cannot alter type \"%s\" because the definition of \"%s\" uses it"
+                  .formatted(type.name(), dependent.owner().name()));
+        }
+      }
       if (other.isDomain() && TypeUses.uses(other.type(), type.type())) {
         throw new SqlException(
             SqlState.FEATURE_NOT_SUPPORTED,

@@ -2,11 +2,13 @@ package io.massifdb.ddl.type;
 
 import static io.massifdb.ddl.DdlContext.last;
 
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * CREATE and ALTER DOMAIN. Conditions are bound once, here; conversions to the domain look at them.
  */
-final class Domains {
+public final class Domains {
   private Domains() {}
 
   static SchemaChange create(TypeChange.CreateDomain create, DdlContext context) {
@@ -47,8 +49,16 @@ final class Domains {
             TypeDefinitions.shown(schema, name),
             given.base(),
             create.notNull() || (below != null && below.notNull()),
-            value == null ? (below == null ? null : below.defaultSql()) : value.sql(),
+            below == null ? null : below.defaultSql(),
             below == null ? List.of() : below.checks());
+    if (value != null) {
+      domain =
+          changed(
+              domain,
+              domain.notNull(),
+              stored(domain, Definition.Kind.DOMAIN_DEFAULT, value, context),
+              domain.checks());
+    }
     for (TableConstraint.Check check : create.checks()) {
       domain = with(domain, name, check, context);
     }
@@ -60,18 +70,28 @@ final class Domains {
     String chosen = check.name() == null ? free(domain, name) : last(check.name());
     requireFree(domain, name, chosen);
     List<DomainType.Check> checks = new ArrayList<>(domain.checks());
-    String sql = check.condition().sql();
+    String sql = stored(domain, Definition.Kind.DOMAIN_CHECK, check.condition(), context);
     checks.add(new DomainType.Check(chosen, sql, context.values().condition(sql, domain.base())));
     return changed(domain, domain.notNull(), domain.defaultSql(), checks);
   }
 
+  private static String stored(
+      DomainType domain, Definition.Kind kind, Statement.Expression written, DdlContext context) {
+    // The domain may not be in the catalog yet.
+    TypeDescriptor owner =
+        new TypeDescriptor(
+            domain.oid(),
+            context.databaseId(),
+            0,
+            domain.name(),
+            SqlType.domain(domain),
+            0,
+            context.user());
+    return context.deparser().stored(new Definition(owner, kind, 0, written.sql()));
+  }
+
   private static String free(DomainType domain, String name) {
-    for (int i = 0; ; i++) {
-      String candidate = name + "_check" + (i == 0 ? "" : i);
-      if (find(domain, candidate) == null) {
-        return candidate;
-      }
-    }
+    return GeneratedNames.choose(name, List.of(), "check", it -> find(domain, it) != null);
   }
 
   private static DomainType.@Nullable Check find(DomainType domain, String name) {
@@ -115,7 +135,13 @@ final class Domains {
     return change(
         TypeDefinitions.type(set.name(), true, context),
         domain ->
-            changed(domain, domain.notNull(), value == null ? null : value.sql(), domain.checks()),
+            changed(
+                domain,
+                domain.notNull(),
+                value == null
+                    ? null
+                    : stored(domain, Definition.Kind.DOMAIN_DEFAULT, value, context),
+                domain.checks()),
         context);
   }
 
@@ -237,6 +263,14 @@ final class Domains {
     }
     List<DomainType.Check> checks = new ArrayList<>(domain.checks());
     checks.remove(existing(type, drop.constraint()));
+    return change(type, it -> changed(it, it.notNull(), it.defaultSql(), checks), context);
+  }
+
+  /** Without the check at this place. */
+  public static SchemaChange withoutCheck(TypeDescriptor type, int place, DdlContext context) {
+    List<DomainType.Check> checks =
+        new ArrayList<>(Objects.requireNonNull(type.type().domain()).checks());
+    checks.remove(place);
     return change(type, it -> changed(it, it.notNull(), it.defaultSql(), checks), context);
   }
 

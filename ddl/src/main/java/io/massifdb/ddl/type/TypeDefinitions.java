@@ -5,7 +5,6 @@ import static io.massifdb.ddl.DdlContext.last;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.MovedRelations;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.role.Owners;
 import io.massifdb.expression.SqlException;
@@ -179,8 +178,8 @@ public final class TypeDefinitions {
       throw new SqlException(
           SqlState.DUPLICATE_OBJECT, "enum label \"" + newLabel + "\" already exists");
     }
-    TypeTexts.requireNoLabel(type, label, context);
-    return changed(type, SqlType.enumeration(labels.withRenamed(label, newLabel)), context);
+    return TypeUses.respelled(
+        type, SqlType.enumeration(labels.withRenamed(label, newLabel)), context);
   }
 
   private static SchemaChange store(
@@ -197,13 +196,11 @@ public final class TypeDefinitions {
                 : SqlType.enumeration(java.util.Objects.requireNonNull(labels).withName(shown));
     DdlContext stored =
         context.with(context.catalog().with(type.with(name, schemaId, renamed, owner)));
-    return MovedRelations.followed(
-        SchemaChange.of(TypeUses.replaced(stored.catalog(), type.type(), renamed)), context);
+    return SchemaChange.of(TypeUses.replaced(stored.catalog(), type.type(), renamed));
   }
 
   /** The type, and every column of it. */
   static SchemaChange changed(TypeDescriptor type, SqlType newType, DdlContext context) {
-    return SchemaChange.of(
-        TypeUses.replaced(context.catalog().with(type.withType(newType)), type.type(), newType));
+    return SchemaChange.of(TypeUses.redefined(type, newType, context.catalog()));
   }
 }

@@ -9,19 +9,19 @@ import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.Cascades;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Dependencies;
+import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.table.ColumnChanges;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.TypeChange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** DROP TYPE and DROP DOMAIN; CASCADE takes the columns of the type along. */
 public final class TypeDrops {
@@ -43,6 +43,12 @@ public final class TypeDrops {
   private static SchemaChange drop(TypeChange.Drop drop, SqlIdentifier name, DdlContext context) {
     Optional<TypeDescriptor> found = context.findType(name);
     found.ifPresent(context::requireOwner);
+    if (context.findRelation(name).orElse(null) instanceof TableDescriptor table) {
+      throw new SqlException(
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+          "cannot drop type %s because %s %s requires it"
+              .formatted(table.name(), table.isView() ? "view" : "table", table.name()));
+    }
     if (found.isEmpty()) {
       String text = "type \"" + String.join(".", name.names) + "\" does not exist";
       if (drop.ifExists()) {
@@ -64,8 +70,19 @@ public final class TypeDrops {
             .filter(other -> other.id() != type.id() && TypeUses.uses(other.type(), type.type()))
             .toList();
     boolean hasCasts = !CastDefinitions.of(type, context.catalog()).isEmpty();
-    if (!cascade && (hasCasts || !tables.isEmpty() || !domains.isEmpty())) {
-      throw dependent(type, tables);
+    String object = "type " + type.name();
+    List<String> lines = new ArrayList<>();
+    for (TableDescriptor table : tables) {
+      ColumnDescriptor column = visible(table, type);
+      if (column != null) {
+        lines.add(
+            "column %s of %s %s depends on %s"
+                .formatted(column.name(), table.kindName(), table.name(), object));
+      }
+    }
+    lines.addAll(Dependents.lines(context.catalog().dependents(type.id()), object));
+    if (!cascade && (hasCasts || !lines.isEmpty() || !tables.isEmpty() || !domains.isEmpty())) {
+      throw Dependents.refusal(object, lines);
     }
     SchemaChange change = SchemaChange.of(context.catalog());
     for (TypeDescriptor domain : domains) {
@@ -74,65 +91,9 @@ public final class TypeDrops {
     for (TableDescriptor table : tables) {
       change = change.then(withoutColumns(table.id(), type, context.with(change.catalog())));
     }
-    change = change.then(withoutMentions(type, cascade, context.with(change.catalog())));
-    return change.then(
-        SchemaChange.of(
-            CastDefinitions.without(type, change.catalog()).withoutRelation(type.id())));
-  }
-
-  /** Views, checks and defaults that name the type, though they have no column of it. */
-  private static SchemaChange withoutMentions(
-      TypeDescriptor type, boolean cascade, DdlContext context) {
-    CatalogSnapshot catalog = context.catalog();
-    for (TableDescriptor before : context.catalog().tables(type.databaseId())) {
-      TableDescriptor table = catalog.table(before.id()).orElse(null);
-      if (table == null) {
-        continue;
-      }
-      Predicate<@Nullable String> names =
-          sql -> sql != null && TypeTexts.names(sql, type, table, context.catalog());
-      TableDescriptor kept =
-          table
-              .withChecks(
-                  table.checks().stream().filter(it -> !names.test(it.expressionSql())).toList())
-              .withColumns(
-                  table.columns().stream()
-                      .map(it ->
-                          !it.isGenerated() && names.test(it.defaultSql())
-                              ? it.withDefault(null)
-                              : it)
-                      .toList());
-      boolean computes = kept.columns().stream().anyMatch(it -> names.test(it.defaultSql()));
-      boolean view = names.test(table.viewSql());
-      if (computes || (!cascade && (view || !kept.equals(table)))) {
-        throw new SqlException(
-            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-            "cannot drop type " + type.name() + " because other objects depend on it",
-            "The definition of " + table.name() + " names the type.",
-            computes
-                ? "Drop the index or generated column first."
-                : "Use DROP ... CASCADE to drop the dependent objects too.");
-      }
-      if (view) {
-        catalog = Dependencies.withoutRelation(table, true, context.with(catalog));
-      } else if (!kept.equals(table)) {
-        catalog = catalog.with(kept.withVersion(table.version() + 1));
-      }
-    }
-    return SchemaChange.of(catalog);
-  }
-
-  private static SqlException dependent(TypeDescriptor type, List<TableDescriptor> tables) {
-    ColumnDescriptor column =
-        tables.isEmpty() ? null : TypeUses.column(tables.getFirst(), type.type());
-    return new SqlException(
-        SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-        "cannot drop type " + type.name() + " because other objects depend on it",
-        column == null
-            ? null
-            : "column %s of table %s depends on type %s"
-                .formatted(column.name(), tables.getFirst().name(), type.name()),
-        "Use DROP ... CASCADE to drop the dependent objects too.");
+    CatalogSnapshot rest =
+        CastDefinitions.without(type, change.catalog()).withoutRelation(type.id());
+    return change.then(SchemaChange.of(Dependents.without(type.id(), 0, context.with(rest))));
   }
 
   private static SchemaChange withoutColumns(

@@ -1,22 +1,82 @@
 package io.massifdb.ddl.type;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.Definitions;
+import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.UserValues;
+import io.massifdb.sqlfrontend.deparse.Deparser;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Where a type is used: columns, arrays and domains hold its definition. */
-final class TypeUses {
+public final class TypeUses {
   private TypeUses() {}
+
+  /** With another definition of the type, in its descriptor and wherever it is used. */
+  public static CatalogSnapshot redefined(
+      TypeDescriptor type, SqlType changed, CatalogSnapshot catalog) {
+    return replaced(catalog.with(type.withType(changed)), type.type(), changed);
+  }
+
+  /**
+   * As {@link #redefined}, for a change of labels or fields: constants and expressions follow it.
+   */
+  static SchemaChange respelled(TypeDescriptor type, SqlType changed, DdlContext context) {
+    CatalogSnapshot catalog = redefined(type, changed, context.catalog());
+    Deparser deparser = context.deparser();
+    for (Relation before : users(type, context.catalog())) {
+      List<Definition> old = Definition.of(before);
+      catalog =
+          Definitions.rewritten(
+              catalog.relation(before.id()).orElseThrow(),
+              it ->
+                  old.stream()
+                      .filter(was ->
+                          was.kind() == it.kind()
+                              && was.number() == it.number()
+                              && StoredText.isResolved(was.text()))
+                      .findFirst()
+                      .map(was ->
+                          deparser.retyped(was, part -> replaced(part, type.type(), changed)))
+                      .orElse(it.text()),
+              catalog);
+    }
+    return SchemaChange.of(catalog);
+  }
+
+  /** Those in whose definitions a value of the type can occur. */
+  private static Set<Relation> users(TypeDescriptor type, CatalogSnapshot catalog) {
+    List<Relation> holders = new ArrayList<>(tables(type, catalog));
+    catalog.types(type.databaseId()).stream()
+        .filter(it -> uses(it.type(), type.type()))
+        .forEach(holders::add);
+    Set<Relation> users = new LinkedHashSet<>(holders);
+    holders.forEach(holder -> catalog.dependents(holder.id()).forEach(it -> users.add(it.owner())));
+    return users;
+  }
+
+  private static ColumnDescriptor retyped(ColumnDescriptor column, SqlType type) {
+    ColumnDescriptor changed = column.withType(type);
+    String missing = column.missing();
+    return missing != null && !type.equals(column.type()) && (type.isEnum() || type.hasFields())
+        ? changed.withMissing(UserValues.respelled(missing, column.type(), type))
+        : changed;
+  }
 
   /** With the new definition wherever the old one stood. */
   static CatalogSnapshot replaced(CatalogSnapshot catalog, SqlType before, SqlType after) {
@@ -25,7 +85,7 @@ final class TypeUses {
       if (relation instanceof TableDescriptor table && uses(table, before)) {
         List<ColumnDescriptor> columns =
             table.columns().stream()
-                .map(column -> TypeTexts.retyped(column, replaced(column.type(), before, after)))
+                .map(column -> retyped(column, replaced(column.type(), before, after)))
                 .toList();
         result = result.with(table.withColumns(columns).withVersion(table.version() + 1));
       }

@@ -142,7 +142,8 @@ public final class FunctionLibrary {
     return resolved;
   }
 
-  static SqlException undefined(String name, List<SqlType> arguments) {
+  /// The 42883 of a call that no entry fits.
+  public static SqlException undefined(String name, List<SqlType> arguments) {
     List<String> types = arguments.stream().map(FunctionLibrary::argumentName).toList();
     char first = name.charAt(0);
     if (Character.isLetter(first) || first == '_') {

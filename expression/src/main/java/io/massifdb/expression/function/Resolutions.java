@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// Remembers what [FunctionResolver] chose: `=` has dozens of candidates, and each call in a
-/// statement is resolved by the validator, the converter and the planner. Thread-safe.
+/// statement is resolved by the binder and by the planner. Thread-safe.
 
 final class Resolutions {
   /// Lengths of strings and of lists of arguments make ever new calls.

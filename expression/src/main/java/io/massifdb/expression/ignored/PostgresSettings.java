@@ -56,6 +56,7 @@ final class PostgresSettings {
         cursor_tuple_fraction real 0.1 0 1
         effective_cache_size integer 524288 1 max 8kB
         enable_async_append bool on
+        enable_directbinding bool on
         enable_gathermerge bool on
         enable_incremental_sort bool on
         enable_material bool on

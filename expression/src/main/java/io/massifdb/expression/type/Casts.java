@@ -64,7 +64,7 @@ public final class Casts {
     if (defined != null) {
       return defined;
     }
-    if (from.kind() == TypeKind.VOID || from.kind().isPolymorphic() || to.kind().isPolymorphic()) {
+    if (from.kind().isPolymorphic() || to.kind().isPolymorphic()) {
       return null;
     }
     if (isString(to)) {
@@ -83,7 +83,11 @@ public final class Casts {
   private static boolean castsRows(SqlType from, SqlType to) {
     RowType source = from.row();
     RowType target = to.row();
-    return source == null || target == null || !source.isNamed() || !target.isNamed();
+    return source == null || target == null || !isComposite(source) || !isComposite(target);
+  }
+
+  private static boolean isComposite(RowType row) {
+    return row.isNamed() && !row.isOfTable();
   }
 
   private static boolean isString(SqlType type) {

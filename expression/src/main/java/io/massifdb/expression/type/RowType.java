@@ -7,13 +7,16 @@ import io.massifdb.expression.value.RecordValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The fields of a row: those of a composite type, or of a row that no type describes, as `ROW(a,
-/// b)`, a whole row of a table, or the columns that a query names for a function. A value is a
+/// The fields of a row: those of a composite type or of a table, or of a row that no type
+/// describes, as `ROW(a, b)` or the columns that a query names for a function. A value is a
 /// [RecordValue].
 ///
-/// @param oid of the composite type; 0 for a row without one
+/// @param oid of the composite type or the table; 0 for a row without one
 /// @param name as `format_type` shows it, quoted and qualified where needed
 public record RowType(int oid, int arrayOid, String name, List<Field> fields) implements UserType {
+  /// Set in the oid of the array of a table's row type, so that a table needs no second id.
+  private static final int TABLE_ARRAY = 1 << 30;
+
   /// One field; a name may come twice.
   public record Field(String name, SqlType type) {}
 
@@ -24,6 +27,20 @@ public record RowType(int oid, int arrayOid, String name, List<Field> fields) im
   /// A row that no type describes.
   public static RowType of(List<Field> fields) {
     return new RowType(0, 0, TypeKind.RECORD.sqlName(), fields);
+  }
+
+  /// The type of the rows of a table or view, which has the table's oid.
+  public static RowType ofTable(int oid, String name, List<Field> fields) {
+    return new RowType(oid, oid | TABLE_ARRAY, name, fields);
+  }
+
+  /// The table whose row type, or array of it, has this oid if any has.
+  public static int tableOf(int typeOid) {
+    return typeOid & ~TABLE_ARRAY;
+  }
+
+  public boolean isOfTable() {
+    return (arrayOid & TABLE_ARRAY) != 0;
   }
 
   public boolean isNamed() {

@@ -180,6 +180,23 @@ public record SqlType(
     return user instanceof DomainType domain ? domain : null;
   }
 
+  /// With a row of the same fields in place of each table's row type. A descriptor keeps types so,
+  /// since its values do not follow later changes of the table.
+  public SqlType withoutTableNames() {
+    if (element != null && element.user instanceof RowType) {
+      SqlType plain = element.withoutTableNames();
+      return plain.equals(element) ? this : array(plain);
+    }
+    if (!(user instanceof RowType row) || (row.isNamed() && !row.isOfTable())) {
+      return this;
+    }
+    return row(
+        RowType.of(
+            row.fields().stream()
+                .map(field -> new RowType.Field(field.name(), field.type().withoutTableNames()))
+                .toList()));
+  }
+
   /// The type below a domain; any other type itself.
   public SqlType base() {
     return user instanceof DomainType domain ? domain.base() : this;

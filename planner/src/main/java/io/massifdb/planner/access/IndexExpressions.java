@@ -11,14 +11,10 @@ import io.massifdb.expression.Expression.Cast;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.plan.ExpressionTree;
-import io.massifdb.planner.translate.ConstantFolder;
-import io.massifdb.planner.translate.RelTranslator;
-import io.massifdb.sqlfrontend.validate.Binder;
-import io.massifdb.sqlfrontend.validate.ValidationContext;
+import io.massifdb.sqlfrontend.bind.Binder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.calcite.rel.core.Project;
 
 /// Expressions that indexes hold: a hidden generated column has their value. A condition that has
 /// such an expression in it can read the column instead, and so find the index.
@@ -48,16 +44,12 @@ public final class IndexExpressions {
     TableLayout layout = queries.layout(table);
     List<Integer> ordinals =
         table.publicColumns().stream().map(column -> layout.ordinal(column.id())).toList();
-    ValidationContext context = ValidationContext.of(queries.catalog(), table.databaseId());
-    Project project =
-        (Project) queries.toRel(Binder.generatedValues(table, columns, context).query());
-    List<Expression> values =
-        queries.rex().translate(project.getProjects(), RelTranslator.types(project.getInput()));
+    Binder binder = queries.binder(table.databaseId());
     Map<Integer, Expression> expressions = new LinkedHashMap<>();
-    for (int i = 0; i < columns.size(); i++) {
+    for (ColumnDescriptor column : columns) {
       Expression value =
-          ExpressionTree.mapColumns(ConstantFolder.fold(values.get(i)), ordinals::get);
-      expressions.put(layout.ordinal(columns.get(i).id()), bare(value));
+          queries.translate(binder.generatedValue(table, column), ordinals::get).getFirst();
+      expressions.put(layout.ordinal(column.id()), bare(value));
     }
     return expressions;
   }

@@ -3,9 +3,9 @@ package io.massifdb.planner.algebra;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.translate.RelTypes;
-import io.massifdb.sqlfrontend.parser.SyntaxNodes;
-import io.massifdb.sqlfrontend.validate.LockingScan;
-import io.massifdb.sqlfrontend.validate.SharedScan;
+import io.massifdb.sqlfrontend.algebra.LockingScan;
+import io.massifdb.sqlfrontend.algebra.Operators;
+import io.massifdb.sqlfrontend.algebra.SharedScan;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -93,7 +93,7 @@ public final class Failures {
       case IS_NULL, IS_NOT_NULL, IS_TRUE, IS_NOT_TRUE, IS_FALSE, IS_NOT_FALSE, IS_UNKNOWN -> true;
       case PLUS, MINUS, TIMES -> type(call).kind() == TypeKind.NUMERIC;
       case CAST -> isTotalCast(call);
-      default -> call.getOperator().equals(SyntaxNodes.IN_LIST) || isTotalFunction(call);
+      default -> call.getOperator().equals(Operators.IN_LIST) || isTotalFunction(call);
     };
   }
 

@@ -2,7 +2,7 @@ package io.massifdb.planner.algebra;
 
 import com.google.common.collect.ImmutableSet;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.sqlfrontend.validate.LockingScan;
+import io.massifdb.sqlfrontend.algebra.LockingScan;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -6,7 +6,7 @@ import io.massifdb.planner.algebra.Once;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.algebra.Volatility;
 import io.massifdb.planner.rule.RewriteRule;
-import io.massifdb.sqlfrontend.validate.LetCalls;
+import io.massifdb.sqlfrontend.algebra.LetCalls;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

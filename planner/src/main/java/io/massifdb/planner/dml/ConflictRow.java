@@ -16,22 +16,21 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.type.RelDataTypeField;
 
 /// The one row that ON CONFLICT DO UPDATE is looking at, as a leaf of the algebra: it takes the
-/// place of the two tables over which the assignments were validated.
+/// place of the input row over which the assignments were bound.
 public final class ConflictRow extends AbstractRelNode {
   private final IntUnaryOperator places;
 
   /// @param places from a column to its place in [Conflict#ROW]
-  private ConflictRow(RelNode tables, IntUnaryOperator places) {
-    super(tables.getCluster(), tables.getCluster().traitSet());
-    this.rowType = tables.getRowType();
+  private ConflictRow(RelNode input, IntUnaryOperator places) {
+    super(input.getCluster(), input.getCluster().traitSet());
+    this.rowType = input.getRowType();
     this.places = places;
   }
 
-  /// Projections over tables become projections over the row.
-  static RelNode beneath(RelNode node, IntUnaryOperator places) {
-    return node instanceof Project project
-        ? project.copy(project.getTraitSet(), List.of(beneath(project.getInput(), places)))
-        : new ConflictRow(node, places);
+  /// The same expressions over the row.
+  static Project beneath(Project values, IntUnaryOperator places) {
+    return (Project)
+        values.copy(values.getTraitSet(), List.of(new ConflictRow(values.getInput(), places)));
   }
 
   public Piece piece() {

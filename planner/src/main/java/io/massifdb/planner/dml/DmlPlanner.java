@@ -1,6 +1,5 @@
 package io.massifdb.planner.dml;
 
-import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableColumn;
@@ -8,13 +7,9 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.Expression.Constant;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.access.TableReads;
 import io.massifdb.planner.plan.Conflict;
-import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.GeneratedValue;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.OutputColumn;
@@ -25,22 +20,16 @@ import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import io.massifdb.planner.plan.PhysicalPlan.KeyLookup;
 import io.massifdb.planner.plan.PhysicalPlan.Update;
 import io.massifdb.planner.plan.RowCheck;
-import io.massifdb.planner.translate.ConstantFolder;
-import io.massifdb.planner.translate.RelTranslator;
-import io.massifdb.sqlfrontend.validate.Binder;
-import io.massifdb.sqlfrontend.validate.BoundStatement;
-import io.massifdb.sqlfrontend.validate.BoundStatement.ConflictClause;
-import io.massifdb.sqlfrontend.validate.BoundStatement.ConflictUpdate;
-import io.massifdb.sqlfrontend.validate.BoundStatement.RowExpressions;
-import io.massifdb.sqlfrontend.validate.ValidatedQuery;
-import io.massifdb.sqlfrontend.validate.ValidationContext;
+import io.massifdb.sqlfrontend.bind.BoundQuery;
+import io.massifdb.sqlfrontend.bind.BoundStatement;
+import io.massifdb.sqlfrontend.bind.BoundStatement.ConflictClause;
+import io.massifdb.sqlfrontend.bind.BoundStatement.ConflictUpdate;
+import io.massifdb.sqlfrontend.bind.BoundStatement.RowExpressions;
+import io.massifdb.sqlfrontend.bind.Heading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
-import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +53,6 @@ public final class DmlPlanner {
               ? new Constant(null, column.type())
               : new Column(place, input.columns().get(place).type()));
     }
-    ValidationContext context = statement.source().context();
     Returning returning =
         returning(statement.returning(), publicToLayout(statement.table(), table, 0));
     return new Insert(
@@ -72,8 +60,8 @@ public final class DmlPlanner {
         input,
         table,
         row,
-        checks(statement.table(), table, statement.viewChecks(), context),
-        generated(statement.table(), table, context),
+        checks(statement.table(), table, statement.newRow()),
+        generated(statement.table(), table, statement.newRow()),
         References.checks(statement.table(), table, queries.catalog(), null),
         updates(statement.onConflict())
             ? References.referenced(statement.table(), table, queries.catalog(), null)
@@ -85,9 +73,7 @@ public final class DmlPlanner {
   public PhysicalPlan update(BoundStatement.Update statement) {
     TableLayout table = queries.layout(statement.table());
     int width = table.columns().size();
-    int extra = statement.query().columns().size() - statement.oldColumnIds().size();
-    PhysicalPlan input =
-        oldRows(queries.plan(statement.query()), table, statement.oldColumnIds(), extra);
+    PhysicalPlan input = oldRows(statement.query(), statement.table(), table);
     List<Expression> row = new ArrayList<>();
     for (int i = 0; i < width; i++) {
       int assigned = statement.assignedColumnIds().indexOf(table.columns().get(i).id());
@@ -102,8 +88,8 @@ public final class DmlPlanner {
         input,
         table,
         row,
-        checks(statement.table(), table, statement.viewChecks(), statement.query().context()),
-        generated(statement.table(), table, statement.query().context()),
+        checks(statement.table(), table, statement.newRow()),
+        generated(statement.table(), table, statement.newRow()),
         References.checks(
             statement.table(), table, queries.catalog(), statement.assignedColumnIds()),
         References.referenced(
@@ -113,12 +99,7 @@ public final class DmlPlanner {
 
   public PhysicalPlan delete(BoundStatement.Delete statement) {
     TableLayout table = queries.layout(statement.table());
-    PhysicalPlan input =
-        oldRows(
-            queries.plan(statement.query()),
-            table,
-            statement.oldColumnIds(),
-            statement.query().columns().size() - statement.oldColumnIds().size());
+    PhysicalPlan input = oldRows(statement.query(), statement.table(), table);
     Returning returning =
         returning(
             statement.returning(),
@@ -132,6 +113,11 @@ public final class DmlPlanner {
   }
 
   // ---- old rows
+
+  private PhysicalPlan oldRows(BoundQuery query, TableDescriptor descriptor, TableLayout table) {
+    List<Integer> ids = descriptor.publicColumns().stream().map(ColumnDescriptor::id).toList();
+    return oldRows(queries.plan(query), table, ids, query.columns().size() - ids.size());
+  }
 
   /// The query's rows with the whole old table row first, in the order of the layout, and `extra`
   /// further columns behind it. Columns that statements cannot see are fetched by key, dropped ones
@@ -206,40 +192,13 @@ public final class DmlPlanner {
     if (expressions == null) {
       return new Returning(List.of(), null);
     }
-    List<Expression> translated = rowExpressions(expressions, columns);
+    List<Expression> translated = queries.translate(expressions, columns);
     List<OutputColumn> output = new ArrayList<>();
     for (int i = 0; i < translated.size(); i++) {
-      ValidatedQuery.Column column = expressions.query().columns().get(i);
+      Heading column = expressions.columns().get(i);
       output.add(new OutputColumn(column.name(), translated.get(i).type()));
     }
     return new Returning(output, translated);
-  }
-
-  private List<Expression> rowExpressions(RowExpressions expressions, IntUnaryOperator columns) {
-    return rowExpressions(queries.toRel(expressions.query()), columns);
-  }
-
-  private List<Expression> rowExpressions(RelNode node, IntUnaryOperator columns) {
-    if (!(node instanceof Project project)) {
-      throw new AssertionError("row expressions are a projection: " + node);
-    }
-    if (RexUtil.SubQueryFinder.containsSubQuery(project)) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "subqueries are not supported in this place");
-    }
-    // Columns of the same name are told apart by a projection of their own.
-    List<RexNode> expressionsOfRow = project.getProjects();
-    RelNode row = project.getInput();
-    while (row instanceof Project below) {
-      expressionsOfRow = RelOptUtil.pushPastProject(expressionsOfRow, below);
-      row = below.getInput();
-    }
-    List<SqlType> types = RelTranslator.types(row);
-    List<Expression> translated = new ArrayList<>();
-    for (Expression expression : queries.rex().translate(expressionsOfRow, types)) {
-      translated.add(ExpressionTree.mapColumns(ConstantFolder.fold(expression), columns));
-    }
-    return translated;
   }
 
   /// From a public column's number to its ordinal in the layout.
@@ -260,49 +219,26 @@ public final class DmlPlanner {
   }
 
   private List<RowCheck> checks(
-      TableDescriptor descriptor,
-      TableLayout table,
-      List<BoundStatement.ViewCheck> viewChecks,
-      ValidationContext context) {
+      TableDescriptor descriptor, TableLayout table, BoundStatement.NewRow row) {
     List<RowCheck> checks = new ArrayList<>();
-    if (!descriptor.checks().isEmpty()) {
-      RowExpressions bound =
-          Binder.rowExpressions(
-              descriptor,
-              descriptor.checks().stream().map(CheckConstraint::expressionSql).toList(),
-              context);
-      List<Expression> conditions = rowExpressions(bound, publicToLayout(descriptor, table, 0));
-      for (int i = 0; i < conditions.size(); i++) {
-        checks.add(new RowCheck(descriptor.checks().get(i).name(), conditions.get(i), false));
-      }
-    }
-    for (BoundStatement.ViewCheck check : viewChecks) {
+    for (BoundStatement.Check check : row.checks()) {
       Expression condition =
-          rowExpressions(check.condition(), publicToLayout(descriptor, table, 0)).getFirst();
-      checks.add(new RowCheck(check.view(), condition, true));
+          queries.translate(check.condition(), publicToLayout(descriptor, table, 0)).getFirst();
+      checks.add(new RowCheck(check.name(), condition, check.ofView()));
     }
     return checks;
   }
 
   private List<GeneratedValue> generated(
-      TableDescriptor descriptor, TableLayout table, ValidationContext context) {
-    List<ColumnDescriptor> columns =
-        descriptor.columns().stream()
-            .filter(column -> column.isGenerated() && column.state().isWritten())
-            .toList();
-    if (columns.isEmpty()) {
-      return List.of();
+      TableDescriptor descriptor, TableLayout table, BoundStatement.NewRow row) {
+    List<GeneratedValue> values = new ArrayList<>();
+    for (BoundStatement.Generated generated : row.generated()) {
+      Expression value =
+          queries.translate(generated.value(), publicToLayout(descriptor, table, 0)).getFirst();
+      Immutability.require(value, generated.column());
+      values.add(new GeneratedValue(table.ordinal(generated.column().id()), value));
     }
-    List<Expression> values =
-        rowExpressions(
-            Binder.generatedValues(descriptor, columns, context),
-            publicToLayout(descriptor, table, 0));
-    List<GeneratedValue> generated = new ArrayList<>();
-    for (int i = 0; i < values.size(); i++) {
-      Immutability.require(values.get(i), columns.get(i));
-      generated.add(new GeneratedValue(table.ordinal(columns.get(i).id()), values.get(i)));
-    }
-    return generated;
+    return values;
   }
 
   private static boolean updates(@Nullable ConflictClause clause) {
@@ -333,12 +269,12 @@ public final class DmlPlanner {
             column < publicWidth
                 ? existing.applyAsInt(column)
                 : excluded.applyAsInt(column - publicWidth);
-    RelNode node = queries.toRel(update.values().query());
-    if (node instanceof Project project && RexUtil.SubQueryFinder.containsSubQuery(project)) {
-      Project overRow = (Project) ConflictRow.beneath(project, places);
+    Project project = update.values().values();
+    if (RexUtil.SubQueryFinder.containsSubQuery(project)) {
+      Project overRow = ConflictRow.beneath(project, places);
       return new Conflict.Query(ConflictQuery.of(update, overRow, table, queries));
     }
-    List<Expression> values = rowExpressions(node, places);
+    List<Expression> values = queries.translate(update.values(), places);
     List<Expression> row = new ArrayList<>();
     for (int i = 0; i < width; i++) {
       TableColumn column = table.columns().get(i);

@@ -97,7 +97,7 @@ final class References {
       CatalogSnapshot catalog,
       @Nullable List<Integer> changed) {
     List<ReferencedKey> found = new ArrayList<>();
-    for (TableDescriptor child : catalog.tables(table.databaseId())) {
+    for (TableDescriptor child : catalog.referencing(table.id())) {
       for (ForeignKey key : child.foreignKeys()) {
         if (key.referencedTableId() == table.id()
             && (changed == null

@@ -1,10 +1,8 @@
 package io.massifdb.planner.phase;
 
 import io.massifdb.planner.algebra.Trees;
-import io.massifdb.planner.decorrelate.ComparedTypeRule;
 import io.massifdb.planner.decorrelate.DecorrelateRule;
 import io.massifdb.planner.decorrelate.ExistsToSemiJoinRule;
-import io.massifdb.planner.decorrelate.FunctionArgumentRule;
 import io.massifdb.planner.decorrelate.GuardedSubQueryRule;
 import io.massifdb.planner.decorrelate.InToJoinRule;
 import io.massifdb.planner.decorrelate.NestedOperandRule;
@@ -38,11 +36,7 @@ public final class Phases {
 
   /// Keeps the sub-queries that may fail or are volatile from the rules that follow.
   private static final Phase GUARDS =
-      new Phase(
-          "guards",
-          new FunctionArgumentRule(),
-          new SimplifyExistsRule(),
-          new GuardedSubQueryRule());
+      new Phase("guards", new SimplifyExistsRule(), new GuardedSubQueryRule());
 
   private static final Phase SEMI_JOINS =
       new Phase(
@@ -53,7 +47,6 @@ public final class Phases {
       new Phase(
           "sub-queries",
           new NestedOperandRule(),
-          new ComparedTypeRule(),
           new RowMembershipRule(),
           new WindowSubQueryRule(),
           new ProjectSubQueryRule(),

@@ -1,6 +1,7 @@
 package io.massifdb.planner.rule;
 
 import io.massifdb.planner.algebra.Trees;
+import io.massifdb.planner.algebra.Volatility;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelCollations;
@@ -24,6 +25,8 @@ public final class EarlyLimitRule extends RewriteRule<LogicalSort> {
         && !project.getVariablesSet().isEmpty()
         && !project.containsOver()
         && !Trees.locks(project)
+        // Rows that an OFFSET skips make their volatile calls too.
+        && (sort.offset == null || project.getProjects().stream().noneMatch(Volatility::isVolatile))
         && sort.getCollation().getKeys().stream()
             .allMatch(key -> project.getProjects().get(key) instanceof RexInputRef);
   }

@@ -7,7 +7,7 @@ import io.massifdb.expression.Expression.Column;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.sqlfrontend.validate.LockingScan;
+import io.massifdb.sqlfrontend.algebra.LockingScan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;

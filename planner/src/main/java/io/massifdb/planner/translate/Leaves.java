@@ -7,8 +7,6 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.PlannerSettings;
@@ -27,14 +25,13 @@ import io.massifdb.planner.plan.PhysicalPlan.FunctionScan;
 import io.massifdb.planner.plan.PhysicalPlan.StoredScan;
 import io.massifdb.planner.plan.PhysicalPlan.SystemTableScan;
 import io.massifdb.planner.plan.PhysicalPlan.WorkingTable;
-import io.massifdb.sqlfrontend.parser.SyntaxNodes;
+import io.massifdb.sqlfrontend.algebra.LockingScan;
+import io.massifdb.sqlfrontend.algebra.StoredRows;
+import io.massifdb.sqlfrontend.algebra.TableFunctionOperator;
 import io.massifdb.sqlfrontend.system.SystemTable;
-import io.massifdb.sqlfrontend.validate.LockingScan;
-import io.massifdb.sqlfrontend.validate.StoredRows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -185,15 +182,10 @@ public final class Leaves {
   }
 
   Piece function(TableFunctionScan scan, RexTranslator rex) {
-    if (!(scan.getCall() instanceof RexCall call) || !scan.getInputs().isEmpty()) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "table function is not supported: " + scan.getCall());
-    }
+    RexCall call = (RexCall) scan.getCall();
+    TableFunctionOperator operator = (TableFunctionOperator) call.getOperator();
+    ResolvedFunction resolved = operator.function();
     List<Expression> arguments = rex.translate(call.getOperands(), List.of());
-    String marked = call.getOperator().getName().toLowerCase(Locale.ROOT);
-    String name = functionName(call);
-    ResolvedFunction resolved =
-        Calls.resolve(name, arguments.stream().map(Expression::type).toList());
     List<SqlType> types = RelTranslator.types(scan);
     List<OutputColumn> columns = new ArrayList<>();
     for (int i = 0; i < types.size(); i++) {
@@ -205,16 +197,13 @@ public final class Leaves {
             resolved.function(),
             Calls.cast(arguments, resolved.arguments()),
             resolved.result(),
-            !name.equals(marked)),
+            operator.ordinality()),
         1000);
   }
 
   /// The name in the library of a function in FROM.
   public static String functionName(RexCall call) {
-    return call.getOperator()
-        .getName()
-        .toLowerCase(Locale.ROOT)
-        .replace(SyntaxNodes.WITH_ORDINALITY, "");
+    return ((TableFunctionOperator) call.getOperator()).function().function().name();
   }
 
   /// By which a recursion and the scans of its working table know each other.

@@ -33,7 +33,7 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.Recursion;
 import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
-import io.massifdb.sqlfrontend.validate.SharedScan;
+import io.massifdb.sqlfrontend.algebra.SharedScan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.massifdb.planner.translate;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.sqlfrontend.validate.TypeFactory;
+import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.rel.type.RelDataType;

@@ -24,9 +24,10 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.sqlfrontend.parser.SyntaxNodes;
-import io.massifdb.sqlfrontend.validate.LetCalls;
-import io.massifdb.sqlfrontend.validate.ResolvedOperator;
+import io.massifdb.sqlfrontend.algebra.LetCalls;
+import io.massifdb.sqlfrontend.algebra.Operators;
+import io.massifdb.sqlfrontend.algebra.QuantifiedOperator;
+import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -84,7 +85,7 @@ public final class RexTranslator {
   }
 
   private Expression call(RexCall call, List<SqlType> inputTypes) {
-    if (call.getOperator().equals(SyntaxNodes.IN_LIST)) {
+    if (call.getOperator().equals(Operators.IN_LIST)) {
       List<Expression> operands = operands(call, inputTypes);
       return new In(operands.getFirst(), operands.subList(1, operands.size()));
     }
@@ -95,17 +96,17 @@ public final class RexTranslator {
     if (call.getOperator() instanceof LetCalls.Bound bound) {
       return new Expression.Bound(bound.index(), type(call));
     }
-    if (call.getOperator() instanceof SyntaxNodes.QuantifiedOperator quantified) {
+    if (call.getOperator() instanceof QuantifiedOperator quantified) {
       return quantified(quantified, call, inputTypes);
     }
     if (call.getOperator() instanceof ResolvedOperator resolved) {
       List<Expression> operands = operands(call, inputTypes);
       return new Expression.Call(resolved.function(), operands, type(call));
     }
-    if (call.getOperator().equals(SyntaxNodes.ASSIGN)) {
+    if (call.getOperator().equals(Operators.ASSIGN)) {
       return new Cast(operand(call, 0, inputTypes), type(call), false);
     }
-    if (call.getOperator() instanceof SyntaxNodes.WholeRowOperator) {
+    if (call.getOperator().equals(Operators.ROW)) {
       return new RowConstructor(operands(call, inputTypes), type(call));
     }
     return switch (call.getKind()) {
@@ -152,7 +153,7 @@ public final class RexTranslator {
   }
 
   private Expression quantified(
-      SyntaxNodes.QuantifiedOperator operator, RexCall call, List<SqlType> inputTypes) {
+      QuantifiedOperator operator, RexCall call, List<SqlType> inputTypes) {
     List<Expression> operands = operands(call, inputTypes);
     SqlType element = operands.get(1).type().elementType();
     ResolvedFunction resolved =

@@ -16,8 +16,8 @@ import io.massifdb.planner.plan.PhysicalPlan.Window;
 import io.massifdb.planner.plan.SortKey;
 import io.massifdb.planner.plan.WindowCall;
 import io.massifdb.planner.plan.WindowFrame;
-import io.massifdb.sqlfrontend.tree.FrameEnd;
-import io.massifdb.sqlfrontend.tree.WindowFilter;
+import io.massifdb.sqlfrontend.algebra.FrameEnd;
+import io.massifdb.sqlfrontend.algebra.Operators;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -183,7 +183,7 @@ final class WindowTranslator {
         new RexShuttle() {
           @Override
           public RexNode visitCall(RexCall call) {
-            if (call.getOperator().equals(WindowFilter.INSTANCE)) {
+            if (call.getOperator().equals(Operators.FILTERED)) {
               filter.add(call.getOperands().get(1));
               return call.getOperands().getFirst();
             }

@@ -5,9 +5,8 @@ import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
 import io.massifdb.planner.explain.Explanation;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlfrontend.bind.BoundStatement;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.validate.Binder;
-import io.massifdb.sqlfrontend.validate.BoundStatement;
 import io.massifdb.testkit.script.Directive;
 import io.massifdb.testkit.script.Script;
 import java.nio.file.Path;
@@ -75,7 +74,7 @@ final class PlanInterpreter {
 
   private String plan(String sql, Planner planner) {
     BoundStatement bound =
-        Binder.bind(SqlParser.parseOne(sql).statement(), planner.binding(catalog.context()));
+        planner.binder(catalog.context()).bind(SqlParser.parseOne(sql).statement()).statement();
     PhysicalPlan plan = planner.plan(bound, catalog.snapshot(), statistics);
     return String.join(
         "\n",

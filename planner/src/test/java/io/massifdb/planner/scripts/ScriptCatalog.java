@@ -12,12 +12,14 @@ import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.codec.Shards;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.algebra.Clusters;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.Binder;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
-import io.massifdb.sqlfrontend.validate.Binder;
-import io.massifdb.sqlfrontend.validate.ValidationContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -43,8 +45,8 @@ final class ScriptCatalog {
     return catalog;
   }
 
-  ValidationContext context() {
-    return ValidationContext.of(catalog, DATABASE);
+  BindContext context() {
+    return BindContext.of(catalog, DATABASE);
   }
 
   TableDescriptor table(String name) {
@@ -175,7 +177,11 @@ final class ScriptCatalog {
     TableDescriptor table = table(tableName);
     int id = table.nextColumnId();
     SqlType type =
-        Binder.rowExpressions(table, List.of(sql), context()).query().columns().getFirst().type();
+        new Binder(context(), Clusters.create())
+            .expression(SqlParser.parseExpression(sql).node(), Clause.INDEX, table, null)
+            .columns()
+            .getFirst()
+            .type();
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
     columns.add(
         ColumnDescriptor.of(id, "........expression." + id + "........", type, true)

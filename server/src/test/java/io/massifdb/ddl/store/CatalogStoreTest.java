@@ -134,7 +134,9 @@ class CatalogStoreTest {
   void plansOutliveDdlOnOtherObjects() throws SQLException {
     String[] statements = {
       "SELECT v FROM planned WHERE k = 1",
-      "INSERT INTO planned VALUES (1, 1) ON CONFLICT DO NOTHING"
+      "INSERT INTO planned VALUES (1, 1) ON CONFLICT DO NOTHING",
+      "UPDATE planned SET v = 2 WHERE k = 1",
+      "DELETE FROM planned WHERE k = 1"
     };
     try (Connection session = connect()) {
       run(session, "CREATE TABLE planned(k int PRIMARY KEY, v int)");

@@ -120,6 +120,9 @@ class ConcurrentDdlTest {
           CREATE TABLE a#(i int)       | ALTER TABLE a# RENAME i TO j     | CREATE VIEW v# AS TABLE a#
           CREATE TABLE a#(i int PRIMARY KEY) | DROP TABLE a#              | CREATE TABLE b#(i int REFERENCES a#)
           CREATE SEQUENCE n#           | DROP SEQUENCE n#                 | CREATE TABLE a#(i int DEFAULT nextval('n#'))
+          CREATE SEQUENCE n#           | DROP SEQUENCE n#                 | CREATE DOMAIN d# AS int DEFAULT nextval('n#')
+          CREATE TYPE e# AS ENUM ('x') | DROP TYPE e#                     | CREATE TABLE a#(t text CHECK (t::e# = 'x'))
+          CREATE TYPE e# AS ENUM ('x') | ALTER TYPE e# RENAME VALUE 'x' TO 'y' | CREATE VIEW v# AS SELECT 'x'::e#::text
           CREATE ROLE r#; CREATE TABLE a#() | DROP ROLE r#                | GRANT SELECT ON a# TO r#
           CREATE ROLE r#               | ALTER ROLE r# RENAME TO q#       | CREATE SCHEMA s# AUTHORIZATION r#
           CREATE ROLE r#; CREATE ROLE q#; CREATE ROLE p#; CREATE ROLE o#; GRANT q# TO p#; GRANT o# TO r# | GRANT r# TO q# | GRANT p# TO o#

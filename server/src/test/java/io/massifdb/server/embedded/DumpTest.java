@@ -42,6 +42,37 @@ class DumpTest {
             "SELECT pg_catalog.lo_create('77');");
   }
 
+  /** As in PostgreSQL, the first restore may flatten an AND or move a cast. */
+  @Test
+  void definitionsOfEveryKindAreRestored() throws Exception {
+    Optional<Path> dump = ThrowawayPostgres.program("pg_dump");
+    Optional<Path> psql = ThrowawayPostgres.program("psql");
+    assumeTrue(dump.isPresent() && psql.isPresent());
+    List<Path> scripts =
+        new ArrayList<>(List.of(Path.of("src/test/resources/postgresql/definition-texts.sql")));
+    for (String database : List.of("defined", "restored", "again")) {
+      try (Connection admin = CLUSTER.connect(0)) {
+        run(admin, "CREATE DATABASE " + database);
+      }
+      call(
+          psql.get(),
+          database,
+          "-v",
+          "ON_ERROR_STOP=1",
+          "-q",
+          "-1",
+          "-f",
+          scripts.getLast().toString());
+      scripts.add(dump(dump.get(), database));
+    }
+    List<String> first = statements(scripts.get(1));
+    List<String> second = statements(scripts.get(2));
+    assertThat(first).contains("CREATE VIEW public.v29 AS");
+    assertThat(second).hasSameSizeAs(first).isEqualTo(statements(scripts.get(3)));
+    assertThat(second)
+        .containsAll(first.stream().filter(line -> !line.contains(" CHECK ")).toList());
+  }
+
   private static void fill() throws SQLException {
     try (Connection admin = CLUSTER.connect(0)) {
       run(admin, "CREATE DATABASE original", "CREATE DATABASE copy");

@@ -2,9 +2,9 @@ package io.massifdb.server.embedded;
 
 import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -37,9 +37,12 @@ class HiddenColumnsTest {
       })
   void aWholeRowDoesNotBecomeTheColumnOfItsName(String sql) throws SQLException {
     try (Connection one = CLUSTER.connect(0)) {
-      assertThatThrownBy(() -> run(one, sql))
-          .isInstanceOfSatisfying(
-              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("42702"));
+      one.setAutoCommit(false);
+      try (ResultSet returned = one.createStatement().executeQuery(sql)) {
+        assertThat(returned.next()).isTrue();
+        assertThat(returned.getString(1)).isEqualTo("(1)");
+      }
+      one.rollback();
     }
   }
 }

@@ -193,7 +193,12 @@ final class LargeStatementsTest {
     assertEquals(
         "8192",
         value("SELECT count(*) FROM (SELECT 1 FROM t WHERE id = 1 GROUP BY " + cube + ") q"));
-    assertRefused("54001", "SELECT 1 FROM t GROUP BY DISTINCT " + cube);
+    assertEquals(
+        "8192",
+        value(
+            "SELECT count(*) FROM (SELECT 1 FROM t WHERE id = 1 GROUP BY DISTINCT "
+                + cube
+                + ") q"));
     assertRefused("54011", "SELECT " + list(32_768, ",", "1"));
     assertRefused("54011", "CREATE TABLE wide (" + list(1601, ",", "c# int") + ")");
     assertRefused("54001", "SELECT 1 FROM t GROUP BY CUBE (" + list(17, ",", "a + #") + ")");

@@ -6,32 +6,21 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /// Runs scripts and keeps what was answered. An `.answers` file has each statement behind `>>> `,
 /// then the lines of its answer.
 final class Answers {
   private static final String MARK = ">>> ";
 
-  private static final Pattern WITH_COLUMNS =
-      Pattern.compile("(?i)select\\s+(?!from\\b|where\\b)\\S");
-
   private Answers() {}
 
   /// How statements are sent.
   enum Protocol {
     SIMPLE,
-    EXTENDED,
-    /// Simple, and even plain queries go through Calcite's validator.
-    VALIDATED,
-    /// Simple, and queries stand behind a WITH that changes nothing.
-    BEHIND_WITH;
+    EXTENDED;
 
     /// Only a simple query holds several statements.
     WireClient.Answer ask(WireClient client, Script.Step step) throws IOException {
-      if (this == BEHIND_WITH && WITH_COLUMNS.matcher(step.sql()).lookingAt()) {
-        return client.query("WITH unused AS (SELECT 1) " + step.sql(), step.copyLines());
-      }
       boolean several = step.sql().strip().matches("(?s).*;.+");
       return this != EXTENDED || several
           ? client.query(step.sql(), step.copyLines())
@@ -53,9 +42,6 @@ final class Answers {
     }
     List<String> answers = new ArrayList<>();
     try (WireClient client = new WireClient(host, port, user, database)) {
-      if (protocol == Protocol.VALIDATED) {
-        client.query("SET enable_directbinding = off", List.of());
-      }
       for (Script.Step step : script.steps()) {
         answers.add(protocol.ask(client, step).text());
       }

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Replays PostgreSQL's recorded answers on an embedded cluster of one node and writes the table of
 /// what is covered.
 ///
-/// `-Dmassif.corpus=NAME` runs one script, `-Dmassif.corpus.accept=true` writes the coverage table
-/// into the documentation.
+/// `-Dmassif.corpus=NAME[,NAME…]` runs some scripts, `-Dmassif.corpus.accept=true` writes the
+/// coverage table into the documentation.
 final class RecordedCorpusTest {
   private static final Path FOLDER = Path.of("src/test/resources/postgresql");
 
@@ -27,7 +27,7 @@ final class RecordedCorpusTest {
     Coverage coverage = new Coverage();
     try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
       for (Script script : Script.all(FOLDER)) {
-        if (only.isEmpty() || only.equals(script.name())) {
+        if (only.isEmpty() || List.of(only.split(",", -1)).contains(script.name())) {
           replay(script, protocol, cluster.sqlPort(0), coverage, wrong);
         }
       }

@@ -10,7 +10,7 @@ import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.validate.Access;
+import io.massifdb.sqlfrontend.bind.Access;
 import java.util.List;
 
 /**

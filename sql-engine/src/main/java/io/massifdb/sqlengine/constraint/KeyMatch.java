@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.constraint;
 import io.massifdb.ddl.Names;
 import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.validate.StoredRows;
+import io.massifdb.sqlfrontend.algebra.StoredRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

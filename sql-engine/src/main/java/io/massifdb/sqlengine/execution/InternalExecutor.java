@@ -10,7 +10,7 @@ import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.plancache.SessionPlans;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.sqlfrontend.validate.StoredRows;
+import io.massifdb.sqlfrontend.algebra.StoredRows;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -96,10 +96,5 @@ public final class InternalExecutor {
         plans.of(sql, match.parameterTypes()),
         executor.evaluation(match.parameters()),
         /* guards= */ true);
-  }
-
-  /** For the errors that a statement would meet before it runs. */
-  public void planOnly(String sql) {
-    var _ = plans.under(transaction.catalog(), sql);
   }
 }

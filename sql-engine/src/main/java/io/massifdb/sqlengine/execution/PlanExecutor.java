@@ -29,7 +29,7 @@ import io.massifdb.sqlengine.session.SessionResources;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.sqlfrontend.validate.Access;
+import io.massifdb.sqlfrontend.bind.Access;
 import io.massifdb.txnlayer.Transaction;
 import java.util.List;
 import java.util.Set;

@@ -6,7 +6,7 @@ import io.massifdb.execution.write.PointWrite;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.sqlfrontend.validate.Access;
+import io.massifdb.sqlfrontend.bind.Access;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

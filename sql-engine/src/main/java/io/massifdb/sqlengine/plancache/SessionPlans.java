@@ -10,10 +10,10 @@ import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
-import io.massifdb.sqlfrontend.validate.StoredRows;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -47,8 +47,8 @@ public final class SessionPlans {
     return cached(key, catalog, () -> plan(parsed, catalog, key));
   }
 
-  /** Of a statement that runs once: its tree is used up, which spares parsing the text again. */
-  public PlannedStatement usingUp(ParsedStatement parsed) {
+  /** Of a statement that runs once: its errors have the positions of the whole text. */
+  public PlannedStatement once(ParsedStatement parsed) {
     CatalogSnapshot catalog = transaction.catalog();
     PlanCache.Key key = key(parsed.sql(), List.of());
     return cached(key, catalog, () -> planTree(parsed, key, catalog));

@@ -16,12 +16,12 @@ import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.session.TextRows;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apache.calcite.sql.SqlLiteral;
 import org.jspecify.annotations.Nullable;
 
 /** PREPARE, EXECUTE and DEALLOCATE. */
@@ -119,9 +119,10 @@ public final class PreparedCommands {
   }
 
   private @Nullable Object constant(Statement.Expression argument, SqlType type) {
-    if (argument.node() instanceof SqlLiteral literal) {
-      String text = literal.toValue();
-      return text == null ? null : TextParser.parse(text, type, executor.evaluation(List.of()));
+    if (argument.node() instanceof Expr.Literal literal) {
+      return literal.kind() == Expr.Literal.Kind.NULL
+          ? null
+          : TextParser.parse(literal.text(), type, executor.evaluation(List.of()));
     }
     return executor
         .own()

@@ -9,6 +9,7 @@ import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
 
 /** Tells DDL and commands who runs them, and under which catalog they resolve names. */
 public final class DdlContexts {
@@ -29,11 +30,22 @@ public final class DdlContexts {
   }
 
   DdlContext of(CatalogSnapshot catalog) {
+    return of(
+        catalog,
+        session.searchPath().all().stream().filter(name -> !SystemSchemas.isSystem(name)).toList());
+  }
+
+  /** For work outside the session's transaction, whose catalog the search path would lease. */
+  DdlContext withoutSearchPath(CatalogSnapshot catalog) {
+    return of(catalog, List.of());
+  }
+
+  private DdlContext of(CatalogSnapshot catalog, List<String> searchPath) {
     return new DdlContext(
         catalog,
         session.databaseId(),
         session.user().current(),
-        session.searchPath().all().stream().filter(name -> !SystemSchemas.isSystem(name)).toList(),
+        searchPath,
         services.catalog()::newId,
         new DdlValues(session, transaction, services.planner(), ownStatements),
         () -> session.searchPath().makeTemporarySchema(services.catalog()::newId),

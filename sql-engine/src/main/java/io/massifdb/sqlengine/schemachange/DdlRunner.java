@@ -1,13 +1,14 @@
 package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.DdlStatements;
+import io.massifdb.ddl.Definitions;
+import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexIds;
-import io.massifdb.ddl.sequence.SequenceUses;
-import io.massifdb.ddl.table.StoredExpressions;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -103,12 +104,14 @@ public final class DdlRunner {
   }
 
   private void changeCatalog(Statement statement, String sql, Arguments arguments) {
-    CatalogSnapshot before = transaction.catalog();
+    CatalogSnapshot before = withDefinitionsResolved();
     session.user().requireRole(before);
     DdlContext context = contexts.of(before);
     Authorizer.check(statement, () -> context);
     SchemaChange change =
-        DdlStatements.withDefaultGrants(dispatcher.change(statement, arguments, context), context);
+        DdlStatements.withDefaultGrants(
+            Definitions.settled(dispatcher.change(statement, arguments, context), context),
+            context);
     if (statement instanceof Statement.Drop drop && drop.kind() == Statement.ObjectKind.DATABASE) {
       databaseUse.end(before, change.catalog(), drop.cascade());
     } else if (statement instanceof Statement.Alter alter
@@ -143,12 +146,38 @@ public final class DdlRunner {
       dropped.forEach(it -> fences.fence(Set.of(it.index().tableId())));
     }
     transaction.change(after, work);
-    if (statement instanceof Statement.CreateTable || statement instanceof Statement.Alter) {
-      StoredExpressions.check(before, contexts.of(after), executor.own()::planOnly);
-      SequenceUses.lookUpNew(before, contexts.of(after));
-    }
+    planGeneratedColumns(before, after);
     rows.adapt(change, before, own, knownEmpty);
     rowsWritten = rows.fillFromQuery(statement, arguments, before);
+  }
+
+  /**
+   * The catalog to change. The first DDL in a database of an earlier release resolves its
+   * definitions, while their names still mean what they meant.
+   */
+  private CatalogSnapshot withDefinitionsResolved() {
+    CatalogSnapshot found = transaction.catalog();
+    CatalogSnapshot resolved = Definitions.migrated(contexts.of(found));
+    if (resolved.changesSince(found).isEmpty()) {
+      return found;
+    }
+    transaction.change(resolved, List.of());
+    return transaction.catalog();
+  }
+
+  /** Only the planner sees whether a new generated value would depend on the session. */
+  private void planGeneratedColumns(CatalogSnapshot before, CatalogSnapshot after) {
+    for (TableDescriptor table : after.tablesChangedSince(before)) {
+      List<ColumnDescriptor> old =
+          before.table(table.id()).map(TableDescriptor::columns).orElse(List.of());
+      if (table.kind() == TableDescriptor.Kind.TABLE
+          && table.columns().stream().anyMatch(it -> it.isGenerated() && !old.contains(it))) {
+        var _ =
+            executor
+                .plans()
+                .under(after, "INSERT INTO " + Names.qualified(table, after) + " DEFAULT VALUES");
+      }
+    }
   }
 
   /**

@@ -12,6 +12,8 @@ import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.deparse.Deparser;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -46,15 +48,10 @@ record DdlValues(
   }
 
   @Override
-  public String withoutStars(String query) {
-    return planner.withoutStars(
-        query, transaction.catalog(), session.databaseId(), session.searchPath().all());
-  }
-
-  @Override
-  public @Nullable String renamed(
-      String query, TableDescriptor table, int columnId, CatalogSnapshot after) {
-    return planner.renamed(query, table, columnId, after, session.searchPath().all());
+  public Deparser deparser(CatalogSnapshot catalog) {
+    return new Deparser(
+        BindContext.of(catalog, session.databaseId(), session.searchPath().all()),
+        ownStatements.evaluation());
   }
 
   /** A column of unknown type is stored as text. */

@@ -11,9 +11,9 @@ import io.massifdb.sqlengine.copy.TableLoad;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.sql.SqlLiteral;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +37,7 @@ final class RowCopy {
    */
   void set(String column, String value) {
     names.add(Names.quoted(column));
-    if (SqlParser.parseExpression(value).node() instanceof SqlLiteral) {
+    if (SqlParser.parseExpression(value).node() instanceof Expr.Literal) {
       // A literal takes its type from the target column; the query would make it text.
       inserted.add(value);
     } else {

@@ -12,13 +12,10 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.settings.SearchPath;
+import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlLiteral;
-import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +41,7 @@ final class SplitPoints {
         throw new SqlException(
             SqlState.FEATURE_NOT_SUPPORTED, "SPLIT AT cannot be combined with other actions");
       }
-      for (List<SqlNode> point : points(action)) {
+      for (List<Expr> point : points(action)) {
         keys.add(key(table, primary, point));
       }
     }
@@ -56,7 +53,7 @@ final class SplitPoints {
     return KeySpan.prefix(new Key(KeyCodec.tablePrefix(searchPath.table(alter.name()).id())));
   }
 
-  private static List<List<SqlNode>> points(Statement.AlterAction action) {
+  private static List<List<Expr>> points(Statement.AlterAction action) {
     if (action instanceof Statement.AlterAction.SplitAt(var points)) {
       return points;
     }
@@ -67,7 +64,7 @@ final class SplitPoints {
         SqlState.FEATURE_NOT_SUPPORTED, "SPLIT AT cannot be combined with other actions");
   }
 
-  private Key key(TableDescriptor table, IndexLayout primary, List<SqlNode> point) {
+  private Key key(TableDescriptor table, IndexLayout primary, List<Expr> point) {
     List<KeyColumn> columns = primary.keyColumns();
     if (point.size() > columns.size()) {
       throw new SqlException(
@@ -86,12 +83,9 @@ final class SplitPoints {
             table.id(), table.primary().id(), columns.subList(0, values.size()), values));
   }
 
-  private static String text(SqlNode node) {
-    if (node instanceof SqlLiteral literal && literal.toValue() != null) {
-      return String.valueOf(literal.toValue());
-    }
-    if (node.getKind() == SqlKind.MINUS_PREFIX && node instanceof SqlCall call) {
-      return "-" + text(call.operand(0));
+  private static String text(Expr node) {
+    if (node instanceof Expr.Literal literal && literal.kind() != Expr.Literal.Kind.NULL) {
+      return literal.text();
     }
     throw new SqlException(
         SqlState.FEATURE_NOT_SUPPORTED, "split points are constants that are not null");

@@ -4,6 +4,8 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.Dependencies;
+import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.Names;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.session.SessionContext;
@@ -23,16 +25,19 @@ public final class TemporaryTables {
   private final SqlServices services;
   private final SessionTransaction transaction;
   private final InternalExecutor statements;
+  private final DdlContexts contexts;
 
   public TemporaryTables(
       SessionContext session,
       SqlServices services,
       SessionTransaction transaction,
-      InternalExecutor statements) {
+      InternalExecutor statements,
+      DdlContexts contexts) {
     this.session = session;
     this.services = services;
     this.transaction = transaction;
     this.statements = statements;
+    this.contexts = contexts;
   }
 
   /** Before COMMIT: what ON COMMIT says. */
@@ -53,10 +58,8 @@ public final class TemporaryTables {
           case DELETE_ROWS ->
               statements.runUnwatched("DELETE FROM " + Names.qualified(table, catalog), catalog);
           case DROP -> {
-            CatalogSnapshot rest = transaction.catalog().withoutRelation(table.id());
-            for (Relation sequence : catalog.ownedSequences(table.id())) {
-              rest = rest.withoutRelation(sequence.id());
-            }
+            CatalogSnapshot rest =
+                Dependencies.withoutRelation(table, true, contexts.of(transaction.catalog()));
             transaction.open().beginStatement();
             transaction.change(rest, List.of());
           }
@@ -88,6 +91,10 @@ public final class TemporaryTables {
     CatalogSnapshot rest = catalog;
     for (Relation relation : catalog.relationsIn(schema.id())) {
       rest = rest.withoutRelation(relation.id());
+    }
+    // Views and defaults of other schemas may refer to them.
+    for (Relation relation : catalog.relationsIn(schema.id())) {
+      rest = Dependents.without(relation.id(), 0, contexts.withoutSearchPath(rest));
     }
     return rest.withoutSchema(schema.id());
   }

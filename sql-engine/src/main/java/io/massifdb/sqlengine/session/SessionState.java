@@ -4,7 +4,11 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.ignored.IgnoredNotice;
+import io.massifdb.expression.text.TextStyle;
+import io.massifdb.expression.zone.TimeZoneSetting;
+import io.massifdb.expression.zone.Zone;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.sequence.SessionSequences;
@@ -56,6 +60,26 @@ public final class SessionState implements SystemState {
     this.statements = statements;
     this.portals = portals;
     this.largeObjects = largeObjects;
+  }
+
+  @Override
+  public EvaluationContext values() {
+    return new EvaluationContext() {
+      @Override
+      public Zone timeZone() {
+        return TimeZoneSetting.parse(settings.get("TimeZone")).zone();
+      }
+
+      @Override
+      public TextStyle textStyle() {
+        return settings.textStyle();
+      }
+
+      @Override
+      public long transactionMicros() {
+        return nowMicros.getAsLong();
+      }
+    };
   }
 
   /** A statement was prepared; {@code fromSql}: by PREPARE. */

@@ -97,7 +97,7 @@ final class SessionWiring {
     var contexts = new DdlContexts(session, services, transaction, executor.own());
     var ddl = new DdlRunner(session, services, writer, transaction, attempts, executor, contexts);
     var deferred = new DeferredChecks(executor.own(), transaction, databaseId);
-    temporary = new TemporaryTables(session, services, transaction, executor.own());
+    temporary = new TemporaryTables(session, services, transaction, executor.own(), contexts);
     commit =
         new SessionCommit(
             session,

@@ -61,7 +61,7 @@ public final class StatementRunner {
       return;
     }
     opener.begin(parsed);
-    portalRunner.runAtOnce(prepared(parsed), plans.usingUp(parsed), List.of());
+    portalRunner.runAtOnce(prepared(parsed), plans.once(parsed), List.of());
   }
 
   /**
@@ -72,7 +72,7 @@ public final class StatementRunner {
     transaction.ensure();
     if (transaction.hasOwnSchemaChanges()) {
       ParsedStatement parsed = SqlParser.parseOne(sql);
-      portalRunner.runAtOnce(prepared(parsed), plans.usingUp(parsed), List.of());
+      portalRunner.runAtOnce(prepared(parsed), plans.once(parsed), List.of());
       return;
     }
     PlannedStatement known = plans.ofShape(shape);
@@ -83,7 +83,7 @@ public final class StatementRunner {
       return;
     }
     ParsedStatement parsed = SqlParser.parseOne(sql);
-    PlannedStatement plan = plans.usingUp(parsed);
+    PlannedStatement plan = plans.once(parsed);
     plans.learn(shape, plan);
     portalRunner.runAtOnce(prepared(parsed), plan, List.of());
   }

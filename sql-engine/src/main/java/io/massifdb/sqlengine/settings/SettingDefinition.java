@@ -207,13 +207,6 @@ public record SettingDefinition(
         null,
         "Ranges may aggregate their rows before they answer");
     define(
-        "enable_directbinding",
-        Kind.BOOLEAN,
-        "on",
-        false,
-        null,
-        "Plain queries may become algebra in one walk");
-    define(
         "enable_flows",
         Kind.BOOLEAN,
         "on",

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.lexer;
 
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -152,8 +153,28 @@ public final class Lexer {
       number();
     } else if (c == '$') {
       dollar();
+    } else if (c == StoredText.MARK) {
+      reference();
     } else {
       symbol(c, next);
+    }
+  }
+
+  /// An id reference of a stored definition, which stands for a name or for a string.
+  private void reference() {
+    int end = StoredText.end(sql, at);
+    String reference = sql.substring(at, end);
+    if (StoredText.isResolved(reference)) {
+      at = end;
+    } else if (StoredText.isOid(reference)) {
+      add(
+          MassifGrammarConstants.SCONST,
+          String.valueOf(StoredText.objectId(reference)),
+          true,
+          at,
+          end);
+    } else {
+      add(MassifGrammarConstants.IDENT, reference, true, at, end);
     }
   }
 

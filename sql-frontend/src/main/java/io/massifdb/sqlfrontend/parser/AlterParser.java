@@ -3,19 +3,22 @@ package io.massifdb.sqlfrontend.parser;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.Statement.ObjectKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /// ALTER.
@@ -328,18 +331,23 @@ final class AlterParser {
   }
 
   private AlterAction setType(SqlIdentifier column) throws ParseException {
-    SqlType type = TypeNames.read(in).type();
+    String written = in.peek(1).image.toLowerCase(Locale.ROOT);
+    TypeNames.Read read = TypeNames.read(in);
+    if (read.serial()) {
+      throw new SqlException(SqlState.UNDEFINED_OBJECT, "type \"" + written + "\" does not exist");
+    }
+    SqlType type = read.type();
     if (in.accept(COLLATE)) {
-      in.collate(column, in.CollationName());
+      in.collation(in.CollationName());
     }
     return new AlterAction.SetType(
         column, type, in.accept(USING) ? statements.expression("transform expression") : null);
   }
 
-  private List<List<SqlNode>> points() throws ParseException {
+  private List<List<Expr>> points() throws ParseException {
     in.expect("at");
     in.expect("values");
-    List<List<SqlNode>> points = new ArrayList<>();
+    List<List<Expr>> points = new ArrayList<>();
     do {
       in.expect(LPAREN);
       points.add(in.ExpressionList());

@@ -9,6 +9,7 @@ import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.IndexElement;
 import io.massifdb.sqlfrontend.tree.Statement.ObjectKind;
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.parser.SqlParserPos;
 
 /// CREATE and DROP, apart from what tables, sequences and roles have in their own classes.
 final class DdlParser {
@@ -188,10 +189,13 @@ final class DdlParser {
     List<IndexElement> elements = new ArrayList<>();
     do {
       SqlToken first = in.peek(1);
-      SqlNode key = in.CollateExpression();
+      Expr key = in.CollateExpression();
       Statement.Expression expression = statements.withText(first, key, "index expression");
+      Expr bare = key instanceof Expr.Collate collate ? collate.operand() : key;
       SqlIdentifier column =
-          key instanceof SqlIdentifier identifier && identifier.isSimple() ? identifier : null;
+          bare instanceof Expr.ColumnRef(List<String> parts, int position) && parts.size() == 1
+              ? new SqlIdentifier(parts.getFirst(), new SqlParserPos(1, position))
+              : null;
       if (in.at(IDENT) && !in.word(1, "nulls")) {
         statements.ignored.add(
             Ignored.OPERATOR_CLASS.of("operator class", statements.name().toString()));

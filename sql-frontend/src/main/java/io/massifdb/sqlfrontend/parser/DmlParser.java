@@ -4,20 +4,19 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.FromItem;
+import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.Assignment;
 import io.massifdb.sqlfrontend.tree.Statement.OnConflict;
-import io.massifdb.sqlfrontend.tree.TreeCopy;
+import io.massifdb.sqlfrontend.tree.Target;
+import io.massifdb.sqlfrontend.tree.With;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.SqlWith;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /// INSERT, UPDATE and DELETE.
@@ -30,7 +29,7 @@ final class DmlParser {
     this.in = statements.in;
   }
 
-  Statement insert(@Nullable SqlNodeList with) throws ParseException {
+  Statement insert(@Nullable With with) throws ParseException {
     in.expect("insert");
     in.expect(INTO);
     SqlIdentifier table = statements.name();
@@ -47,7 +46,7 @@ final class DmlParser {
       }
       in.expect("value");
     }
-    SqlNode source = null;
+    QueryExpr source = null;
     if (in.at(DEFAULT_)) {
       in.next();
       in.expect("values");
@@ -55,17 +54,8 @@ final class DmlParser {
       source = in.QueryExpression();
     }
     OnConflict conflict = in.at(ON) ? onConflict(rowName(table, alias)) : null;
-    List<SqlNode> returning = returning();
-    // As the statement's own it runs once, however often it is read.
-    if (with == null
-        && source instanceof SqlWith own
-        && own.body.getKind() != SqlKind.VALUES
-        && SyntaxNodes.isVolatile(own.withList)) {
-      return new Statement.Insert(
-          table, alias, columns, own.body, overriding, conflict, returning, own.withList);
-    }
     return new Statement.Insert(
-        table, alias, columns, source, overriding, conflict, returning, with);
+        table, alias, columns, source, overriding, conflict, returning(), with);
   }
 
   private List<SqlIdentifier> insertColumns() throws ParseException {
@@ -100,7 +90,7 @@ final class DmlParser {
     in.expect("update");
     in.expect("set");
     List<Assignment> assignments = assignments(row);
-    SqlNode where = in.accept(WHERE) ? in.Expression() : null;
+    Expr where = in.accept(WHERE) ? in.Expression() : null;
     if (target.isEmpty() && constraint == null) {
       throw in.invalid(
           "ON CONFLICT DO UPDATE requires inference specification or constraint name", update);
@@ -108,24 +98,24 @@ final class DmlParser {
     return new OnConflict(target, predicate, constraint, assignments, where);
   }
 
-  Statement update(@Nullable SqlNodeList with) throws ParseException {
+  Statement update(@Nullable With with) throws ParseException {
     in.expect("update");
     SqlIdentifier table = target();
     SqlIdentifier alias = alias();
     in.expect("set");
     List<Assignment> assignments = assignments(rowName(table, alias));
-    SqlNode from = in.accept(FROM) ? in.FromClause() : null;
-    SqlNode where = where();
+    List<FromItem> from = in.accept(FROM) ? in.FromClause() : List.of();
+    Expr where = where();
     return new Statement.Update(table, alias, assignments, from, where, returning(), with);
   }
 
-  Statement delete(@Nullable SqlNodeList with) throws ParseException {
+  Statement delete(@Nullable With with) throws ParseException {
     in.expect("delete");
     in.expect(FROM);
     SqlIdentifier table = target();
     SqlIdentifier alias = alias();
-    SqlNode using = in.accept(USING) ? in.FromClause() : null;
-    SqlNode where = where();
+    List<FromItem> using = in.accept(USING) ? in.FromClause() : List.of();
+    Expr where = where();
     return new Statement.Delete(table, alias, using, where, returning(), with);
   }
 
@@ -143,7 +133,7 @@ final class DmlParser {
     return in.at(IDENT) && !in.word(1, "set") ? in.SimpleIdentifier() : null;
   }
 
-  private @Nullable SqlNode where() throws ParseException {
+  private @Nullable Expr where() throws ParseException {
     if (!in.accept(WHERE)) {
       return null;
     }
@@ -161,7 +151,7 @@ final class DmlParser {
       if (in.at(LPAREN)) {
         List<SqlIdentifier> columns = statements.columnList();
         in.expect(EQ);
-        assignments.add(new Assignment(columns, in.Expression()));
+        assignments.add(new Assignment(columns, true, in.Expression()));
         continue;
       }
       SqlIdentifier column = in.SimpleIdentifier();
@@ -170,23 +160,24 @@ final class DmlParser {
         continue;
       }
       in.expect(EQ);
-      assignments.add(new Assignment(List.of(column), in.Expression()));
+      assignments.add(new Assignment(List.of(column), false, in.Expression()));
     } while (in.accept(COMMA));
     return assignments;
   }
 
-  /// `column[i] = value` is `column = array_set(column, value, i)`; a further part of the same
-  /// column is set in what came out.
+  /// `column[i] = value` assigns the whole column with that part changed; a further part of the
+  /// same column is set in what came out.
   private void assignPart(
       String row, SqlIdentifier column, List<Assignment> assignments, Map<String, Integer> parts)
       throws ParseException {
 
+    int position = column.getParserPosition().getColumnNum();
     Integer before = parts.get(column.getSimple());
-    SqlNode old =
+    Expr old =
         before == null
-            ? new SqlIdentifier(List.of(row, column.getSimple()), column.getParserPosition())
+            ? new Expr.ColumnRef(List.of(row, column.getSimple()), position)
             : assignments.get(before).value();
-    Assignment whole = new Assignment(List.of(column), assigned(old, column.getParserPosition()));
+    Assignment whole = new Assignment(List.of(column), false, assigned(old, position));
     if (before == null) {
       parts.put(column.getSimple(), assignments.size());
       assignments.add(whole);
@@ -196,16 +187,16 @@ final class DmlParser {
   }
 
   /// The old value with the new one in the place that subscripts and fields lead to.
-  private SqlNode assigned(SqlNode old, SqlParserPos pos) throws ParseException {
+  private Expr assigned(Expr old, int position) throws ParseException {
     if (in.accept(LBRACKET)) {
-      Subscripts part = Subscripts.parse(in, pos);
-      return part.set(
-          old, in.at(DOT) ? assigned(TreeCopy.of(part.of(old)), pos) : assigned(old, pos));
+      List<Expr.Index> indexes = in.indexes();
+      Expr part = new Expr.Subscript(old, indexes, null, position);
+      return new Expr.Subscript(old, indexes, assigned(part, position), position);
     }
     if (in.accept(DOT)) {
       String field = in.Label().getSimple();
-      SqlNode inner = in.at(EQ) ? old : SyntaxNodes.field(TreeCopy.of(old), field, pos);
-      return SyntaxNodes.withField(old, field, assigned(inner, pos), pos);
+      Expr part = new Expr.Field(old, field, position);
+      return new Expr.WithField(old, field, assigned(part, position), position);
     }
     in.expect(EQ);
     if (in.at(DEFAULT_)) {
@@ -214,13 +205,7 @@ final class DmlParser {
     return in.Expression();
   }
 
-  private List<SqlNode> returning() throws ParseException {
-    List<SqlNode> items = new ArrayList<>();
-    if (in.accept(RETURNING)) {
-      do {
-        items.add(in.SelectItem());
-      } while (in.accept(COMMA));
-    }
-    return items;
+  private List<Target> returning() throws ParseException {
+    return in.accept(RETURNING) ? in.TargetList() : List.of();
   }
 }

@@ -3,14 +3,15 @@ package io.massifdb.sqlfrontend.parser;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.MergeAction;
 import io.massifdb.sqlfrontend.tree.Statement.MergeClause;
+import io.massifdb.sqlfrontend.tree.With;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 import org.jspecify.annotations.Nullable;
 
 /// MERGE.
@@ -23,16 +24,29 @@ final class MergeParser {
     this.in = statements.in;
   }
 
-  Statement merge(@Nullable SqlNodeList with) throws ParseException {
+  Statement merge(@Nullable With with) throws ParseException {
     in.expect("merge");
     in.expect(INTO);
     DmlParser changes = new DmlParser(statements);
     SqlIdentifier table = changes.target();
     SqlIdentifier alias = changes.alias();
     in.expect(USING);
-    SqlNode source = in.FromClause();
+    FromItem source = in.TableReference();
+    while (in.accept(QueryParser.COMMA)) {
+      FromItem next = in.TableReference();
+      source =
+          new FromItem.Join(
+              FromItem.Join.Kind.INNER,
+              source,
+              next,
+              false,
+              List.of(),
+              null,
+              null,
+              next.position());
+    }
     in.expect(ON);
-    SqlNode condition = in.Expression();
+    Expr condition = in.Expression();
     List<MergeClause> clauses = new ArrayList<>();
     do {
       clauses.add(clause(changes, DmlParser.rowName(table, alias)));
@@ -44,7 +58,7 @@ final class MergeParser {
     in.expect(WHEN);
     boolean matched = !in.accept(NOT);
     in.expect("matched");
-    SqlNode condition = in.accept(AND) ? in.Expression() : null;
+    Expr condition = in.accept(AND) ? in.Expression() : null;
     in.expect(THEN);
     return new MergeClause(matched, condition, action(matched, changes, row));
   }
@@ -84,7 +98,7 @@ final class MergeParser {
     }
     in.expect("values");
     in.expect(LPAREN);
-    List<SqlNode> values = in.ExpressionList();
+    List<Expr> values = in.ExpressionList();
     in.expect(RPAREN);
     return new MergeAction.Insert(columns, overriding, values);
   }

@@ -1,8 +1,9 @@
 package io.massifdb.sqlfrontend.parser;
 
 import io.massifdb.expression.Limits;
-import io.massifdb.sqlfrontend.tree.TreeSize;
-import org.apache.calcite.sql.SqlNode;
+import io.massifdb.sqlfrontend.tree.Node;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Trees;
 
 /// Keeps a statement within the limits of nesting and depth while it is parsed. Every later stage
 /// walks the tree by recursion, and relies on them for its stack.
@@ -26,8 +27,20 @@ final class Nesting {
     }
   }
 
-  void leave(SqlNode tree) {
-    if (--entries == 0 && mayBeDeep && TreeSize.isDeeperThan(tree, Limits.DEPTH + OWN_LEVELS)) {
+  void leave(Node tree) {
+    if (--entries == 0) {
+      requireShallow(tree);
+    }
+  }
+
+  void leave(Statement statement) {
+    if (--entries == 0) {
+      Trees.parts(statement).forEach(this::requireShallow);
+    }
+  }
+
+  private void requireShallow(Node tree) {
+    if (mayBeDeep && Trees.isDeeperThan(tree, Limits.DEPTH + OWN_LEVELS)) {
       throw Limits.tooDeep("Operators and joins", Limits.DEPTH);
     }
   }

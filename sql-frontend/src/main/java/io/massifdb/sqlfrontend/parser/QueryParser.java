@@ -1,42 +1,24 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.expression.Limits;
+import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.sqlfrontend.lexer.NumberLiterals;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammar;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.parser.generated.Token;
-import io.massifdb.sqlfrontend.tree.DistinctOn;
-import io.massifdb.sqlfrontend.tree.DmlNode;
-import io.massifdb.sqlfrontend.tree.FrameEnd;
+import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.LockingClause;
+import io.massifdb.sqlfrontend.tree.Node;
+import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.TypeNameSpec;
-import io.massifdb.sqlfrontend.tree.WithTies;
-import java.math.BigDecimal;
+import io.massifdb.sqlfrontend.tree.WindowSpec;
+import io.massifdb.sqlfrontend.tree.With;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlDataTypeSpec;
-import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlLiteral;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.SqlOperator;
-import org.apache.calcite.sql.SqlOrderBy;
-import org.apache.calcite.sql.SqlSelect;
-import org.apache.calcite.sql.SqlWith;
-import org.apache.calcite.sql.SqlWithItem;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /// The generated grammar with the trees that its productions make, and the parts of PostgreSQL's
@@ -51,12 +33,9 @@ public class QueryParser extends MassifGrammar {
   private int parameterCount;
   private @Nullable Changes changes;
 
-  /// The columns of a function of FROM that were just read, up to the end of its alias.
-  private @Nullable RowType definitions;
-
   /// Reads a statement that changes rows, in WITH.
   interface Changes {
-    Statement read(SqlToken verb) throws ParseException;
+    Statement read(SqlToken verb, @Nullable With with) throws ParseException;
   }
 
   QueryParser(String sql, List<SqlToken> tokens, int from, int to) {
@@ -101,11 +80,6 @@ public class QueryParser extends MassifGrammar {
       throw invalid("SELECT ... INTO is not allowed here", first);
     }
     into = new Into(name, temporary, first, peek(0));
-  }
-
-  @Override
-  protected SqlNode withTies(@Nullable SqlNodeList orderBy, SqlNode count) {
-    return WithTies.of(orderBy, count);
   }
 
   private boolean isInParentheses(SqlToken token) {
@@ -163,6 +137,7 @@ public class QueryParser extends MassifGrammar {
     return false;
   }
 
+  @Override
   public void expect(String lowerCase) {
     if (!accept(lowerCase)) {
       throw syntaxError(peek(1));
@@ -219,29 +194,13 @@ public class QueryParser extends MassifGrammar {
   }
 
   @Override
-  protected SqlNode frameEnd(Token unit, SqlNode end, boolean lower) {
-    return FrameEnd.of((SqlToken) unit).wrap(end, lower);
-  }
-
-  @Override
-  protected void checkFrame(SqlNode lower, @Nullable SqlNode upper) {
-    FrameEnd.check(lower, upper);
-  }
-
-  @Override
   protected void enter() {
     nesting.enter();
   }
 
   @Override
-  protected SqlNode leave(SqlNode tree) {
+  protected void leave(Node tree) {
     nesting.leave(tree);
-    return tree;
-  }
-
-  @Override
-  protected void checkGroupingSets(List<SqlNode> elements) {
-    GroupingSets.requireFew(elements);
   }
 
   // ---- looking ahead
@@ -286,52 +245,39 @@ public class QueryParser extends MassifGrammar {
   // ---- types and literals
 
   @Override
-  protected SqlDataTypeSpec dataType() throws ParseException {
-    SqlToken first = peek(1);
-    SqlType type = TypeNames.read(this).type();
-    return TypeNameSpec.of(type, pos(first, getToken(0)));
+  protected SqlType dataType() {
+    return TypeNames.read(this).type();
   }
 
   @Override
-  protected SqlNode typedLiteral() throws ParseException {
-    SqlToken first = (SqlToken) getToken(0);
+  protected Expr typedLiteral() {
+    SqlToken first = peek(0);
     SqlType type = TypeNames.readAfter(this, first).type();
     SqlToken string = expect(SCONST);
     if (type.equals(SqlType.INTERVAL)) {
       type = TypeNames.intervalFields(this, type);
     }
-    SqlNode literal = SqlLiteral.createCharString(string.value, pos(string));
-    return cast(literal, TypeNameSpec.of(type, pos(first)), pos(first));
+    return new Expr.Cast(
+        Expr.Literal.string(string.value, string.beginColumn), type, first.beginColumn);
   }
 
   @Override
-  protected SqlNode number(Token token) {
+  protected Expr literal(Token token) {
     String text = ((SqlToken) token).value;
-    boolean integer = token.kind == ICONST;
-    if (integer && text.length() < 10) {
-      return SqlLiteral.createExactNumeric(text, pos(token));
+    int position = token.beginColumn;
+    if (token.kind == SCONST) {
+      Expr string = Expr.Literal.string(text, position);
+      boolean national = Character.toLowerCase(token.image.charAt(0)) == 'n';
+      return national ? new Expr.Cast(string, SqlType.CHAR, position) : string;
     }
-    BigDecimal value = NumberLiterals.parse(text, token.beginColumn);
-    if (integer ? value.toBigInteger().bitLength() < Long.SIZE : value.scale() > 0) {
-      return SqlLiteral.createExactNumeric(value.toPlainString(), pos(token));
-    }
-    // Numeric without fraction, which Calcite would take for an integer.
-    SqlNode string = SqlLiteral.createCharString(text, pos(token));
-    return cast(string, TypeNameSpec.of(SqlType.NUMERIC, pos(token)), pos(token));
+    return new Expr.Literal(
+        token.kind == ICONST ? Expr.Literal.Kind.INTEGER : Expr.Literal.Kind.DECIMAL,
+        text,
+        position);
   }
 
   @Override
-  protected SqlNode string(Token token) {
-    return SqlLiteral.createCharString(((SqlToken) token).value, pos(token));
-  }
-
-  @Override
-  protected SqlNode bitString(Token token) {
-    throw unsupported("bit string literal", token);
-  }
-
-  @Override
-  protected SqlNode parameter(Token token) {
+  protected Expr parameter(Token token) {
     int number;
     try {
       number = Integer.parseInt(((SqlToken) token).value);
@@ -343,7 +289,7 @@ public class QueryParser extends MassifGrammar {
           .withPosition(position(token));
     }
     parameterCount = Math.max(parameterCount, number);
-    return new SqlDynamicParam(number - 1, pos(token));
+    return new Expr.Parameter(number - 1, token.beginColumn);
   }
 
   @Override
@@ -359,9 +305,9 @@ public class QueryParser extends MassifGrammar {
   // ---- calls and operators
 
   @Override
-  protected SqlNode sessionValue(Token word, @Nullable Token precision) {
+  protected Expr sessionValue(Token word, @Nullable Token precision) {
     String name = ((SqlToken) word).value.equals("user") ? "current_user" : identifier(word);
-    SqlNode value = SyntaxNodes.call(name, List.of(), pos(word));
+    Expr value = Expr.Call.of(name, List.of(), word.beginColumn, Expr.Call.Flag.SQL_SYNTAX);
     if (precision == null) {
       return value;
     }
@@ -373,41 +319,36 @@ public class QueryParser extends MassifGrammar {
           default -> TypeKind.TIME;
         };
     int digits = Math.min(Integer.parseInt(((SqlToken) precision).value), 6);
-    SqlType type = new SqlType(kind, digits, -1, null);
-    return cast(value, TypeNameSpec.of(type, pos(word)), pos(precision));
+    return new Expr.Cast(value, new SqlType(kind, digits, -1, null), precision.beginColumn);
   }
 
   @Override
-  protected SqlNode call(
-      SqlIdentifier name,
-      @Nullable SqlLiteral quantifier,
-      List<SqlNode> arguments,
-      SqlParserPos pos) {
-    return SyntaxNodes.call(name, quantifier, NamedArguments.positional(name, arguments), pos);
+  protected String symbol(Token operator, boolean negated) {
+    String symbol =
+        switch (operator.kind) {
+          case LIKE -> "~~";
+          case ILIKE -> "~~*";
+          case SIMILAR -> "~";
+          default -> ((SqlToken) operator).value;
+        };
+    return negated ? "!" + symbol : symbol.equals("!=") ? "<>" : symbol;
+  }
+
+  /// A minus before a number makes a negative literal.
+  @Override
+  protected Expr prefix(Token operator, Expr operand) {
+    if (operator.kind == MINUS && operand instanceof Expr.Literal number && number.isNumber()) {
+      String text = number.text();
+      return new Expr.Literal(
+          number.kind(),
+          text.startsWith("-") ? text.substring(1) : "-" + text,
+          operator.beginColumn);
+    }
+    return new Expr.Operator(symbol(operator, false), null, operand, operator.beginColumn);
   }
 
   @Override
-  protected SqlNode variadic(SqlNode argument, Token word) {
-    return SyntaxNodes.VARIADIC.createCall(pos(word), argument);
-  }
-
-  @Override
-  protected SqlNode namedArgument(Token name, SqlNode argument) {
-    return NamedArguments.named(new SqlIdentifier(identifier(name), pos(name)), argument);
-  }
-
-  @Override
-  protected SqlNode binary(Token operator, SqlNode left, SqlNode right) {
-    return Predicates.binary(((SqlToken) operator).value, left, right, pos(operator));
-  }
-
-  @Override
-  protected SqlNode prefix(Token operator, SqlNode operand) {
-    return SyntaxNodes.prefix(((SqlToken) operator).value, operand, pos(operator));
-  }
-
-  @Override
-  protected Token qualifiedOperator() throws ParseException {
+  protected Token qualifiedOperator() {
     SqlToken first = (SqlToken) getToken(0);
     expect(LPAREN);
     while (at(IDENT)) {
@@ -426,82 +367,22 @@ public class QueryParser extends MassifGrammar {
   }
 
   @Override
-  protected SqlNode quantified(
-      Token operator, boolean negated, boolean all, SqlNode left, SqlNode right) {
-    String symbol =
-        switch (((SqlToken) operator).value) {
-          case "like" -> "~~";
-          case "ilike" -> "~~*";
-          case String other -> other;
-        };
-    return SyntaxNodes.quantified(negated ? "!" + symbol : symbol, all, left, right, pos(operator));
+  protected Expr like(
+      Token operator, boolean negated, Expr left, Expr pattern, @Nullable Expr escape) {
+    int position = operator.beginColumn;
+    List<Expr> arguments = escape == null ? List.of(pattern) : List.of(pattern, escape);
+    Expr right =
+        operator.kind == SIMILAR
+            ? Expr.Call.of("similar_to_escape", arguments, position)
+            : escape == null ? pattern : Expr.Call.of("like_escape", arguments, position);
+    return new Expr.Operator(symbol(operator, negated), left, right, position);
   }
 
   @Override
-  protected SqlNode like(
-      Token operator, boolean negated, SqlNode left, SqlNode pattern, @Nullable SqlNode escape) {
-    SqlParserPos at = pos(operator);
-    String word = ((SqlToken) operator).value;
-    SqlNode right = pattern;
-    if (operator.kind == TO || word.equals("similar") || word.equals("to")) {
-      List<SqlNode> arguments = new ArrayList<>(List.of(pattern));
-      if (escape != null) {
-        arguments.add(escape);
-      }
-      right = SyntaxNodes.call("similar_to_escape", arguments, at);
-      return SyntaxNodes.binary(negated ? "!~" : "~", left, right, at);
-    }
-    if (escape != null) {
-      right = SyntaxNodes.call("like_escape", List.of(pattern, escape), at);
-    }
-    String symbol = (negated ? "!" : "") + (word.equals("ilike") ? "~~*" : "~~");
-    return SyntaxNodes.binary(symbol, left, right, at);
-  }
-
-  @Override
-  protected SqlNode between(
-      Token operator,
-      boolean negated,
-      boolean symmetric,
-      SqlNode operand,
-      SqlNode lower,
-      SqlNode upper) {
-    return Predicates.between(negated, symmetric, operand, lower, upper, pos(operator));
-  }
-
-  @Override
-  protected SqlNode in(Token operator, boolean negated, SqlNode left, SqlNode right) {
-    return Predicates.in(negated, left, right, pos(operator));
-  }
-
-  @Override
-  protected SqlNode cast(SqlNode operand, SqlDataTypeSpec type, SqlParserPos pos) {
-    // The constants of `ARRAY[1, 'NaN']::float8[]` have no type in common but that one.
-    if (operand instanceof SqlCall array
-        && isArrayOfConstants(array)
-        && type.getTypeNameSpec() instanceof TypeNameSpec name
-        && name.type().isArray()) {
-      for (int i = 0; i < array.operandCount(); i++) {
-        SqlType part =
-            array.operand(i) instanceof SqlLiteral ? name.type().elementType() : name.type();
-        array.setOperand(i, cast(array.operand(i), TypeNameSpec.of(part, pos), pos));
-      }
-    }
-    return SqlStdOperatorTable.CAST.createCall(pos, operand, type);
-  }
-
-  private static boolean isArrayOfConstants(SqlNode node) {
-    return node instanceof SqlCall array
-        && array.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR
-        && (array.getOperandList().stream().allMatch(SqlLiteral.class::isInstance)
-            || array.getOperandList().stream().allMatch(QueryParser::isArrayOfConstants));
-  }
-
-  @Override
-  protected SqlNode collate(SqlNode operand, SqlIdentifier collation) {
+  protected String collation(SqlIdentifier collation) {
     String name = collation.names.getLast();
     return switch (name) {
-      case "default", "C", "POSIX", "ucs_basic", "C.UTF-8", "C.utf8" -> operand;
+      case "default", "C", "POSIX", "ucs_basic", "C.UTF-8", "C.utf8" -> name;
       default ->
           throw new SqlException(
                   SqlState.UNDEFINED_OBJECT,
@@ -511,246 +392,87 @@ public class QueryParser extends MassifGrammar {
   }
 
   @Override
-  protected SqlNode atTimeZone(SqlNode operand, SqlNode zone, SqlParserPos pos) {
-    return SyntaxNodes.call("timezone", List.of(zone, operand), pos);
+  protected List<Expr.Index> indexes() throws ParseException {
+    List<Expr.Index> indexes = new ArrayList<>();
+    do {
+      Expr first = at(COLON) ? null : Expression();
+      indexes.add(
+          accept(COLON)
+              ? new Expr.Index(true, first, at(RBRACKET) ? null : Expression())
+              : new Expr.Index(false, null, first));
+      expect(RBRACKET);
+    } while (accept(LBRACKET));
+    return indexes;
   }
 
   @Override
-  protected SqlNode subscripted(SqlNode operand, SqlParserPos pos) throws ParseException {
-    return Subscripts.parse(this, pos).of(operand);
+  protected Expr specialCall() throws ParseException {
+    return SpecialCalls.read(this, peek(0));
   }
 
   @Override
-  protected SqlNode allFields(SqlNode operand, SqlParserPos pos) {
-    return SyntaxNodes.field(operand, SyntaxNodes.ALL_FIELDS, pos);
+  protected Expr normalized(Expr operand, boolean negated) {
+    SqlToken first = peek(0);
+    int position = first.beginColumn;
+    String form = first.is("normalized") ? "nfc" : first.value;
+    if (!first.is("normalized")) {
+      next();
+    }
+    List<Expr> arguments = List.of(operand, Expr.Literal.string(form, position));
+    Expr test = Expr.Call.of("is_normalized", arguments, position, Expr.Call.Flag.SQL_SYNTAX);
+    return negated ? new Expr.Not(test, position) : test;
   }
 
   @Override
-  protected SqlNode field(SqlNode operand, Token name) {
-    return SqlStdOperatorTable.DOT.createCall(
-        pos(name), operand, new SqlIdentifier(identifier(name), pos(name)));
-  }
-
-  @Override
-  protected SqlNode specialCall() throws ParseException {
-    return SpecialCalls.read(this, (SqlToken) getToken(0));
+  protected Expr overlaps(Token operator, Expr left, Expr right) {
+    if (!(left instanceof Expr.Row first && first.fields().size() == 2)
+        || !(right instanceof Expr.Row second && second.fields().size() == 2)) {
+      throw invalid("wrong number of parameters on either side of OVERLAPS expression", operator);
+    }
+    List<Expr> ends = new ArrayList<>(first.fields());
+    ends.addAll(second.fields());
+    return Expr.Call.of("overlaps", ends, operator.beginColumn, Expr.Call.Flag.SQL_SYNTAX);
   }
 
   // ---- queries
 
   @Override
-  protected SqlNode distinctOn(SqlSelect select, List<SqlNode> keys, Token on) {
-    return DistinctOn.of(select, keys, pos(on));
-  }
-
-  /// Below WITH: whoever rewrites a SELECT finds its order right above it.
-  @Override
-  protected SqlNode ordered(
-      SqlNode query,
-      SqlNodeList order,
-      @Nullable SqlNode offset,
-      @Nullable SqlNode limit,
-      SqlParserPos pos) {
-    if (query instanceof SqlOrderBy inner) {
-      // `(… LIMIT 1) ORDER BY …`: the parentheses mean nothing.
-      SqlNode both =
-          once(
-              inner.orderList.isEmpty() ? null : inner.orderList,
-              order.isEmpty() ? null : order,
-              "ORDER BY");
-      return ordered(
-          inner.query,
-          both == null ? SqlNodeList.EMPTY : (SqlNodeList) both,
-          once(inner.offset, offset, "OFFSET"),
-          once(inner.fetch, limit, "LIMIT"),
-          pos);
-    }
-    return query instanceof SqlWith with
-        ? new SqlWith(
-            with.getParserPosition(), with.withList, ordered(with.body, order, offset, limit, pos))
-        : new SqlOrderBy(
-            pos,
-            WithTies.count(limit) == null ? query : WithTies.rankable(query, order),
-            order,
-            offset,
-            limit);
-  }
-
-  private static @Nullable SqlNode once(
-      @Nullable SqlNode inner, @Nullable SqlNode outer, String clause) {
-    if (inner != null && outer != null) {
-      throw new SqlException(SqlState.SYNTAX_ERROR, "multiple " + clause + " clauses not allowed");
-    }
-    return inner == null ? outer : inner;
+  protected QueryExpr withClauses(QueryExpr query, QueryExpr clauses) {
+    return clauses.isBare() ? query : QueryClauses.merged(query, clauses);
   }
 
   @Override
-  protected List<SqlNode> distinctSets(List<SqlNode> elements) {
-    return List.of(GroupingSets.distinct(elements));
+  protected LockingClause lockingClause() throws ParseException {
+    return QueryClauses.locking(this);
   }
 
   @Override
-  protected SqlNode simpleCase(
-      SqlNode operand,
-      List<SqlNode> whens,
-      List<SqlNode> thens,
-      @Nullable SqlNode otherwise,
-      SqlParserPos pos) {
-    return SharedOperands.simpleCase(operand, whens, thens, otherwise, pos);
-  }
-
-  @Override
-  protected SqlNode chain(SqlOperator operator, List<SqlNode> operands, List<SqlParserPos> places) {
-    return Chains.of(operator, operands, places);
-  }
-
-  @Override
-  protected SqlNode normalized(SqlNode operand, boolean negated) {
-    SqlToken first = peek(0);
-    SqlParserPos pos = pos(first);
-    String form = first.is("normalized") ? "nfc" : first.value;
-    if (!first.is("normalized")) {
-      next();
-    }
-    SqlNode test =
-        SyntaxNodes.call(
-            "is_normalized", List.of(operand, SqlLiteral.createCharString(form, pos)), pos);
-    return negated ? SqlStdOperatorTable.NOT.createCall(pos, test) : test;
-  }
-
-  @Override
-  protected SqlNode named(SqlNode expression, @Nullable SqlIdentifier alias) {
-    if (alias != null) {
-      return SqlStdOperatorTable.AS.createCall(expression.getParserPosition(), expression, alias);
-    }
-    if (expression instanceof SqlIdentifier) {
-      return expression;
-    }
-    SqlIdentifier name =
-        new SqlIdentifier(ColumnNames.of(expression), expression.getParserPosition());
-    return SqlStdOperatorTable.AS.createCall(expression.getParserPosition(), expression, name);
-  }
-
-  /// Only where nobody counts the columns: as a statement of its own, and in FROM.
-  @Override
-  protected SqlNode noColumn(Token select) {
-    int index = ((SqlToken) select).index;
-    int before = index < 1 ? SEMICOLON : tokens.get(index - 1).kind;
-    boolean inFrom =
-        before == LPAREN
-            && index > 1
-            && Set.of(FROM, JOIN, LATERAL).contains(tokens.get(index - 2).kind);
-    if ((before != SEMICOLON && !inFrom) || at(UNION) || at(INTERSECT) || at(EXCEPT)) {
-      throw unsupported("SELECT without columns", select);
-    }
-    return named(
-        SqlLiteral.createBoolean(true, pos(select)),
-        new SqlIdentifier(ColumnNames.PLACEHOLDER, pos(select)));
-  }
-
-  @Override
-  protected void distinguish(List<SqlNode> items) {
-    Limits.requireResultColumns(items.size());
-    ColumnNames.distinguish(items);
-  }
-
-  @Override
-  protected SqlNode overlaps(Token operator, SqlNode left, SqlNode right) {
-    if (left.getKind() != SqlKind.ROW
-        || right.getKind() != SqlKind.ROW
-        || ((SqlCall) left).operandCount() != 2
-        || ((SqlCall) right).operandCount() != 2) {
-      throw invalid("wrong number of parameters on either side of OVERLAPS expression", operator);
-    }
-    List<SqlNode> ends = new ArrayList<>(((SqlCall) left).getOperandList());
-    ends.addAll(((SqlCall) right).getOperandList());
-    return SyntaxNodes.call("overlaps", ends, pos(operator));
-  }
-
-  /// `ROWS FROM (f(...), g(...))`: the sets side by side, as unnest has arrays.
-  @Override
-  protected SqlNode rowsFrom(List<SqlNode> functions, SqlParserPos pos) {
-    if (functions.size() == 1) {
-      return functions.getFirst();
-    }
-    List<SqlNode> arrays = new ArrayList<>();
-    functions.forEach(function -> arrays.add(SyntaxNodes.asArray((SqlCall) function)));
-    return SyntaxNodes.call("unnest", arrays, pos);
-  }
-
-  @Override
-  protected SqlNode tableFunction(SqlNode call, boolean ordinality) {
-    return SqlStdOperatorTable.LATERAL.createCall(
-        call.getParserPosition(),
-        SqlStdOperatorTable.COLLECTION_TABLE.createCall(
-            call.getParserPosition(), SyntaxNodes.fromFunction(call, ordinality)));
-  }
-
-  @Override
-  protected SqlNode alias(
-      SqlNode table, SqlIdentifier name, @Nullable SqlNodeList columns, Token at) {
-    List<SqlNode> operands = new ArrayList<>(List.of(table, name));
-    if (definitions != null) {
-      operands.set(0, withDefinitions(table, definitions));
-      definitions = null;
-    }
-    if (columns != null) {
-      operands.addAll(columns.getList());
-    } else if (table.getKind() == SqlKind.LATERAL
-        && ((SqlCall) table).operand(0).getKind() == SqlKind.COLLECTION_TABLE) {
-      // The one column of a function is called as the table.
-      SqlNode function = ((SqlCall) ((SqlCall) table).operand(0)).operand(0);
-      operands.addAll(SyntaxNodes.columnsByAlias(function, name));
-    } else if (table.getKind() == SqlKind.VALUES) {
-      int width = ((SqlCall) ((SqlCall) table).operand(0)).operandCount();
-      for (int i = 1; i <= width; i++) {
-        operands.add(new SqlIdentifier("column" + i, pos(at)));
-      }
-    }
-    return SqlStdOperatorTable.AS.createCall(pos(at), operands);
-  }
-
-  private SqlNode withDefinitions(SqlNode table, RowType columns) {
-    if (table.getKind() != SqlKind.LATERAL
-        || ((SqlCall) table).operand(0).getKind() != SqlKind.COLLECTION_TABLE) {
-      throw syntaxError(getToken(0));
-    }
-    SqlCall collection = ((SqlCall) table).operand(0);
-    SqlNode function = SyntaxNodes.withColumns(collection.operand(0), columns);
-    return SqlStdOperatorTable.LATERAL.createCall(
-        table.getParserPosition(),
-        SqlStdOperatorTable.COLLECTION_TABLE.createCall(table.getParserPosition(), function));
-  }
-
-  @Override
-  protected SqlNodeList columnDefinitions() throws ParseException {
-    SqlToken first = peek(1);
-    List<SqlNode> names = new ArrayList<>();
-    List<RowType.Field> fields = new ArrayList<>();
-    do {
-      SqlIdentifier name = SimpleIdentifier();
-      names.add(name);
-      fields.add(new RowType.Field(name.getSimple(), TypeNames.read(this).type()));
-    } while (accept(COMMA));
-    definitions = RowType.of(fields);
-    return new SqlNodeList(names, pos(first));
-  }
-
-  @Override
-  protected void lockingClause(SqlNode query) throws ParseException {
-    LockingClause.read(this).applyTo(query);
-  }
-
-  @Override
-  protected SqlNode checkedWithBody() throws ParseException {
+  protected Statement cteBody() throws ParseException {
+    enter();
+    With with = at(WITH) ? WithClause() : null;
     SqlToken verb = peek(1);
     Changes reader = changes;
     boolean change = verb.is("insert") || verb.is("update") || verb.is("delete");
-    return change && reader != null ? new DmlNode(reader.read(verb), pos(verb)) : QueryExpression();
+    Statement body =
+        change && reader != null
+            ? reader.read(verb, with)
+            : new Statement.Query(QueryAfterWith(with));
+    nesting.leave(body);
+    return body;
   }
 
   @Override
-  protected SqlNode searchAndCycle(SqlWithItem item) throws ParseException {
-    return word(1, "search") || word(1, "cycle") ? new SearchAndCycle(this, item).read() : item;
+  protected With.@Nullable Search search() throws ParseException {
+    return QueryClauses.search(this);
+  }
+
+  @Override
+  protected With.@Nullable Cycle cycle() throws ParseException {
+    return QueryClauses.cycle(this);
+  }
+
+  @Override
+  protected WindowSpec.Frame frame() throws ParseException {
+    return QueryClauses.frame(this);
   }
 }

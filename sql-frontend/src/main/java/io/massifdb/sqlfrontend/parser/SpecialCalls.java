@@ -3,11 +3,9 @@ package io.massifdb.sqlfrontend.parser;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.sql.SqlLiteral;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.parser.SqlParserPos;
 
 /// Calls with words between their arguments, turned into plain calls: EXTRACT, POSITION, SUBSTRING,
 /// OVERLAY, TRIM.
@@ -28,10 +26,10 @@ final class SpecialCalls {
   }
 
   /// Reads from the parenthesis on.
-  static SqlNode read(QueryParser in, SqlToken word) throws ParseException {
-    SqlParserPos pos = new SqlParserPos(1, word.beginColumn, 1, word.endColumn);
+  static Expr read(QueryParser in, SqlToken word) throws ParseException {
+    int pos = word.beginColumn;
     in.expect(MassifGrammarConstants.LPAREN);
-    SqlNode call =
+    Expr call =
         switch (word.value) {
           case "extract" -> extract(in, pos);
           case "position" -> position(in, pos);
@@ -44,7 +42,7 @@ final class SpecialCalls {
     return call;
   }
 
-  private static SqlNode extract(QueryParser in, SqlParserPos pos) throws ParseException {
+  private static Expr extract(QueryParser in, int pos) throws ParseException {
     SqlToken field = in.next();
     if (field.kind != MassifGrammarConstants.IDENT && field.kind != MassifGrammarConstants.SCONST) {
       throw in.syntaxError(field);
@@ -52,33 +50,32 @@ final class SpecialCalls {
     if (!in.accept(MassifGrammarConstants.FROM)) {
       throw in.syntaxError(in.peek(1));
     }
-    SqlNode source = in.Expression();
-    return SyntaxNodes.call(
-        "extract", List.of(SqlLiteral.createCharString(field.value, pos), source), pos);
+    Expr source = in.Expression();
+    return call("extract", List.of(Expr.Literal.string(field.value, pos), source), pos);
   }
 
-  private static SqlNode position(QueryParser in, SqlParserPos pos) throws ParseException {
-    SqlNode part = in.OperatorExpression();
+  private static Expr position(QueryParser in, int pos) throws ParseException {
+    Expr part = in.OperatorExpression();
     in.expect(MassifGrammarConstants.IN);
-    SqlNode whole = in.OperatorExpression();
-    return SyntaxNodes.call("position", List.of(whole, part), pos);
+    Expr whole = in.OperatorExpression();
+    return call("position", List.of(whole, part), pos);
   }
 
-  private static SqlNode substring(QueryParser in, SqlParserPos pos) throws ParseException {
-    List<SqlNode> arguments = new ArrayList<>();
+  private static Expr substring(QueryParser in, int pos) throws ParseException {
+    List<Expr> arguments = new ArrayList<>();
     arguments.add(in.OperatorExpression());
     if (in.accept(MassifGrammarConstants.COMMA)) {
       arguments.addAll(in.ExpressionList());
-      return SyntaxNodes.call("substring", arguments, pos);
+      return Expr.Call.of("substring", arguments, pos);
     }
     if (in.accept(MassifGrammarConstants.SIMILAR)) {
       arguments.add(in.OperatorExpression());
       in.expect("escape");
       arguments.add(in.Expression());
-      return SyntaxNodes.call("substring", arguments, pos);
+      return call("substring", arguments, pos);
     }
-    SqlNode count = null;
-    SqlNode from = null;
+    Expr count = null;
+    Expr from = null;
     while (in.at(MassifGrammarConstants.FROM) || in.at(MassifGrammarConstants.FOR)) {
       if (in.accept(MassifGrammarConstants.FROM)) {
         from = in.Expression();
@@ -88,7 +85,7 @@ final class SpecialCalls {
       }
     }
     if (from == null && count != null) {
-      from = SqlLiteral.createExactNumeric("1", pos);
+      from = Expr.Literal.integer(1, pos);
     }
     if (from != null) {
       arguments.add(from);
@@ -96,25 +93,25 @@ final class SpecialCalls {
     if (count != null) {
       arguments.add(count);
     }
-    return SyntaxNodes.call("substring", arguments, pos);
+    return call("substring", arguments, pos);
   }
 
   /// The form is a word: `normalize(text, NFKC)`.
-  private static SqlNode normalize(QueryParser in, SqlParserPos pos) throws ParseException {
-    List<SqlNode> arguments = new ArrayList<>(List.of(in.Expression()));
+  private static Expr normalize(QueryParser in, int pos) throws ParseException {
+    List<Expr> arguments = new ArrayList<>(List.of(in.Expression()));
     if (in.accept(MassifGrammarConstants.COMMA)) {
       SqlToken form = in.expect(MassifGrammarConstants.IDENT);
-      arguments.add(SqlLiteral.createCharString(form.value, pos));
+      arguments.add(Expr.Literal.string(form.value, pos));
     }
-    return SyntaxNodes.call("normalize", arguments, pos);
+    return call("normalize", arguments, pos);
   }
 
-  private static SqlNode overlay(QueryParser in, SqlParserPos pos) throws ParseException {
-    List<SqlNode> arguments = new ArrayList<>();
+  private static Expr overlay(QueryParser in, int pos) throws ParseException {
+    List<Expr> arguments = new ArrayList<>();
     arguments.add(in.Expression());
     if (in.accept(MassifGrammarConstants.COMMA)) {
       arguments.addAll(in.ExpressionList());
-      return SyntaxNodes.call("overlay", arguments, pos);
+      return Expr.Call.of("overlay", arguments, pos);
     }
     in.expect(MassifGrammarConstants.PLACING);
     arguments.add(in.Expression());
@@ -123,10 +120,10 @@ final class SpecialCalls {
     if (in.accept(MassifGrammarConstants.FOR)) {
       arguments.add(in.Expression());
     }
-    return SyntaxNodes.call("overlay", arguments, pos);
+    return call("overlay", arguments, pos);
   }
 
-  private static SqlNode trim(QueryParser in, SqlParserPos pos) throws ParseException {
+  private static Expr trim(QueryParser in, int pos) throws ParseException {
     String function = "btrim";
     if (in.accept(MassifGrammarConstants.LEADING)) {
       function = "ltrim";
@@ -135,17 +132,21 @@ final class SpecialCalls {
     } else {
       in.accept(MassifGrammarConstants.BOTH);
     }
-    List<SqlNode> arguments = new ArrayList<>();
+    List<Expr> arguments = new ArrayList<>();
     if (in.accept(MassifGrammarConstants.FROM)) {
       arguments.addAll(in.ExpressionList());
-      return SyntaxNodes.call(function, arguments, pos);
+      return call(function, arguments, pos);
     }
     arguments.addAll(in.ExpressionList());
     if (in.accept(MassifGrammarConstants.FROM)) {
-      List<SqlNode> source = in.ExpressionList();
+      List<Expr> source = in.ExpressionList();
       source.addAll(arguments);
-      return SyntaxNodes.call(function, source, pos);
+      return call(function, source, pos);
     }
-    return SyntaxNodes.call(function, arguments, pos);
+    return call(function, arguments, pos);
+  }
+
+  private static Expr call(String function, List<Expr> arguments, int pos) {
+    return Expr.Call.of(function, arguments, pos, Expr.Call.Flag.SQL_SYNTAX);
   }
 }

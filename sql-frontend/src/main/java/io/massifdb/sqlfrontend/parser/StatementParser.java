@@ -8,16 +8,15 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.lexer.Lexer;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.Query;
+import io.massifdb.sqlfrontend.tree.Trees;
+import io.massifdb.sqlfrontend.tree.With;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.SqlUtil;
-import org.apache.calcite.sql.SqlWith;
 import org.jspecify.annotations.Nullable;
 
 /// Chooses the parser of a statement by its first words. Confined to one statement.
@@ -32,7 +31,7 @@ final class StatementParser {
     this.readsThePast = readsThePast;
     this.in = new QueryParser(sql, tokens, from, to);
     this.ignored = new IgnoredClauses(this);
-    this.in.changes(verb -> change(verb, null));
+    this.in.changes(this::change);
   }
 
   int parameterCount() {
@@ -52,7 +51,7 @@ final class StatementParser {
   Statement.Expression wholeExpression() {
     try {
       SqlToken first = in.peek(1);
-      SqlNode node = in.Expression();
+      Expr node = in.Expression();
       Statement.Expression expression = new Statement.Expression(in.textSince(first), node);
       end();
       return expression;
@@ -163,7 +162,7 @@ final class StatementParser {
     return new Query(in.QueryExpression());
   }
 
-  private Statement change(SqlToken verb, @Nullable SqlNodeList with) throws ParseException {
+  private Statement change(SqlToken verb, @Nullable With with) throws ParseException {
     DmlParser parser = new DmlParser(this);
     return switch (verb.value) {
       case "insert" -> parser.insert(with);
@@ -173,7 +172,7 @@ final class StatementParser {
   }
 
   private Statement with() throws ParseException {
-    SqlNodeList list = in.WithList();
+    With list = in.WithClause();
     SqlToken verb = in.peek(1);
     if (verb.is("insert") || verb.is("update") || verb.is("delete")) {
       return change(verb, list);
@@ -181,9 +180,10 @@ final class StatementParser {
     if (verb.is("merge")) {
       return new MergeParser(this).merge(list);
     }
-    SqlNode query = in.SetExpression();
-    SqlNode node = in.OrderAndLimit(new SqlWith(list.getParserPosition(), list, query));
-    return new Query(node);
+    in.enter();
+    QueryExpr query = in.QueryAfterWith(list);
+    in.leave(query);
+    return new Query(query);
   }
 
   // ---- pieces that several statements share
@@ -238,8 +238,8 @@ final class StatementParser {
 
   /// The server puts such texts into statements of its own, which ask for no rights. So none may
   /// read a table.
-  Statement.Expression withText(SqlToken first, SqlNode node, String place) {
-    if (SqlUtil.containsCall(node, call -> call.isA(SqlKind.QUERY))) {
+  Statement.Expression withText(SqlToken first, Expr node, String place) {
+    if (Trees.any(node, QueryExpr.class::isInstance)) {
       throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "cannot use subquery in " + place);
     }
     return new Statement.Expression(in.textSince(first), node);

@@ -270,7 +270,7 @@ final class TableParser {
       case REFERENCES -> column.constraints.add(reference(name, self));
       case COLLATE -> {
         in.next();
-        in.collate(SqlIdentifier.star(SyntaxNodes.ZERO), in.CollationName());
+        in.collation(in.CollationName());
       }
       case DEFERRABLE, INITIALLY -> {
         if (timing().isDeferrable()) {

@@ -77,7 +77,7 @@ final class TypeParser {
     List<TableConstraint.Check> checks = new ArrayList<>();
     while (!in.at(EOF)) {
       if (in.accept(COLLATE)) {
-        in.collate(name, in.CollationName());
+        in.collation(in.CollationName());
       } else if (in.accept(DEFAULT_)) {
         SqlToken first = in.peek(1);
         defaultValue = statements.defaultValue();

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -42,6 +43,11 @@ public sealed interface ConstraintView {
 
   /// A CHECK constraint.
   record Check(long oid, TableDescriptor table, CheckConstraint check) implements ConstraintView {
+    public Definition condition() {
+      return new Definition(
+          table, Definition.Kind.CHECK, table.checks().indexOf(check), check.expressionSql());
+    }
+
     @Override
     public String name() {
       return check.name();

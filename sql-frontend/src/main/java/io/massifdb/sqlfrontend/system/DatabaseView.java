@@ -2,7 +2,9 @@ package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexColumn;
@@ -14,6 +16,9 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.deparse.Deparser;
+import io.massifdb.sqlfrontend.deparse.Style;
 import io.massifdb.sqlfrontend.system.RelationView.Attribute;
 import io.massifdb.sqlfrontend.system.RelationView.Kind;
 import java.util.ArrayList;
@@ -22,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The database of a [SystemContext] as PostgreSQL's catalog would describe it: schemas, relations
 /// and owners by oid, system tables among them. The relations are gathered when first asked for,
@@ -63,6 +69,17 @@ public final class DatabaseView {
 
   public SystemState state() {
     return context.state();
+  }
+
+  /// Prints definitions for the session.
+  public Deparser deparser() {
+    return new Deparser(
+        BindContext.of(catalog(), context.databaseId(), context.searchPath()), state().values());
+  }
+
+  /// As PostgreSQL shows it; null for null.
+  public @Nullable String text(@Nullable Definition definition) {
+    return definition == null ? null : deparser().shown(definition, Style.PLAIN);
   }
 
   public String name() {
@@ -116,6 +133,33 @@ public final class DatabaseView {
 
   public List<TypeDescriptor> types() {
     return catalog().types(context.databaseId());
+  }
+
+  /// Everything of users that `pg_type` lists: their types and the row types of their tables.
+  public List<TypeDescriptor> typesAndRowTypes() {
+    List<TypeDescriptor> all = new ArrayList<>(types());
+    tables().forEach(table -> all.add(rowType(table)));
+    return all;
+  }
+
+  /// The one of [#typesAndRowTypes] that has this oid, or whose array has.
+  public Optional<TypeDescriptor> type(long oid) {
+    return types().stream()
+        .filter(type -> type.id() == oid || type.arrayOid() == oid)
+        .findFirst()
+        .or(() -> table(RowType.tableOf((int) oid)).map(DatabaseView::rowType));
+  }
+
+  private static TypeDescriptor rowType(TableDescriptor table) {
+    RowType row = CatalogTypes.rowType(table);
+    return new TypeDescriptor(
+        table.id(),
+        table.databaseId(),
+        table.schemaId(),
+        table.name(),
+        SqlType.row(row),
+        table.version(),
+        table.owner());
   }
 
   public static List<TableIndex> indexes(TableDescriptor table) {
@@ -213,12 +257,9 @@ public final class DatabaseView {
 
   /// The user's type that this name means without a schema.
   public Optional<TypeDescriptor> visibleType(String name) {
-    return searchPath().stream()
-        .flatMap(schema ->
-            types().stream()
-                .filter(
-                    type -> type.name().equals(name) && schemaName(type.schemaId()).equals(schema)))
-        .findFirst();
+    return CatalogNames.relation(
+            List.of(name), catalog(), context.databaseId(), context.searchPath())
+        .flatMap(found -> type(found.id()));
   }
 
   /// The search path with pg_catalog, which comes first unless the path names it.
@@ -263,7 +304,9 @@ public final class DatabaseView {
               column.name(),
               column.type(),
               !column.nullable(),
-              column.defaultSql(),
+              column.defaultSql() == null || column.filling().isIdentity()
+                  ? null
+                  : Definition.of(table, column.id()),
               column.ownedSequenceId(),
               column.filling()));
     }

@@ -1,5 +1,8 @@
 package io.massifdb.sqlfrontend.system;
 
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.DomainType;
 import java.util.ArrayList;
@@ -7,6 +10,11 @@ import java.util.List;
 
 /// A CHECK of a domain: a row of `pg_constraint` that belongs to no table.
 public record DomainConstraint(long oid, TypeDescriptor type, DomainType.Check check) {
+  public Definition condition() {
+    int place = requireNonNull(type.type().domain()).checks().indexOf(check);
+    return new Definition(type, Definition.Kind.DOMAIN_CHECK, place, check.sql());
+  }
+
   public static List<DomainConstraint> of(DatabaseView database) {
     List<DomainConstraint> constraints = new ArrayList<>();
     for (TypeDescriptor type : database.types()) {

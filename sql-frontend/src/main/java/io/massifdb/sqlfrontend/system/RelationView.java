@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
@@ -45,13 +46,14 @@ public record RelationView(
 
   /// One column of a relation.
   ///
+  /// @param value its default or its expression; the sequence of an identity column is none
   /// @param sequenceId the sequence that the column owns, 0 for none
   public record Attribute(
       int number,
       String name,
       SqlType type,
       boolean required,
-      @Nullable String defaultSql,
+      @Nullable Definition value,
       long sequenceId,
       ColumnDescriptor.Filling filling) {
     Attribute(int number, String name, SqlType type, boolean required) {

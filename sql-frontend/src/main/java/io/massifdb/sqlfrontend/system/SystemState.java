@@ -4,6 +4,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
@@ -28,6 +29,11 @@ public interface SystemState {
   default SequencePosition sequencePosition(SequenceDescriptor sequence) {
     Long last = lastSequenceValue(sequence.id());
     return new SequencePosition(last == null ? sequence.start() : last, last != null);
+  }
+
+  /// How the asking session writes values.
+  default EvaluationContext values() {
+    return EvaluationContext.NONE;
   }
 
   /// Passes a notice to the asking session, if there is one.

@@ -9,28 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 import org.jspecify.annotations.Nullable;
 
-/// A parsed statement: one record per kind, so that planner and server switch over all of them.
-/// Names are Calcite identifiers, since they bear their position; queries and expressions are
-/// Calcite trees that are not validated yet. Records are immutable, the trees in them are not: the
-/// validator rewrites them, so that a statement is validated once and parsed again for a second
-/// time.
+/// A parsed statement: one record per kind, so that planner and server switch over all of them. The
+/// names of objects are Calcite identifiers, which bear their position. Nothing changes a statement
+/// once it is parsed, so it can be bound any number of times.
 public sealed interface Statement {
 
   /// An expression together with its text, which the catalog keeps.
-  record Expression(String sql, SqlNode node) {}
+  record Expression(String sql, Expr node) {}
 
   // ---- queries and changes of rows
 
   /// SELECT, VALUES, TABLE, set operations, with all their clauses.
-  record Query(SqlNode node) implements Statement {}
-
-  /// What WITH CHECK OPTION of a view demands of new rows, once a change of the view has become one
-  /// of its table.
-  record ViewCheck(String view, SqlNode condition) {}
+  record Query(QueryExpr node) implements Statement {}
 
   /// INSERT, UPDATE, DELETE.
   sealed interface Change extends Statement permits Insert, Update, Delete {
@@ -39,12 +31,9 @@ public sealed interface Statement {
     @Nullable SqlIdentifier alias();
 
     /// Empty without RETURNING.
-    List<SqlNode> returning();
+    List<Target> returning();
 
-    @Nullable SqlNodeList with();
-
-    /// The same with other items in RETURNING and another WITH.
-    Change with(List<SqlNode> items, @Nullable SqlNodeList queries);
+    @Nullable With with();
   }
 
   /// INSERT.
@@ -58,31 +47,12 @@ public sealed interface Statement {
       SqlIdentifier table,
       @Nullable SqlIdentifier alias,
       List<SqlIdentifier> columns,
-      @Nullable SqlNode source,
+      @Nullable QueryExpr source,
       String overriding,
       @Nullable OnConflict onConflict,
-      List<SqlNode> returning,
-      @Nullable SqlNodeList with,
-      List<ViewCheck> viewChecks)
-      implements Change {
-    public Insert(
-        SqlIdentifier table,
-        @Nullable SqlIdentifier alias,
-        List<SqlIdentifier> columns,
-        @Nullable SqlNode source,
-        String overriding,
-        @Nullable OnConflict onConflict,
-        List<SqlNode> returning,
-        @Nullable SqlNodeList with) {
-      this(table, alias, columns, source, overriding, onConflict, returning, with, List.of());
-    }
-
-    @Override
-    public Insert with(List<SqlNode> items, @Nullable SqlNodeList queries) {
-      return new Insert(
-          table, alias, columns, source, overriding, onConflict, items, queries, viewChecks);
-    }
-  }
+      List<Target> returning,
+      @Nullable With with)
+      implements Change {}
 
   /// ON CONFLICT.
   ///
@@ -95,64 +65,44 @@ public sealed interface Statement {
       @Nullable Expression predicate,
       @Nullable SqlIdentifier constraint,
       @Nullable List<Assignment> update,
-      @Nullable SqlNode where) {}
+      @Nullable Expr where) {}
 
   /// `column = value`, or `(a, b) = row or query`.
-  record Assignment(List<SqlIdentifier> columns, SqlNode value) {}
+  ///
+  /// @param listed whether the columns stand in parentheses
+  record Assignment(List<SqlIdentifier> columns, boolean listed, Expr value) {}
 
   record Update(
       SqlIdentifier table,
       @Nullable SqlIdentifier alias,
       List<Assignment> assignments,
-      @Nullable SqlNode from,
-      @Nullable SqlNode where,
-      List<SqlNode> returning,
-      @Nullable SqlNodeList with,
-      List<ViewCheck> viewChecks)
-      implements Change {
-    public Update(
-        SqlIdentifier table,
-        @Nullable SqlIdentifier alias,
-        List<Assignment> assignments,
-        @Nullable SqlNode from,
-        @Nullable SqlNode where,
-        List<SqlNode> returning,
-        @Nullable SqlNodeList with) {
-      this(table, alias, assignments, from, where, returning, with, List.of());
-    }
-
-    @Override
-    public Update with(List<SqlNode> items, @Nullable SqlNodeList queries) {
-      return new Update(table, alias, assignments, from, where, items, queries, viewChecks);
-    }
-  }
+      List<FromItem> from,
+      @Nullable Expr where,
+      List<Target> returning,
+      @Nullable With with)
+      implements Change {}
 
   record Delete(
       SqlIdentifier table,
       @Nullable SqlIdentifier alias,
-      @Nullable SqlNode using,
-      @Nullable SqlNode where,
-      List<SqlNode> returning,
-      @Nullable SqlNodeList with)
-      implements Change {
-    @Override
-    public Delete with(List<SqlNode> items, @Nullable SqlNodeList queries) {
-      return new Delete(table, alias, using, where, items, queries);
-    }
-  }
+      List<FromItem> using,
+      @Nullable Expr where,
+      List<Target> returning,
+      @Nullable With with)
+      implements Change {}
 
   /// MERGE.
   record Merge(
       SqlIdentifier table,
       @Nullable SqlIdentifier alias,
-      SqlNode source,
-      SqlNode condition,
+      FromItem source,
+      Expr condition,
       List<MergeClause> clauses,
-      @Nullable SqlNodeList with)
+      @Nullable With with)
       implements Statement {}
 
   /// WHEN [NOT] MATCHED [AND condition] THEN action.
-  record MergeClause(boolean matched, @Nullable SqlNode condition, MergeAction action) {}
+  record MergeClause(boolean matched, @Nullable Expr condition, MergeAction action) {}
 
   /// What MERGE does to a row.
   sealed interface MergeAction {
@@ -163,7 +113,7 @@ public sealed interface Statement {
     record Update(List<Assignment> assignments) implements MergeAction {}
 
     /// @param values empty for DEFAULT VALUES
-    record Insert(List<SqlIdentifier> columns, String overriding, List<SqlNode> values)
+    record Insert(List<SqlIdentifier> columns, String overriding, List<Expr> values)
         implements MergeAction {}
   }
 
@@ -489,12 +439,12 @@ public sealed interface Statement {
     record SetLimits(Map<String, String> options) implements AlterAction {}
 
     /// SPLIT AT VALUES (a, b), (c, d): split points of the primary key, or of the index.
-    record SplitAt(List<List<SqlNode>> points) implements AlterAction {}
+    record SplitAt(List<List<Expr>> points) implements AlterAction {}
 
     /// UNSPLIT AT VALUES (a, b), (c, d) or UNSPLIT ALL: such borders may go.
     ///
     /// @param points empty: all of the table
-    record Unsplit(List<List<SqlNode>> points) implements AlterAction {}
+    record Unsplit(List<List<Expr>> points) implements AlterAction {}
 
     /// An option that has no meaning here: SET (fillfactor = ...), SET STATISTICS and the like.
     record Ignored(String text) implements AlterAction {}

@@ -8,17 +8,14 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.IntervalFields;
-import io.massifdb.sqlfrontend.tree.LockedName;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.LockingClause;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.RowLock;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.testkit.script.ScriptRunner;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlOrderBy;
-import org.apache.calcite.sql.SqlSelect;
 import org.junit.jupiter.api.Test;
 
 final class SqlParserTest {
@@ -26,8 +23,17 @@ final class SqlParserTest {
     return SqlParser.parseOne(sql).statement();
   }
 
+  /// The tree without positions, which parentheses shift.
   private static String expression(String sql) {
-    return SqlParser.parseExpression(sql).node().toString();
+    return SqlParser.parseExpression(sql).node().toString().replaceAll(", position=\\d+", "");
+  }
+
+  private static void assertReadAs(String sql, String meant) {
+    assertThat(expression(sql)).isEqualTo(expression(meant));
+  }
+
+  private static String string(String sql) {
+    return ((Expr.Literal) SqlParser.parseExpression(sql).node()).text();
   }
 
   /// The answers are those of PostgreSQL 15 to the same text.
@@ -53,28 +59,28 @@ final class SqlParserTest {
 
   @Test
   void castsBindTighterThanEveryOtherOperator() {
-    assertThat(expression("a + b::int")).isEqualTo("`a` + CAST(`b` AS INTEGER)");
-    assertThat(expression("-a::int")).isEqualTo("- CAST(`a` AS INTEGER)");
-    assertThat(expression("(a::int[])[1]")).contains("CAST(`a` AS INTEGER[])");
+    assertReadAs("a + b::int", "a + (CAST(b AS integer))");
+    assertReadAs("-a::int", "-(a::int)");
+    assertThat(expression("-a::int")).isNotEqualTo(expression("(-a)::int"));
   }
 
   @Test
   void operatorsHavePostgresPrecedence() {
-    assertThat(expression("1 + 2 * 3")).isEqualTo("1 + 2 * 3");
-    assertThat(expression("a or b and not c = d")).isEqualTo("`a` OR `b` AND NOT `c` = `d`");
-    assertThat(expression("a || b + c")).isEqualTo("||(`a`, `b` + `c`)");
-    assertThat(expression("a = b is null")).isEqualTo("`a` = `b` IS NULL");
-    assertThat(expression("2 ^ 3 ^ 2")).isEqualTo("^(^(2, 3), 2)");
+    assertReadAs("1 + 2 * 3", "1 + (2 * 3)");
+    assertReadAs("a or b and not c = d", "a or (b and (not (c = d)))");
+    assertReadAs("a || b + c", "a || (b + c)");
+    assertReadAs("a = b is null", "(a = b) is null");
+    assertReadAs("2 ^ 3 ^ 2", "(2 ^ 3) ^ 2");
   }
 
   @Test
   void stringsInAllTheirForms() {
-    assertThat(expression("'it''s'")).isEqualTo("'it''s'");
-    assertThat(expression("e'a\\n\\u0041\\x42'")).isEqualTo("'a\nAB'");
-    assertThat(expression("$$it's$$")).isEqualTo("'it''s'");
-    assertThat(expression("$q$a$$b$q$")).isEqualTo("'a$$b'");
-    assertThat(expression("'a'\n  'b'")).isEqualTo("'ab'");
-    assertThat(expression("U&'\\0041\\+000042'")).isEqualTo("'AB'");
+    assertThat(string("'it''s'")).isEqualTo("it's");
+    assertThat(string("e'a\\n\\u0041\\x42'")).isEqualTo("a\nAB");
+    assertThat(string("$$it's$$")).isEqualTo("it's");
+    assertThat(string("$q$a$$b$q$")).isEqualTo("a$$b");
+    assertThat(string("'a'\n  'b'")).isEqualTo("ab");
+    assertThat(string("U&'\\0041\\+000042'")).isEqualTo("AB");
   }
 
   @Test
@@ -170,9 +176,10 @@ final class SqlParserTest {
     Statement.Query query =
         (Statement.Query)
             one("select * from t a offset 2 limit 3 for no key update of a skip locked");
-    SqlCall table = (SqlCall) ((SqlSelect) ((SqlOrderBy) query.node()).query).getFrom();
-    assertThat(Objects.requireNonNull(table).<LockedName>operand(0).lock())
-        .isEqualTo(new RowLock(RowLock.Strength.NO_KEY_UPDATE, RowLock.Wait.SKIP_LOCKED));
-    assertThat(query.node().toString()).contains("OFFSET 2 ROWS").contains("NEXT 3 ROWS");
+    assertThat(query.node().locks())
+        .extracting(LockingClause::lock)
+        .containsExactly(new RowLock(RowLock.Strength.NO_KEY_UPDATE, RowLock.Wait.SKIP_LOCKED));
+    assertThat(query.node().offset()).isEqualTo(Expr.Literal.integer(2, 26));
+    assertThat(query.node().limit()).isEqualTo(Expr.Literal.integer(3, 34));
   }
 }

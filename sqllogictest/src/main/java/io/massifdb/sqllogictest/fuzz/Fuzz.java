@@ -45,9 +45,6 @@ import picocli.CommandLine.Option;
 public final class Fuzz implements Callable<Integer> {
   private static final int CASES_PER_BATCH = 100;
 
-  /** The forms of a run without {@code --forms}: those that MassifDB answers as PostgreSQL does. */
-  private static final List<Form> DEFAULT_FORMS = List.of(Form.SET_FUNCTIONS, Form.VOLATILE_CALLS);
-
   /** Of the cases of a run without {@code --forms}, each so many-th is of a form. */
   private static final int CASES_PER_FORM = 5;
 
@@ -236,7 +233,7 @@ public final class Fuzz implements Callable<Integer> {
       Case tested =
           !forms.isEmpty() || i % CASES_PER_FORM == 0
               ? new FormGenerator(choices, dialect, schema.tables())
-                  .of(choices.of(forms.isEmpty() ? DEFAULT_FORMS : forms))
+                  .of(choices.of(forms.isEmpty() ? List.of(Form.values()) : forms))
               : new QueryGenerator(choices, dialect, schema.tables(), choices.percent(10)).top();
       run++;
       Optional<Finding> finding = pair.run(tested);

@@ -25,7 +25,6 @@ final class SelfComparison implements AutoCloseable {
           List.of("enable_indexscan"),
           List.of("enable_decorrelation"),
           List.of("enable_partialaggregate"),
-          List.of("enable_directbinding"),
           List.of("enable_flows"),
           List.of(
               "enable_hashjoin",

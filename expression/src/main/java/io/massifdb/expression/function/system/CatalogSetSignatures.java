@@ -53,6 +53,8 @@ public final class CatalogSetSignatures {
                     .iterator())
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     registry.rows("_pg_expandarray(int2vector) record", (a, _) -> numbered(Arguments.array(a, 0)));
+    registry.rows("_pg_expandarray(oidvector) record", (a, _) -> numbered(Arguments.array(a, 0)));
+    registry.rows("_pg_expandarray(anyarray) record", (a, _) -> numbered(Arguments.array(a, 0)));
     registry.strict(
         "array_get(name,int4) char",
         (a, _) -> {
@@ -76,7 +78,7 @@ public final class CatalogSetSignatures {
       List<@Nullable Object> row = new ArrayList<>();
       row.add(element);
       row.add(rows.size() + 1L);
-      rows.add(new RecordValue(List.of(SqlType.INT2, SqlType.INT4), row));
+      rows.add(new RecordValue(List.of(array.element(), SqlType.INT4), row));
     }
     return rows.iterator();
   }

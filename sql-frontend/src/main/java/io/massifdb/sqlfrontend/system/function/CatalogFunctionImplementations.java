@@ -17,6 +17,7 @@ import io.massifdb.sqlfrontend.system.ConstraintView;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.DomainConstraint;
 import io.massifdb.sqlfrontend.system.FunctionCatalog;
+import io.massifdb.sqlfrontend.system.NodeTrees;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.SyntheticOids;
 import io.massifdb.sqlfrontend.system.SystemContext;
@@ -85,7 +86,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
 
   private @Nullable Object definition(String function, List<@Nullable Object> arguments) {
     return switch (function) {
-      case "pg_get_expr" -> text(arguments, 0);
+      case "pg_get_expr" -> expressions(text(arguments, 0), flag(arguments, 2));
       case "pg_get_indexdef" -> indexDefinition(arguments);
       case "pg_get_constraintdef" -> constraintDefinition(oid(arguments, 0), flag(arguments, 1));
       case "pg_get_viewdef" -> viewDefinition(arguments);
@@ -216,11 +217,18 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
     if (TypeCatalog.byOid(oid) != null) {
       return true;
     }
-    return database.types().stream()
-        .filter(type -> type.id() == oid || type.arrayOid() == oid)
-        .findFirst()
+    return database
+        .type(oid)
         .map(type -> database.visibleType(type.name()).filter(type::equals).isPresent())
         .orElse(null);
+  }
+
+  private @Nullable String expressions(String tree, boolean pretty) {
+    List<String> texts =
+        NodeTrees.definitions(tree, database).stream()
+            .map(it -> definitions.expression(it, pretty))
+            .toList();
+    return texts.isEmpty() ? null : String.join(", ", texts);
   }
 
   private @Nullable String indexDefinition(List<@Nullable Object> arguments) {
@@ -231,7 +239,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
     int column = arguments.size() > 1 ? (int) oid(arguments, 1) : 0;
     return column == 0
         ? definitions.index(index, flag(arguments, 2))
-        : ObjectDefinitions.indexColumn(index, column);
+        : definitions.indexColumn(index, column, flag(arguments, 2));
   }
 
   private @Nullable String constraintDefinition(long oid, boolean pretty) {
@@ -240,7 +248,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
         .or(() ->
             DomainConstraint.of(database).stream()
                 .filter(found -> found.oid() == oid)
-                .map(found -> ObjectDefinitions.check(found.check().sql(), pretty))
+                .map(found -> definitions.check(found.condition(), pretty))
                 .findFirst())
         .orElse(null);
   }
@@ -264,7 +272,10 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
     return database
         .table(oid)
         .filter(found -> found.viewSql() != null)
-        .map(definitions::view)
+        .map(view ->
+            arguments.getLast() instanceof Number width && arguments.size() > 1
+                ? definitions.view(view, true, width.intValue())
+                : definitions.view(view, flag(arguments, 1), 0))
         .orElse(null);
   }
 

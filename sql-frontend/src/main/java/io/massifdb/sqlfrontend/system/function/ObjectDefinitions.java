@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.function;
 
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.HashSharding;
@@ -7,48 +8,25 @@ import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.parser.RelationNames;
+import io.massifdb.sqlfrontend.deparse.Style;
 import io.massifdb.sqlfrontend.system.ConstraintView;
 import io.massifdb.sqlfrontend.system.ConstraintView.Check;
 import io.massifdb.sqlfrontend.system.ConstraintView.KeyConstraint;
 import io.massifdb.sqlfrontend.system.ConstraintView.Reference;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.RelationView.Attribute;
 import io.massifdb.sqlfrontend.system.TableIndex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /// SQL text of objects, as `pg_get_indexdef`, `pg_get_constraintdef` and their kin give it.
 ///
-/// Expressions are shown as their author wrote them; PostgreSQL prints them anew from the tree,
-/// with every cast spelled out. "Pretty" text leaves out a schema that the search path reaches.
+/// "Pretty" text leaves out a schema that the search path reaches.
 public final class ObjectDefinitions {
-  private static final Pattern STRING_LITERAL = Pattern.compile("'(?:[^']|'')*'");
-
-  private static final Pattern CALL = Pattern.compile("[a-z_]+\\([^()]*\\)");
-
   private final DatabaseView database;
 
   public ObjectDefinitions(DatabaseView database) {
     this.database = database;
-  }
-
-  /// A default; a bare text literal with the type that it takes.
-  public @Nullable String defaultText(Attribute attribute) {
-    String sql = attribute.defaultSql();
-    if (attribute.filling().isIdentity()) {
-      // The sequence of an identity column is no default that one could see.
-      return null;
-    }
-    if (attribute.isGenerated() && sql != null) {
-      return enclosed(sql);
-    }
-    return sql != null && STRING_LITERAL.matcher(sql).matches()
-        ? sql + "::" + typeName(attribute.type().withoutModifiers())
-        : sql;
   }
 
   public String index(TableIndex found, boolean pretty) {
@@ -66,7 +44,7 @@ public final class ObjectDefinitions {
                 : " USING btree (");
     List<String> keys = new ArrayList<>();
     for (IndexColumn column : HashSharding.columns(found.table(), found.index())) {
-      keys.add(key(found.table(), column));
+      keys.add(key(found.table(), column, pretty));
     }
     text.append(String.join(", ", keys)).append(')');
     if (!found.index().storedColumnIds().isEmpty()) {
@@ -74,34 +52,39 @@ public final class ObjectDefinitions {
           .append(columnNames(found.table(), found.index().storedColumnIds()))
           .append(')');
     }
-    String predicate = found.index().predicateSql();
+    if (found.index().nullsNotDistinct()) {
+      text.append(" NULLS NOT DISTINCT");
+    }
+    Definition predicate = Definition.predicateOf(found.table(), found.index());
     if (predicate != null) {
-      text.append(" WHERE ").append(pretty ? predicate : enclosed(predicate));
+      text.append(" WHERE ").append(expression(predicate, pretty));
     }
     return text.toString();
   }
 
   /// The n-th column of an index, from 1; empty if there is none.
-  static String indexColumn(TableIndex found, int number) {
+  String indexColumn(TableIndex found, int number, boolean pretty) {
     List<Integer> ids = new ArrayList<>();
     HashSharding.columns(found.table(), found.index())
         .forEach(column -> ids.add(column.columnId()));
     ids.addAll(found.index().storedColumnIds());
-    return number < 1 || number > ids.size() ? "" : indexed(found.table(), ids.get(number - 1));
+    return number < 1 || number > ids.size()
+        ? ""
+        : indexed(found.table(), ids.get(number - 1), pretty);
   }
 
   /// A column's name, or the expression of an index on one: in parentheses unless it is a call.
-  public static String indexed(TableDescriptor table, int columnId) {
+  private String indexed(TableDescriptor table, int columnId, boolean pretty) {
     ColumnDescriptor column = table.column(columnId);
     String expression = column.defaultSql();
     if (!column.hidden() || !column.isGenerated() || expression == null) {
       return Quoting.identifier(column.name());
     }
-    return CALL.matcher(expression).matches() ? expression : "(" + expression + ")";
+    return database.deparser().indexKey(Definition.of(table, columnId), style(pretty));
   }
 
-  private static String key(TableDescriptor table, IndexColumn column) {
-    String name = indexed(table, column.columnId());
+  private String key(TableDescriptor table, IndexColumn column, boolean pretty) {
+    String name = indexed(table, column.columnId(), pretty);
     if (column.descending()) {
       return name + " DESC" + (column.nullsFirst() ? "" : " NULLS LAST");
     }
@@ -111,36 +94,30 @@ public final class ObjectDefinitions {
   String constraint(ConstraintView constraint, boolean pretty) {
     return switch (constraint) {
       case KeyConstraint key ->
-          (key.key().isPrimary() ? "PRIMARY KEY (" : "UNIQUE (")
+          (key.key().isPrimary()
+                  ? "PRIMARY KEY ("
+                  : key.key().index().nullsNotDistinct()
+                      ? "UNIQUE NULLS NOT DISTINCT ("
+                      : "UNIQUE (")
               + columnNames(key.table(), key.columnIds())
               + ")"
               + included(key.key());
       case Check check ->
-          check(check.check().expressionSql(), pretty)
-              + (check.check().validated() ? "" : " NOT VALID");
+          check(check.condition(), pretty) + (check.check().validated() ? "" : " NOT VALID");
       case Reference reference -> foreignKey(reference.table(), reference.foreignKey());
     };
   }
 
-  static String check(String condition, boolean pretty) {
-    return "CHECK (" + (pretty ? condition : enclosed(condition)) + ")";
+  String check(Definition condition, boolean pretty) {
+    return "CHECK (" + expression(condition, pretty) + ")";
   }
 
-  /// In parentheses, as PostgreSQL prints expressions; once, however often they are read back.
-  private static String enclosed(String sql) {
-    int depth = 0;
-    boolean quoted = false;
-    for (int i = 0; i < sql.length(); i++) {
-      char c = sql.charAt(i);
-      quoted ^= c == '\'';
-      if (!quoted) {
-        depth += c == '(' ? 1 : c == ')' ? -1 : 0;
-      }
-      if (depth == 0 && i < sql.length() - 1) {
-        return "(" + sql + ")";
-      }
-    }
-    return sql;
+  String expression(Definition definition, boolean pretty) {
+    return database.deparser().shown(definition, style(pretty));
+  }
+
+  private static Style style(boolean pretty) {
+    return pretty ? Style.PRETTY : Style.PLAIN;
   }
 
   private static String included(TableIndex key) {
@@ -195,14 +172,12 @@ public final class ObjectDefinitions {
   }
 
   public String view(TableDescriptor view) {
-    String sql = view.viewSql();
-    if (sql == null) {
-      throw new AssertionError("a view without a query: " + view.name());
-    }
-    String shown =
-        RelationNames.replace(
-            sql, parts -> parts.size() == 2 && isVisible(parts) ? parts.subList(1, 2) : parts);
-    return " " + shown.strip() + ";";
+    return view(view, false, 0);
+  }
+
+  /// @param width beyond which lists go on in a new line
+  String view(TableDescriptor view, boolean pretty, int width) {
+    return database.deparser().shown(Definition.queryOf(view), style(pretty), width) + ";";
   }
 
   static String columnNames(TableDescriptor table, List<Integer> columnIds) {
@@ -225,9 +200,8 @@ public final class ObjectDefinitions {
     boolean array = type.isArray() && type.domain() == null;
     SqlType element = array ? type.elementWithDomain() : type;
     String brackets = array ? "[]" : "";
-    return database.types().stream()
-        .filter(found -> found.id() == element.catalogOid())
-        .findFirst()
+    return database
+        .type(element.catalogOid())
         .map(found -> {
           boolean visible =
               database.visibleType(found.name()).filter(it -> it.id() == found.id()).isPresent();
@@ -237,13 +211,6 @@ public final class ObjectDefinitions {
               + brackets;
         })
         .orElseGet(type::displayName);
-  }
-
-  private boolean isVisible(List<String> name) {
-    return database
-        .visible(name.getLast())
-        .filter(found -> found.schema().equals(name.getFirst()))
-        .isPresent();
   }
 
   /// A relation's name as the search path allows it.

@@ -1,11 +1,13 @@
 package io.massifdb.sqlfrontend.system.informationschema;
 
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.text.Quoting;
+import io.massifdb.sqlfrontend.system.ConstraintView;
 import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.DomainConstraint;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
 
@@ -18,9 +20,19 @@ public final class InformationCheckConstraints extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
+    for (DomainConstraint check : DomainConstraint.of(database)) {
+      add(
+          rows,
+          database,
+          check.type(),
+          check.check().name(),
+          "(" + database.text(check.condition()) + ")");
+    }
     for (TableDescriptor table : database.tables()) {
-      for (CheckConstraint check : table.checks()) {
-        add(rows, database, table, check.name(), "((" + check.expressionSql() + "))");
+      for (ConstraintView constraint : ConstraintView.of(table)) {
+        if (constraint instanceof ConstraintView.Check check) {
+          add(rows, database, table, check.name(), "(" + database.text(check.condition()) + ")");
+        }
       }
       for (ColumnDescriptor column : table.visibleColumns()) {
         if (!column.nullable()) {
@@ -36,10 +48,10 @@ public final class InformationCheckConstraints extends ListedTable {
   }
 
   private static void add(
-      RowSet rows, DatabaseView database, TableDescriptor table, String name, String clause) {
+      RowSet rows, DatabaseView database, Relation owner, String name, String clause) {
     rows.add()
         .set("constraint_catalog", database.name())
-        .set("constraint_schema", database.schemaName(table.schemaId()))
+        .set("constraint_schema", database.schemaName(owner.schemaId()))
         .set("constraint_name", name)
         .set("check_clause", clause);
   }

@@ -13,7 +13,6 @@ import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RelationView.Attribute;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
-import io.massifdb.sqlfrontend.system.function.ObjectDefinitions;
 
 /// `information_schema.columns`: the columns of tables and views, in the standard's form.
 public final class InformationColumns extends ListedTable {
@@ -39,7 +38,7 @@ public final class InformationColumns extends ListedTable {
   private static void add(
       RowSet.Row row, DatabaseView database, RelationView relation, Attribute attribute) {
     SqlType type = attribute.type();
-    String text = new ObjectDefinitions(database).defaultText(attribute);
+    String text = database.text(attribute.value());
     row.set("table_catalog", database.name())
         .set("table_schema", relation.schema())
         .set("table_name", relation.name())

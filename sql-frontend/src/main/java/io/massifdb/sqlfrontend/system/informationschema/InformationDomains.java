@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.system.informationschema;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.sqlfrontend.system.DatabaseView;
@@ -24,7 +25,7 @@ public final class InformationDomains extends ListedTable {
         row.set("domain_catalog", database.name())
             .set("domain_schema", database.schemaName(type.schemaId()))
             .set("domain_name", type.name())
-            .set("domain_default", domain.defaultSql())
+            .set("domain_default", database.text(Definition.defaultOf(type)))
             .set("udt_catalog", database.name())
             .set("udt_schema", SystemSchemas.PG_CATALOG)
             .set("udt_name", TypeCatalog.of(domain.base()).name())

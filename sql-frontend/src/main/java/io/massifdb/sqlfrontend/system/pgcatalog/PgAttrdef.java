@@ -1,12 +1,13 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.NodeTrees;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RelationView.Attribute;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.SyntheticOids;
-import io.massifdb.sqlfrontend.system.function.ObjectDefinitions;
 
 /// `pg_catalog.pg_attrdef`: the defaults of columns, as SQL text where PostgreSQL has a tree.
 public final class PgAttrdef extends ListedTable {
@@ -20,13 +21,13 @@ public final class PgAttrdef extends ListedTable {
   public void fill(RowSet rows, DatabaseView database) {
     for (RelationView relation : database.relations()) {
       for (Attribute attribute : relation.attributes()) {
-        String text = new ObjectDefinitions(database).defaultText(attribute);
-        if (text != null) {
+        Definition value = attribute.value();
+        if (value != null) {
           rows.add()
               .set("oid", SyntheticOids.of(relation.oid(), attribute.number()))
               .set("adrelid", relation.oid())
               .set("adnum", attribute.number())
-              .set("adbin", text);
+              .set("adbin", NodeTrees.of(value));
         }
       }
     }

@@ -10,7 +10,6 @@ import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RelationView.Attribute;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
-import io.massifdb.sqlfrontend.system.function.ObjectDefinitions;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_attribute`: the columns of every relation.
@@ -79,7 +78,7 @@ public final class PgAttribute extends ListedTable {
         .set("attalign", type.alignment())
         .set("attstorage", type.storage())
         .set("attnotnull", attribute.required())
-        .set("atthasdef", new ObjectDefinitions(database).defaultText(attribute) != null)
+        .set("atthasdef", attribute.value() != null)
         .set("attidentity", attribute.identity())
         .set("attgenerated", attribute.isGenerated() ? "s" : "")
         .set("attislocal", true)

@@ -33,6 +33,11 @@ public final class PgClass extends ListedTable {
     super("pg_class");
   }
 
+  private static boolean hasRowType(RelationView relation) {
+    return relation.kind() == Kind.COMPOSITE_TYPE
+        || (relation.table() != null && relation.kind() != Kind.INDEX);
+  }
+
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     for (RelationView relation : database.relations()) {
@@ -41,7 +46,7 @@ public final class PgClass extends ListedTable {
           rows.add()
               .set("oid", relation.oid())
               .set("relname", relation.name())
-              .set("reltype", relation.kind() == Kind.COMPOSITE_TYPE ? relation.oid() : 0)
+              .set("reltype", hasRowType(relation) ? relation.oid() : 0)
               .set("relnamespace", relation.schemaId())
               .set("relowner", database.roleOid(relation.owner()))
               .set("relam", accessMethod(relation.kind()))

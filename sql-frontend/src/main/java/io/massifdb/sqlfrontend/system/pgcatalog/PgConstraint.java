@@ -11,6 +11,7 @@ import io.massifdb.sqlfrontend.system.ConstraintView.Reference;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.DomainConstraint;
 import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.NodeTrees;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.TableIndex;
 import java.util.List;
@@ -46,7 +47,7 @@ public final class PgConstraint extends ListedTable {
         .set("confupdtype", " ")
         .set("confdeltype", " ")
         .set("confmatchtype", " ")
-        .set("conbin", constraint.check().sql());
+        .set("conbin", NodeTrees.of(constraint.condition()));
   }
 
   private static void add(RowSet rows, ConstraintView constraint, DatabaseView database) {
@@ -69,7 +70,7 @@ public final class PgConstraint extends ListedTable {
       case KeyConstraint key ->
           row.set("contype", key.key().isPrimary() ? "p" : "u")
               .set("conindid", key.key().index().oid());
-      case Check check -> row.set("contype", "c").set("conbin", check.check().expressionSql());
+      case Check check -> row.set("contype", "c").set("conbin", NodeTrees.of(check.condition()));
       case Reference reference -> reference(row, reference.foreignKey(), database);
     }
   }

@@ -1,24 +1,28 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.parser.RelationNames;
-import io.massifdb.sqlfrontend.parser.SequenceNames;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.SyntheticOids;
 import io.massifdb.sqlfrontend.system.TableIndex;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/// `pg_catalog.pg_depend`: which column owns a sequence, which constraint an index.
+/// `pg_catalog.pg_depend`: what definitions refer to, which column owns a sequence, which
+/// constraint an index.
 public final class PgDepend extends ListedTable {
   private static final long EXTENSION_CATALOG = 3079;
   private static final long TYPE_CATALOG = 1247;
@@ -63,46 +67,83 @@ public final class PgDepend extends ListedTable {
     }
   }
 
-  /// A view has a rule, which reads relations.
-  private static void addView(RowSet rows, TableDescriptor view, DatabaseView database) {
-    String sql = view.viewSql();
-    if (sql == null) {
-      return;
-    }
-    addRule(rows, view, view.id(), "i");
-    for (List<String> name : RelationNames.in(sql)) {
-      (name.size() == 1
-              ? database.visible(name.getFirst())
-              : database.relation(name.get(name.size() - 2), name.getLast()))
-          .filter(relation -> !relation.isSystem())
-          .ifPresent(relation -> addRule(rows, view, relation.oid(), "n"));
+  /// What a definition refers to, as PostgreSQL records it: for the rule of a view, for a default,
+  /// for a constraint, for an index, or for a domain.
+  private static void addReferences(RowSet rows, Definition written, DatabaseView database) {
+    Definition definition = written.withText(database.deparser().migrated(written));
+    long owner = definition.owner().id();
+    int number = definition.number();
+    switch (definition.kind()) {
+      case QUERY -> {
+        add(rows, PgRewrite.OID, SyntheticOids.of(owner, 0), PgClass.OID, owner, 0, "i");
+        addReferences(rows, PgRewrite.OID, SyntheticOids.of(owner, 0), definition, database);
+        for (long key : database.deparser().groupedKeys(definition)) {
+          add(rows, PgRewrite.OID, SyntheticOids.of(owner, 0), PgConstraint.OID, key, 0, "n");
+        }
+      }
+      case DEFAULT, GENERATED -> {
+        TableDescriptor table = (TableDescriptor) definition.owner();
+        if (!table.column(number).filling().isIdentity()) {
+          addReferences(
+              rows,
+              PgAttrdef.OID,
+              SyntheticOids.of(owner, table.columnNumber(number)),
+              definition,
+              database);
+        }
+      }
+      case CHECK, DOMAIN_CHECK ->
+          addReferences(
+              rows, PgConstraint.OID, SyntheticOids.of(owner, number), definition, database);
+      case DOMAIN_DEFAULT -> addReferences(rows, TYPE_CATALOG, owner, definition, database);
+      case INDEXED ->
+          ((TableDescriptor) definition.owner())
+              .indexes().stream()
+                  .filter(index -> index.uses(number))
+                  .forEach(
+                      index -> addReferences(rows, PgClass.OID, index.oid(), definition, database));
     }
   }
 
-  private static void addRule(RowSet rows, TableDescriptor view, long relation, String type) {
+  private static void addReferences(
+      RowSet rows, long catalog, long object, Definition definition, DatabaseView database) {
+    List<StoredText.Reference> references = definition.references();
+    Set<Long> byColumn = new HashSet<>();
+    references.stream().filter(it -> it.columnId() != 0).forEach(it -> byColumn.add(it.objectId()));
+    for (StoredText.Reference reference : references) {
+      long id = reference.objectId();
+      Relation target = database.catalog().relation(id).orElse(null);
+      if (target instanceof TableDescriptor table && reference.columnId() != 0) {
+        String type = definition.kind() == Definition.Kind.INDEXED ? "a" : "n";
+        add(rows, catalog, object, PgClass.OID, id, table.columnNumber(reference.columnId()), type);
+      } else if (!byColumn.contains(id)) {
+        add(
+            rows,
+            catalog,
+            object,
+            target instanceof TypeDescriptor ? TYPE_CATALOG : PgClass.OID,
+            id,
+            0,
+            "n");
+      }
+    }
+  }
+
+  private static void add(
+      RowSet rows,
+      long catalog,
+      long object,
+      long targetCatalog,
+      long target,
+      int column,
+      String type) {
     rows.add()
-        .set("classid", PgRewrite.OID)
-        .set("objid", SyntheticOids.of(view.id(), 0))
-        .set("refclassid", PgClass.OID)
-        .set("refobjid", relation)
+        .set("classid", catalog)
+        .set("objid", object)
+        .set("refclassid", targetCatalog)
+        .set("refobjid", target)
+        .set("refobjsubid", column)
         .set("deptype", type);
-  }
-
-  /// The sequence that a default reads; 0 for none.
-  private static long sequence(ColumnDescriptor column, DatabaseView database) {
-    String sql = column.defaultSql();
-    if (column.ownedSequenceId() != 0 || sql == null) {
-      return column.ownedSequenceId();
-    }
-    List<String> name = SequenceNames.in(sql);
-    if (name.isEmpty()) {
-      return 0;
-    }
-    return (name.size() == 1
-            ? database.visible(name.getFirst())
-            : database.relation(name.get(name.size() - 2), name.getLast()))
-        .map(RelationView::oid)
-        .orElse(0L);
   }
 
   private static int ownerNumber(SequenceDescriptor sequence, DatabaseView database) {
@@ -122,20 +163,9 @@ public final class PgDepend extends ListedTable {
       }
     }
     database.types().forEach(type -> addParts(rows, type));
-    for (TableDescriptor table : database.tables()) {
-      addView(rows, table, database);
-      for (ColumnDescriptor column : table.visibleColumns()) {
-        long sequence = column.filling().isIdentity() ? 0 : sequence(column, database);
-        if (sequence != 0) {
-          rows.add()
-              .set("classid", PgAttrdef.OID)
-              .set("objid", SyntheticOids.of(table.id(), table.columnNumber(column.id())))
-              .set("refclassid", PgClass.OID)
-              .set("refobjid", sequence)
-              .set("deptype", "n");
-        }
-      }
-    }
+    Stream.<Relation>concat(database.types().stream(), database.tables().stream())
+        .flatMap(owner -> Definition.of(owner).stream())
+        .forEach(definition -> addReferences(rows, definition, database));
     for (SequenceDescriptor sequence : database.sequences()) {
       if (sequence.ownerTableId() != 0) {
         rows.add()

@@ -1,15 +1,16 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.NodeTrees;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.TableIndex;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
-import io.massifdb.sqlfrontend.system.function.ObjectDefinitions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,7 +41,7 @@ public final class PgIndex extends ListedTable {
       boolean expression = found.table().column(column.columnId()).hidden();
       numbers.add(expression ? 0L : found.table().columnNumber(column.columnId()));
       if (expression) {
-        expressions.add(ObjectDefinitions.indexed(found.table(), column.columnId()));
+        expressions.add(NodeTrees.of(Definition.of(found.table(), column.columnId())));
       }
       collations.add(TypeCatalog.of(type).collation());
       classes.add(TypeCatalog.operatorClass(type));
@@ -49,6 +50,7 @@ public final class PgIndex extends ListedTable {
     found.index().storedColumnIds().stream()
         .map(id -> (long) found.table().columnNumber(id))
         .forEach(numbers::add);
+    int condition = found.index().conditionColumnId();
     boolean ready = found.index().state().isPublic();
     rows.add()
         .set("indexrelid", found.index().oid())
@@ -65,8 +67,10 @@ public final class PgIndex extends ListedTable {
         .set("indcollation", vector(SqlType.OID, collations))
         .set("indclass", vector(SqlType.OID, classes))
         .set("indoption", vector(SqlType.INT2, options))
-        .set("indexprs", expressions.isEmpty() ? null : String.join(", ", expressions))
-        .set("indpred", found.index().predicateSql());
+        .set("indexprs", expressions.isEmpty() ? null : "(" + String.join(" ", expressions) + ")")
+        .set(
+            "indpred",
+            condition == 0 ? null : NodeTrees.of(Definition.of(found.table(), condition)));
   }
 
   /// A vector of the catalog counts from 0.

@@ -1,8 +1,10 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.NodeTrees;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.SyntheticOids;
 
@@ -27,7 +29,7 @@ public final class PgRewrite extends ListedTable {
             .set("ev_enabled", "O")
             .set("is_instead", true)
             .set("ev_qual", "<>")
-            .set("ev_action", view.viewSql());
+            .set("ev_action", NodeTrees.of(Definition.queryOf(view)));
       }
     }
   }

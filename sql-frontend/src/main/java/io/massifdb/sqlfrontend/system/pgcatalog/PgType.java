@@ -1,10 +1,12 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.NodeTrees;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
 import java.util.List;
@@ -35,7 +37,7 @@ public final class PgType extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     rows.addAll(TypeCatalog.TYPES.content());
-    for (TypeDescriptor type : database.types()) {
+    for (TypeDescriptor type : database.typesAndRowTypes()) {
       type(rows.add(), type, database);
       array(rows.add(), type, database);
     }
@@ -69,6 +71,9 @@ public final class PgType extends ListedTable {
           .set("typsend", ENUM_SEND);
     } else {
       domain(row, domain);
+      Definition value = Definition.defaultOf(descriptor);
+      row.set("typdefault", database.text(value))
+          .set("typdefaultbin", value == null ? null : NodeTrees.of(value));
     }
   }
 
@@ -79,8 +84,7 @@ public final class PgType extends ListedTable {
         .set("typsend", base(domain, "typsend"))
         .set("typnotnull", domain.notNull())
         .set("typbasetype", domain.base().catalogOid())
-        .set("typtypmod", domain.base().typmod())
-        .set("typdefault", domain.defaultSql());
+        .set("typtypmod", domain.base().typmod());
   }
 
   /// What the type below a domain has in this column.

@@ -1,0 +1,164 @@
+package io.massifdb.catalog.dependency;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// A query or an expression that a descriptor holds as text: a node of the dependency graph, whose
+/// edges are the [references][StoredText] in the text.
+///
+/// @param number the id of the column, or the place of the check from 0; else 0
+public record Definition(Relation owner, Kind kind, int number, String text) {
+  /// What the text defines.
+  public enum Kind {
+    /// Of a view or a materialized view.
+    QUERY,
+    DEFAULT,
+    GENERATED,
+    /// A key or the predicate of an index, which a hidden column computes.
+    INDEXED,
+    CHECK,
+    DOMAIN_DEFAULT,
+    DOMAIN_CHECK
+  }
+
+  /// All that a relation or a type has.
+  public static List<Definition> of(Relation owner) {
+    List<Definition> all = new ArrayList<>();
+    if (owner instanceof TableDescriptor table) {
+      String query = table.viewSql();
+      if (query != null) {
+        all.add(new Definition(table, Kind.QUERY, 0, query));
+      }
+      for (ColumnDescriptor column : table.columns()) {
+        String text = column.defaultSql();
+        if (text != null) {
+          all.add(new Definition(table, kindOf(column), column.id(), text));
+        }
+      }
+      for (int i = 0; i < table.checks().size(); i++) {
+        all.add(new Definition(table, Kind.CHECK, i, table.checks().get(i).expressionSql()));
+      }
+    } else if (owner instanceof TypeDescriptor type && type.isDomain()) {
+      DomainType domain = requireNonNull(type.type().domain());
+      String text = domain.defaultSql();
+      if (text != null) {
+        all.add(new Definition(type, Kind.DOMAIN_DEFAULT, 0, text));
+      }
+      for (int i = 0; i < domain.checks().size(); i++) {
+        all.add(new Definition(type, Kind.DOMAIN_CHECK, i, domain.checks().get(i).sql()));
+      }
+    }
+    return all;
+  }
+
+  /// The default or the expression of a column that has one.
+  public static Definition of(TableDescriptor table, int columnId) {
+    ColumnDescriptor column = table.column(columnId);
+    return new Definition(table, kindOf(column), columnId, requireNonNull(column.defaultSql()));
+  }
+
+  /// Null unless the type is a domain with a default.
+  public static @Nullable Definition defaultOf(TypeDescriptor type) {
+    return of(type).stream().filter(it -> it.kind == Kind.DOMAIN_DEFAULT).findFirst().orElse(null);
+  }
+
+  /// Null unless the index is partial.
+  public static @Nullable Definition predicateOf(TableDescriptor table, IndexDescriptor index) {
+    String text = index.predicateSql();
+    return text != null
+        ? new Definition(table, Kind.INDEXED, index.conditionColumnId(), text)
+        : null;
+  }
+
+  /// Of a view or a materialized view.
+  public static Definition queryOf(TableDescriptor view) {
+    return new Definition(view, Kind.QUERY, 0, requireNonNull(view.viewSql()));
+  }
+
+  private static Kind kindOf(ColumnDescriptor column) {
+    return !column.isGenerated() ? Kind.DEFAULT : column.hidden() ? Kind.INDEXED : Kind.GENERATED;
+  }
+
+  /// The owner, of the same version, with the text that the function gives for each definition.
+  public static Relation rewritten(Relation owner, Function<Definition, String> change) {
+    Relation result = owner;
+    for (Definition definition : of(owner)) {
+      String text = change.apply(definition);
+      if (!text.equals(definition.text)) {
+        result =
+            result instanceof TableDescriptor table
+                ? definition.replacedIn(table, text)
+                : definition.replacedIn((TypeDescriptor) result, text);
+      }
+    }
+    return result;
+  }
+
+  private TableDescriptor replacedIn(TableDescriptor table, String other) {
+    if (kind == Kind.QUERY) {
+      return table.withViewSql(other);
+    }
+    if (kind == Kind.CHECK) {
+      List<CheckConstraint> checks = new ArrayList<>(table.checks());
+      CheckConstraint old = checks.get(number);
+      List<Integer> read =
+          StoredText.isResolved(other) ? StoredText.ownColumns(other) : old.columnIds();
+      checks.set(number, new CheckConstraint(old.name(), other, read, old.validated()));
+      return table.withChecks(checks);
+    }
+    List<IndexDescriptor> indexes =
+        table.indexes().stream()
+            .map(it -> it.conditionColumnId() == number ? it.withCondition(other, number) : it)
+            .toList();
+    return table.withColumn(number, it -> it.withDefault(other)).withIndexes(indexes);
+  }
+
+  private TypeDescriptor replacedIn(TypeDescriptor type, String other) {
+    DomainType domain = requireNonNull(type.type().domain());
+    List<DomainType.Check> checks = new ArrayList<>(domain.checks());
+    if (kind == Kind.DOMAIN_CHECK) {
+      DomainType.Check old = checks.get(number);
+      checks.set(number, new DomainType.Check(old.name(), other, old.condition()));
+    }
+    DomainType changed =
+        new DomainType(
+            domain.oid(),
+            domain.arrayOid(),
+            domain.name(),
+            domain.base(),
+            domain.notNull(),
+            kind == Kind.DOMAIN_DEFAULT ? other : domain.defaultSql(),
+            checks);
+    return type.withType(SqlType.domain(changed)).withVersion(type.version());
+  }
+
+  public Definition withText(String other) {
+    return new Definition(owner, kind, number, other);
+  }
+
+  /// Without repetitions; the owner's own columns have its id.
+  public List<StoredText.Reference> references() {
+    return StoredText.references(text).stream()
+        .map(it -> it.objectId() == 0 ? new StoredText.Reference(owner.id(), it.columnId()) : it)
+        .distinct()
+        .toList();
+  }
+
+  /// @param columnId 0 for any use of the object
+  public boolean dependsOn(long objectId, int columnId) {
+    return references().stream()
+        .anyMatch(it -> it.objectId() == objectId && (columnId == 0 || it.columnId() == columnId));
+  }
+}

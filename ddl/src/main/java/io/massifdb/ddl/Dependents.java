@@ -1,0 +1,127 @@
+package io.massifdb.ddl;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.ddl.table.ColumnChanges;
+import io.massifdb.ddl.table.TableAlterations;
+import io.massifdb.ddl.type.Domains;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.Quoting;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The definitions that refer to what is dropped: RESTRICT names them, CASCADE takes them along. */
+public final class Dependents {
+  private Dependents() {}
+
+  /** Those of other objects that read a column. */
+  public static List<Definition> ofColumn(
+      TableDescriptor table, int columnId, CatalogSnapshot catalog) {
+    return catalog.dependents(table.id()).stream()
+        .filter(it -> it.dependsOn(table.id(), columnId))
+        .toList();
+  }
+
+  /** One line for each, as the detail of an error has it. */
+  public static List<String> lines(List<Definition> dependents, String object) {
+    return dependents.stream()
+        .map(it -> describe(it) + " depends on " + object)
+        .distinct()
+        .toList();
+  }
+
+  public static SqlException refusal(String object, List<String> lines) {
+    return new SqlException(
+        SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+        "cannot drop " + object + " because other objects depend on it",
+        lines.isEmpty() ? null : String.join("\n", lines),
+        "Use DROP ... CASCADE to drop the dependent objects too.");
+  }
+
+  private static String describe(Definition definition) {
+    Relation owner = definition.owner();
+    String name = owner.kindName() + " " + Quoting.identifier(owner.name());
+    int number = definition.number();
+    if (!(owner instanceof TableDescriptor table)) {
+      return definition.kind() == Definition.Kind.DOMAIN_CHECK
+          ? "constraint "
+              + requireNonNull(((TypeDescriptor) owner).type().domain()).checks().get(number).name()
+          : name;
+    }
+    return switch (definition.kind()) {
+      case QUERY, DOMAIN_DEFAULT, DOMAIN_CHECK -> name;
+      case DEFAULT -> "default value for column " + table.column(number).name() + " of " + name;
+      case GENERATED -> "column " + table.column(number).name() + " of " + name;
+      case CHECK -> "constraint " + table.checks().get(number).name() + " on " + name;
+      case INDEXED ->
+          table.indexes().stream()
+              .filter(it -> it.uses(number))
+              .findFirst()
+              .map(it -> "index " + it.name())
+              .orElse(name);
+    };
+  }
+
+  /**
+   * The catalog without the definitions that refer to an object, and without what cannot stand
+   * without them.
+   *
+   * @param columnId 0 for any use of the object
+   */
+  public static CatalogSnapshot without(long objectId, int columnId, DdlContext context) {
+    CatalogSnapshot catalog = context.catalog();
+    for (Definition found : context.catalog().dependents(objectId)) {
+      // Removing one may have removed or renumbered others.
+      Definition present =
+          catalog.relation(found.owner().id()).stream()
+              .flatMap(owner -> Definition.of(owner).stream())
+              .filter(it -> it.dependsOn(objectId, columnId))
+              .findFirst()
+              .orElse(null);
+      if (present != null) {
+        catalog = without(present, context.with(catalog));
+      }
+    }
+    return catalog;
+  }
+
+  private static CatalogSnapshot without(Definition definition, DdlContext context) {
+    Relation owner = definition.owner();
+    int number = definition.number();
+    return switch (definition.kind()) {
+      case QUERY, DOMAIN_DEFAULT -> Dependencies.withoutRelation(owner, true, context);
+      case DOMAIN_CHECK -> Domains.withoutCheck((TypeDescriptor) owner, number, context).catalog();
+      case DEFAULT ->
+          TableAlterations.store(
+                  ((TableDescriptor) owner).withColumn(number, it -> it.withDefault(null)), context)
+              .catalog();
+      case GENERATED, INDEXED ->
+          ColumnChanges.withoutColumn((TableDescriptor) owner, number, context).catalog();
+      case CHECK -> {
+        TableDescriptor table = (TableDescriptor) owner;
+        List<CheckConstraint> checks = new ArrayList<>(table.checks());
+        checks.remove(number);
+        yield TableAlterations.store(table.withChecks(checks), context).catalog();
+      }
+    };
+  }
+
+  /**
+   * The views over a table that its change leaves without meaning, though they refer to nothing
+   * that it removes: one that groups by a primary key that is gone, say.
+   *
+   * @param context before the change
+   */
+  public static List<Definition> brokenBy(CatalogSnapshot after, long tableId, DdlContext context) {
+    return after.dependents(tableId).stream()
+        .filter(it -> !context.with(after).deparser().isValid(it) && context.deparser().isValid(it))
+        .toList();
+  }
+}

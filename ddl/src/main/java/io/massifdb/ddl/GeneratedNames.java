@@ -1,0 +1,58 @@
+package io.massifdb.ddl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.massifdb.sqlfrontend.lexer.Lexer;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Names the indexes, constraints and sequences that a statement leaves unnamed. Migration tools
+/// refer to them later, so the names are PostgreSQL's, also where they must be cut.
+public final class GeneratedNames {
+  private GeneratedNames() {}
+
+  /// `owner_columns_label`, with the first number after the label that makes it free.
+  public static String choose(
+      String owner, List<String> columns, String label, Predicate<String> isTaken) {
+    for (int i = 0; ; i++) {
+      String name = join(owner, String.join("_", columns), i == 0 ? label : label + i);
+      if (!isTaken.test(name)) {
+        return name;
+      }
+    }
+  }
+
+  /// The longer of the two parts gives way; the label stays whole.
+  private static String join(String owner, String columns, String label) {
+    int separators = columns.isEmpty() ? 1 : 2;
+    int room = Lexer.IDENTIFIER_BYTES_MAX - bytes(label) - separators;
+    int ownerBytes = bytes(owner);
+    int columnBytes = bytes(columns);
+    while (ownerBytes + columnBytes > room) {
+      if (ownerBytes > columnBytes) {
+        ownerBytes--;
+      } else {
+        columnBytes--;
+      }
+    }
+    String middle = columns.isEmpty() ? "" : "_" + prefix(columns, columnBytes);
+    return prefix(owner, ownerBytes) + middle + "_" + label;
+  }
+
+  /// The whole characters that fit.
+  private static String prefix(String text, int bytesMax) {
+    int end = 0;
+    while (end < text.length()) {
+      int next = text.offsetByCodePoints(end, 1);
+      if (bytes(text.substring(0, next)) > bytesMax) {
+        break;
+      }
+      end = next;
+    }
+    return text.substring(0, end);
+  }
+
+  private static int bytes(String text) {
+    return text.getBytes(UTF_8).length;
+  }
+}

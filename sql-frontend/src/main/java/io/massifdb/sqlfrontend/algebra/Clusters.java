@@ -1,0 +1,23 @@
+package io.massifdb.sqlfrontend.algebra;
+
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.plan.hep.HepPlanner;
+import org.apache.calcite.plan.hep.HepProgramBuilder;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexExecutor;
+
+/// Makes the clusters in which algebra lives.
+public final class Clusters {
+  /// Calcite would calculate by its own rules of arithmetic and casts.
+  private static final RexExecutor NO_FOLDING =
+      (builder, constants, reduced) -> reduced.addAll(constants);
+
+  private Clusters() {}
+
+  /// For one statement.
+  public static RelOptCluster create() {
+    HepPlanner planner = new HepPlanner(new HepProgramBuilder().build());
+    planner.setExecutor(NO_FOLDING);
+    return RelOptCluster.create(planner, new RexBuilder(new TypeFactory()));
+  }
+}

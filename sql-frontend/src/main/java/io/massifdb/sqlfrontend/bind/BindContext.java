@@ -1,0 +1,57 @@
+package io.massifdb.sqlfrontend.bind;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.algebra.StoredRows;
+import io.massifdb.sqlfrontend.system.SystemTables;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What a statement is bound against.
+///
+/// @param searchPath schemas in the order of the session's search_path, `$user` already replaced;
+///   pg_catalog comes first unless it is named
+/// @param parameterTypes the types that the client gave for `$1`, `$2` …; null where it left the
+///   choice to us; may be shorter than the number of parameters
+/// @param stored rows that the caller will hand to the executor
+public record BindContext(
+    CatalogSnapshot catalog,
+    long databaseId,
+    List<String> searchPath,
+    SystemTables systemTables,
+    List<@Nullable SqlType> parameterTypes,
+    @Nullable StoredRows stored) {
+
+  // Not compact: other modules would not see the nullness of its parameters.
+  public BindContext(
+      CatalogSnapshot catalog,
+      long databaseId,
+      List<String> searchPath,
+      SystemTables systemTables,
+      List<@Nullable SqlType> parameterTypes,
+      @Nullable StoredRows stored) {
+    this.catalog = catalog;
+    this.databaseId = databaseId;
+    this.searchPath = List.copyOf(searchPath);
+    this.systemTables = systemTables;
+    this.parameterTypes = Collections.unmodifiableList(new ArrayList<>(parameterTypes));
+    this.stored = stored;
+  }
+
+  /// Without parameters.
+  public static BindContext of(CatalogSnapshot catalog, long databaseId, List<String> searchPath) {
+    return new BindContext(
+        catalog, databaseId, searchPath, SystemTables.standard(), List.of(), null);
+  }
+
+  public static BindContext of(CatalogSnapshot catalog, long databaseId) {
+    return of(catalog, databaseId, List.of(SystemSchemas.PUBLIC));
+  }
+
+  public BindContext withParameterTypes(List<@Nullable SqlType> types) {
+    return new BindContext(catalog, databaseId, searchPath, systemTables, types, stored);
+  }
+}

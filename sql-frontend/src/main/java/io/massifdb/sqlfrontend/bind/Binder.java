@@ -1,0 +1,119 @@
+package io.massifdb.sqlfrontend.bind;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.bind.BoundStatement.RowExpressions;
+import io.massifdb.sqlfrontend.bind.dml.StatementBinder;
+import io.massifdb.sqlfrontend.bind.dml.TableExpressions;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
+import io.massifdb.sqlfrontend.bind.scope.Resolutions;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.plan.RelOptCluster;
+import org.jspecify.annotations.Nullable;
+
+/// Binds statements and stored expressions. Errors are [SqlException]s with PostgreSQL's SQLSTATE,
+/// message and position.
+public final class Binder {
+  /// After one of these the statement is bound once more, leniently ([Binding#isLenient]).
+  private static final Set<SqlState> LENIENT_ERRORS =
+      Set.of(SqlState.UNDEFINED_COLUMN, SqlState.UNDEFINED_FUNCTION, SqlState.DATATYPE_MISMATCH);
+
+  private final BindContext context;
+  private final RelOptCluster cluster;
+  private final Resolutions resolutions;
+
+  /// @param cluster in which the algebra is built
+  public Binder(BindContext context, RelOptCluster cluster) {
+    this(context, cluster, Resolutions.NONE);
+  }
+
+  /// @param resolutions is told what each name and constant of the tree means
+  public Binder(BindContext context, RelOptCluster cluster, Resolutions resolutions) {
+    this.context = context;
+    this.cluster = cluster;
+    this.resolutions = resolutions;
+  }
+
+  /// @param parameterTypes of `$1`, `$2` …: given or inferred
+  /// @param accesses what whoever runs the statement must be allowed to do
+  /// @param callsWritingFunction whether it writes by a function, though its plan may only read
+  public record Bound(
+      BoundStatement statement,
+      List<SqlType> parameterTypes,
+      List<Access> accesses,
+      boolean callsWritingFunction) {}
+
+  /// Binds a query, INSERT, UPDATE, DELETE or MERGE.
+  public Bound bind(Statement statement) {
+    try {
+      return bind(statement, context, false);
+    } catch (SqlException e) {
+      if (!LENIENT_ERRORS.contains(e.state())) {
+        throw e;
+      }
+      resolutions.forgetConversions();
+      try {
+        return bind(statement, context, true);
+      } catch (SqlException second) {
+        throw second.state().code().startsWith("42") ? e : second;
+      }
+    }
+  }
+
+  private Bound bind(Statement statement, BindContext given, boolean lenient) {
+    Binding binding = new Binding(given, cluster, resolutions);
+    binding.setLenient(lenient);
+    BoundStatement bound = guarded(binding, scope -> StatementBinder.bind(statement, scope));
+    List<SqlType> types = binding.parameters().all();
+    return binding.parameters().wereInferred()
+        ? bind(statement, given.withParameterTypes(new ArrayList<>(types)), lenient)
+        : new Bound(bound, types, binding.accesses(), binding.callsWritingFunction());
+  }
+
+  /// An expression of a definition: a default, a check, a generated column, an index's key.
+  ///
+  /// @param table over whose row it is computed; null when it may name no column
+  /// @param column whose value it becomes; null when it keeps its type
+  public RowExpressions expression(
+      Expr expression,
+      Clause clause,
+      @Nullable TableDescriptor table,
+      @Nullable ColumnDescriptor column) {
+    return guarded(
+        new Binding(context, cluster, resolutions),
+        scope -> TableExpressions.bind(expression, clause, table, column, scope));
+  }
+
+  /// The value of a generated column over the row of its table.
+  public RowExpressions generatedValue(TableDescriptor table, ColumnDescriptor column) {
+    Expr value = SqlParser.parseExpression(requireNonNull(column.defaultSql())).node();
+    return expression(value, Clause.GENERATED, table, column);
+  }
+
+  /// The condition of a domain; the input row's one column is VALUE.
+  public RowExpressions valueCondition(Expr condition, SqlType type) {
+    return guarded(
+        new Binding(context, cluster, resolutions),
+        scope -> TableExpressions.valueCondition(condition, type, scope));
+  }
+
+  private static <T> T guarded(Binding binding, java.util.function.Function<Scope, T> work) {
+    try {
+      return work.apply(Scope.root(binding, binding.user()));
+    } catch (StackOverflowError e) {
+      throw new SqlException(SqlState.STATEMENT_TOO_COMPLEX, "stack depth limit exceeded");
+    }
+  }
+}

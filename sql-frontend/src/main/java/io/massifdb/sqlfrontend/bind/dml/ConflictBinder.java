@@ -1,0 +1,154 @@
+package io.massifdb.sqlfrontend.bind.dml;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.CanonicalText;
+import io.massifdb.sqlfrontend.algebra.TypeFactory;
+import io.massifdb.sqlfrontend.bind.BoundStatement;
+import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.Namespace;
+import io.massifdb.sqlfrontend.bind.scope.Rows;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.util.NlsString;
+
+/// Binds ON CONFLICT.
+final class ConflictBinder {
+  private final Statement.OnConflict conflict;
+  private final DmlTarget target;
+  private final TableDescriptor table;
+  private final Scope scope;
+  private final DmlTarget.Row existing;
+
+  ConflictBinder(Statement.OnConflict conflict, DmlTarget target, Scope scope) {
+    this.conflict = conflict;
+    this.target = target;
+    this.table = target.table();
+    this.scope = scope;
+    this.existing = target.input(scope);
+  }
+
+  BoundStatement.ConflictClause bind() {
+    SqlIdentifier constraint = conflict.constraint();
+    IndexDescriptor arbiter =
+        constraint != null ? named(constraint) : conflict.target().isEmpty() ? null : inferred();
+    List<Statement.Assignment> update = conflict.update();
+    return new BoundStatement.ConflictClause(arbiter, update == null ? null : update(update));
+  }
+
+  private IndexDescriptor named(SqlIdentifier constraint) {
+    return table.allIndexes().stream()
+        .filter(index -> index.constraint() && index.name().equals(constraint.getSimple()))
+        .findFirst()
+        .orElseThrow(() ->
+            Errors.at(
+                constraint,
+                SqlState.UNDEFINED_OBJECT,
+                "constraint \"%s\" for table \"%s\" does not exist"
+                    .formatted(constraint.getSimple(), table.name())));
+  }
+
+  /// The unique index with these keys, whose predicate has no condition that the statement's lacks.
+  private IndexDescriptor inferred() {
+    Scope own = scope.seeing(Namespace.of(existing.entry()));
+    ExpressionBinder keys = new ExpressionBinder(own.in(Clause.INDEX));
+    Set<RexNode> wanted = new HashSet<>();
+    conflict.target().forEach(it -> wanted.add(canonical(keys.bind(it.expression().node()).rex())));
+    List<RexNode> given = List.of();
+    Statement.Expression predicate = conflict.predicate();
+    if (predicate != null) {
+      given = conjuncts(predicate.node(), own);
+    }
+    Scope ofTable = TableExpressions.scope(table, existing.rows().columns(), scope);
+    for (IndexDescriptor index : table.allIndexes()) {
+      String condition = index.predicateSql();
+      if (index.unique()
+          && wanted.equals(keys(index, ofTable))
+          && (condition == null
+              || given.containsAll(conjuncts(TableExpressions.parse(condition), ofTable)))) {
+        return index;
+      }
+    }
+    throw new SqlException(
+        SqlState.INVALID_COLUMN_REFERENCE,
+        "there is no unique or exclusion constraint matching the ON CONFLICT specification");
+  }
+
+  private List<RexNode> conjuncts(Expr predicate, Scope scope) {
+    return RelOptUtil.conjunctions(
+        canonical(
+            new ExpressionBinder(scope.in(Clause.INDEX_PREDICATE)).condition(predicate, "WHERE")));
+  }
+
+  /// With the constants spelled as an index's definition stores them.
+  private RexNode canonical(RexNode expression) {
+    return expression.accept(
+        new RexShuttle() {
+          @Override
+          public RexNode visitCall(RexCall call) {
+            if (call.getKind() == SqlKind.CAST
+                && call.operands.getFirst() instanceof RexLiteral literal
+                && literal.getValue() instanceof NlsString text) {
+              String value =
+                  CanonicalText.withoutSession(
+                      text.getValue(), TypeFactory.sqlType(call.getType()).asRead());
+              return call.clone(
+                  call.getType(),
+                  List.of(scope.binding().rex().makeCharLiteral(new NlsString(value, null, null))));
+            }
+            return super.visitCall(call);
+          }
+        });
+  }
+
+  private Set<RexNode> keys(IndexDescriptor index, Scope ofTable) {
+    Set<RexNode> keys = new HashSet<>();
+    for (int id : index.columnIds()) {
+      ColumnDescriptor column = table.column(id);
+      int place = table.publicColumns().indexOf(column);
+      if (column.hidden() && column.isGenerated()) {
+        Expr expression = TableExpressions.parse(requireNonNull(column.defaultSql()));
+        keys.add(canonical(new ExpressionBinder(ofTable.in(Clause.INDEX)).bind(expression).rex()));
+      } else if (place >= 0) {
+        keys.add(existing.rows().columns().get(place).read());
+      } else {
+        return Set.of();
+      }
+    }
+    return keys;
+  }
+
+  private BoundStatement.ConflictUpdate update(List<Statement.Assignment> written) {
+    DmlTarget.Row excluded = target.input("excluded", scope);
+    Scope both = scope.seeing(Namespace.of(existing.entry()).plus(Namespace.of(excluded.entry())));
+    Assignments assignments = new Assignments(written, target, both, UnaryOperator.identity());
+    List<RexNode> values = new ArrayList<>(assignments.values());
+    Expr where = conflict.where();
+    if (where != null) {
+      values.add(new ExpressionBinder(both.in(Clause.WHERE)).condition(where, "WHERE"));
+    }
+    Rows row = Returning.input(existing.rows().columns(), excluded.rows().columns(), scope);
+    return new BoundStatement.ConflictUpdate(
+        assignments.columnIds(), TableExpressions.of(row, values), where != null);
+  }
+}

@@ -1,0 +1,222 @@
+package io.massifdb.sqlfrontend.bind.dml;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.algebra.InputRow;
+import io.massifdb.sqlfrontend.algebra.LockingScan;
+import io.massifdb.sqlfrontend.algebra.Scans;
+import io.massifdb.sqlfrontend.bind.BoundStatement;
+import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.query.RelationLookup;
+import io.massifdb.sqlfrontend.bind.query.Source;
+import io.massifdb.sqlfrontend.bind.scope.AccessLog;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import io.massifdb.sqlfrontend.bind.scope.Rows;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.tree.RowLock;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.jspecify.annotations.Nullable;
+
+/// What a statement changes: a table, perhaps through simple views.
+final class DmlTarget {
+  /// One row of the table as the statement sees it.
+  ///
+  /// @param entry of the relation that the statement names
+  /// @param views the scope of each view's own expressions, the innermost view first
+  record Row(Rows rows, RangeEntry entry, List<Scope> views) {}
+
+  private final Scope scope;
+  private final Binding binding;
+  private final String alias;
+
+  /// The innermost first.
+  private final List<SimpleView> views = new ArrayList<>();
+
+  private final TableDescriptor named;
+  private final String namedSchema;
+  private TableDescriptor table;
+  private String schema;
+  private AccessLog access;
+
+  /// @param verb as an error names it: `insert into`
+  DmlTarget(SqlIdentifier name, @Nullable SqlIdentifier alias, String verb, Scope scope) {
+    this.scope = scope;
+    this.binding = scope.binding();
+    this.access = scope.access();
+    RelationLookup.Found found = RelationLookup.find(name.names, Errors.position(name), scope);
+    this.named = changeable(found, name);
+    this.namedSchema = found.schema();
+    this.table = named;
+    this.schema = namedSchema;
+    this.alias = alias == null ? named.name() : alias.getSimple();
+    boolean cascaded = false;
+    while (table.isView()) {
+      TableProperties.CheckOption option = table.properties().checkOption();
+      SimpleView view =
+          SimpleView.of(
+              table, verb, access, cascaded || option != TableProperties.CheckOption.NONE);
+      cascaded |= option == TableProperties.CheckOption.CASCADED;
+      views.addFirst(view);
+      access = access.through(table);
+      found = RelationLookup.find(view.base().name(), 0, Scope.root(binding, access));
+      if (!(found.relation() instanceof TableDescriptor below) || below.isMaterializedView()) {
+        throw SimpleView.notUpdatable(table, verb);
+      }
+      table = below;
+      schema = found.schema();
+    }
+  }
+
+  private static TableDescriptor changeable(RelationLookup.Found found, SqlIdentifier name) {
+    Relation relation = found.relation();
+    if (relation == null) {
+      throw Errors.at(
+          name,
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: \"" + name.names.getLast() + "\" is a system catalog");
+    }
+    if (relation instanceof TableDescriptor table && !table.isMaterializedView()) {
+      return table;
+    }
+    throw Errors.at(
+        name,
+        SqlState.WRONG_OBJECT_TYPE,
+        "cannot change " + relation.kindName() + " \"" + relation.name() + "\"");
+  }
+
+  /// Whose rows are written.
+  TableDescriptor table() {
+    return table;
+  }
+
+  /// The table or the view that the statement names.
+  TableDescriptor named() {
+    return named;
+  }
+
+  /// The rows that are there, each locked as it is read.
+  Row scan() {
+    TableScan scan = Scans.of(binding.cluster(), schema, table);
+    return row(new LockingScan(scan, RowLock.OF_CHANGE), alias, scope);
+  }
+
+  /// A row that the executor supplies.
+  Row input(Scope reader) {
+    return input(alias, reader);
+  }
+
+  Row input(String name, Scope reader) {
+    return row(
+        new InputRow(binding.cluster(), Scans.rowType(binding.cluster(), table)), name, reader);
+  }
+
+  private Row row(RelNode node, String name, Scope reader) {
+    Rows rows = reader.rows(node);
+    RangeEntry entry =
+        RangeEntry.of(
+            table.name(),
+            null,
+            rows.columns(),
+            new RangeEntry.Stored(table.id(), schema, table, access));
+    List<Scope> scopes = new ArrayList<>();
+    for (SimpleView view : views) {
+      scopes.add(view.scope(entry, reader));
+      entry = view.entry(scopes.getLast(), rows.columns(), namedSchema);
+    }
+    return new Row(rows, entry.named(name), scopes);
+  }
+
+  /// The row with the conditions of the views.
+  Source visible(Row row) {
+    Rows rows = row.rows();
+    for (int i = 0; i < views.size(); i++) {
+      RexNode condition = views.get(i).condition(row.views().get(i));
+      rows = condition == null ? rows : rows.filter(condition);
+    }
+    return Source.of(rows, row.entry(), scope);
+  }
+
+  /// A column of the named relation.
+  ColumnDescriptor column(SqlIdentifier name) {
+    return named
+        .column(name.getSimple())
+        .filter(column -> column.state().isPublic() && !column.hidden())
+        .orElseThrow(() ->
+            Errors.at(
+                name,
+                SqlState.UNDEFINED_COLUMN,
+                "column \"%s\" of relation \"%s\" does not exist"
+                    .formatted(name.getSimple(), named.name())));
+  }
+
+  /// The table's column that a column of the named relation shows, with the privilege noted on the
+  /// way down.
+  ///
+  /// @param privilege `insert` or `update`
+  ColumnDescriptor written(ColumnDescriptor column, String privilege) {
+    ColumnDescriptor present = column;
+    List<Scope> scopes = views.isEmpty() ? List.of() : input(scope).views();
+    for (int i = views.size() - 1; i >= 0; i--) {
+      TableDescriptor view = views.get(i).descriptor();
+      views.get(i).access().note(view, privilege, present.id());
+      Heading.Origin below =
+          views.get(i).columns(scopes.get(i)).get(view.ordinal(present.id())).origin();
+      if (below == null) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "cannot %s column \"%s\" of view \"%s\""
+                .formatted(
+                    privilege.equals("insert") ? "insert into" : privilege,
+                    present.name(),
+                    view.name()),
+            "View columns that are not columns of their base relation are not updatable.",
+            null);
+      }
+      present = (i == 0 ? table : views.get(i - 1).descriptor()).column(below.columnId());
+    }
+    access.note(table, privilege, present.id());
+    return present;
+  }
+
+  /// Notes a privilege that no column has for itself.
+  ///
+  /// @param columnId as in [Access.OnRelation]
+  void note(String privilege, int columnId) {
+    views.forEach(view -> view.access().note(view.descriptor(), privilege, columnId));
+    access.note(table, privilege, columnId);
+  }
+
+  /// With the conditions of the views WITH CHECK OPTION behind the table's own.
+  BoundStatement.NewRow newRow() {
+    BoundStatement.NewRow own = TableExpressions.newRow(table, binding);
+    if (views.stream().noneMatch(SimpleView::checked)) {
+      return own;
+    }
+    List<BoundStatement.Check> checks = new ArrayList<>(own.checks());
+    Row row = input(scope);
+    for (int i = 0; i < views.size(); i++) {
+      SimpleView view = views.get(i);
+      RexNode condition = view.checked() ? view.condition(row.views().get(i)) : null;
+      if (condition != null) {
+        // A row for which the condition is unknown is not in the view.
+        RexNode holds = binding.test(SqlStdOperatorTable.IS_TRUE, condition);
+        checks.add(
+            new BoundStatement.Check(
+                view.descriptor().name(), true, TableExpressions.of(row.rows(), List.of(holds))));
+      }
+    }
+    return new BoundStatement.NewRow(own.generated(), checks);
+  }
+}

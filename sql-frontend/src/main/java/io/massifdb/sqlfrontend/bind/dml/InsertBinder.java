@@ -1,0 +1,108 @@
+package io.massifdb.sqlfrontend.bind.dml;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.sqlfrontend.algebra.TypeFactory;
+import io.massifdb.sqlfrontend.bind.BoundQuery;
+import io.massifdb.sqlfrontend.bind.BoundStatement;
+import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.query.Computed;
+import io.massifdb.sqlfrontend.bind.query.Ctes;
+import io.massifdb.sqlfrontend.bind.query.OpenQuery;
+import io.massifdb.sqlfrontend.bind.query.QueryBinder;
+import io.massifdb.sqlfrontend.bind.query.ValuesBinder;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
+import io.massifdb.sqlfrontend.bind.scope.Rows;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.bind.scope.Value;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.QueryBody;
+import io.massifdb.sqlfrontend.tree.QueryExpr;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/// Binds INSERT: a query with one column for each column that is written.
+final class InsertBinder {
+  private final Statement.Insert insert;
+  private final Scope outer;
+  private final DmlTarget target;
+  private final InsertedRow row;
+
+  InsertBinder(Statement.Insert insert, Scope outer) {
+    this.insert = insert;
+    this.outer = outer;
+    this.target = new DmlTarget(insert.table(), insert.alias(), "insert into", outer.child());
+    this.row = new InsertedRow(target, insert.columns(), insert.overriding(), outer.binding());
+  }
+
+  BoundStatement bind() {
+    List<ColumnDescriptor> written = InsertedRow.written(target.table());
+    BoundQuery source = source(written.stream().map(ColumnDescriptor::name).toList());
+    Statement.OnConflict conflict = insert.onConflict();
+    BoundStatement.ConflictClause clause =
+        conflict == null ? null : new ConflictBinder(conflict, target, outer.child()).bind();
+    return new Returning(insert.returning(), target, null, outer.child())
+        .around(returning ->
+            new BoundStatement.Insert(
+                target.table(),
+                source,
+                written.stream().map(ColumnDescriptor::id).toList(),
+                target.newRow(),
+                clause,
+                returning));
+  }
+
+  private BoundQuery source(List<String> names) {
+    QueryExpr source = insert.source();
+    if (source == null) {
+      row.setWidth(0, _ -> 0);
+      return query(Rows.one(outer), row.complete(List.of()), names);
+    }
+    // Each value of a plain VALUES takes the type of its column, whatever the other rows have.
+    if (source.body() instanceof QueryBody.Values values
+        && source.order().isEmpty()
+        && source.limit() == null
+        && source.offset() == null) {
+      OpenQuery rows =
+          values(
+              values, Ctes.define(source.with(), List.of(source), outer, Ctes.Steps.NONE).child());
+      return query(
+          rows.rows(), row.complete(rows.values().stream().map(Value::rex).toList()), names);
+    }
+    OpenQuery query = QueryBinder.bind(source, outer);
+    List<Value> values = query.values();
+    row.setWidth(values.size(), i -> values.get(i).position());
+    return query(query.rows(), row.complete(row.convert(values)), names);
+  }
+
+  private OpenQuery values(QueryBody.Values values, Scope scope) {
+    boolean single = values.rows().size() == 1;
+    ExpressionBinder expressions =
+        new ExpressionBinder(scope.in(single ? Clause.SINGLE_VALUES : Clause.VALUES));
+    List<List<RexNode>> rows = new ArrayList<>(values.rows().size());
+    for (List<Expr> cells : values.rows()) {
+      List<@Nullable Value> bound = InsertedRow.bind(cells, expressions);
+      if (rows.isEmpty()) {
+        row.setWidth(bound.size(), i -> InsertedRow.position(bound.get(i)));
+      } else {
+        ValuesBinder.requireWidth(bound.size(), rows.getFirst().size(), cells);
+      }
+      rows.add(row.convert(bound));
+    }
+    OpenQuery query = ValuesBinder.of(rows, scope);
+    return new OpenQuery(
+        scope, new Computed(scope.level()).apply(query.rows(), List.of(), scope), query.outputs());
+  }
+
+  static BoundQuery query(Rows rows, List<RexNode> values, List<String> names) {
+    List<Heading> headings = new ArrayList<>(values.size());
+    for (RexNode value : values) {
+      headings.add(
+          new Heading(names.get(headings.size()), TypeFactory.sqlType(value.getType()), null));
+    }
+    return new BoundQuery(rows.project(values, names), headings);
+  }
+}

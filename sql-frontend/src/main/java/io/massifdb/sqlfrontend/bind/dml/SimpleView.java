@@ -1,0 +1,149 @@
+package io.massifdb.sqlfrontend.bind.dml;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.expression.ColumnNames;
+import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.query.Calls;
+import io.massifdb.sqlfrontend.bind.query.Relations;
+import io.massifdb.sqlfrontend.bind.scope.AccessLog;
+import io.massifdb.sqlfrontend.bind.scope.Attribute;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
+import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.Namespace;
+import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.FromItem;
+import io.massifdb.sqlfrontend.tree.QueryBody;
+import io.massifdb.sqlfrontend.tree.QueryExpr;
+import io.massifdb.sqlfrontend.tree.Target;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/// A view through which rows can be changed: it selects from one relation, with a condition
+/// perhaps, and neither groups nor cuts.
+///
+/// @param access in whose name the view is changed
+/// @param checked whether new rows must satisfy its condition
+record SimpleView(
+    TableDescriptor descriptor,
+    QueryBody.Select select,
+    FromItem.Table base,
+    AccessLog access,
+    boolean checked) {
+
+  /// @param verb as an error names it: `insert into`
+  static SimpleView of(TableDescriptor view, String verb, AccessLog access, boolean checked) {
+    QueryExpr query = Relations.definition(view);
+    if (query.with() == null
+        && query.limit() == null
+        && query.offset() == null
+        && query.body() instanceof QueryBody.Select select
+        && isPlain(select)
+        && select.from().size() == 1
+        && select.from().getFirst() instanceof FromItem.Table base) {
+      return new SimpleView(view, select, base, access, checked);
+    }
+    throw notUpdatable(view, verb);
+  }
+
+  static SqlException notUpdatable(TableDescriptor view, String verb) {
+    return new SqlException(
+        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+        "cannot " + verb + " view \"" + view.name() + "\"",
+        "Views that do not select from a single table or view are not automatically updatable.",
+        null);
+  }
+
+  private static boolean isPlain(QueryBody.Select select) {
+    return !select.distinct()
+        && select.distinctOn().isEmpty()
+        && select.groupBy().isEmpty()
+        && select.having() == null
+        && select.targets().stream()
+            .map(Target::value)
+            .noneMatch(it ->
+                it instanceof Expr.AllFields || Calls.anyIn(it, call -> !Calls.isScalar(call)));
+  }
+
+  /// Where the view's own expressions stand.
+  ///
+  /// @param below the row of the relation below
+  Scope scope(RangeEntry below, Scope statement) {
+    FromItem.Alias alias = base.alias();
+    RangeEntry named =
+        below
+            .named(alias == null ? requireNonNull(below.table()).name() : alias.name())
+            .namedBy(base);
+    // It shares the statement's depth, so that the row's columns are its own.
+    return new Scope(
+        statement.binding(),
+        null,
+        statement.level(),
+        Namespace.of(named),
+        Map.of(),
+        Clause.WHERE,
+        access.through(descriptor));
+  }
+
+  /// For each column of the view, the one below that it shows or else its expression.
+  List<Attribute> columns(Scope inside) {
+    ColumnNames names = new ColumnNames(inside);
+    List<Attribute> columns = new ArrayList<>();
+    for (Target target : select.targets()) {
+      Expr value = target.value();
+      Attribute plain = value instanceof Expr.ColumnRef name ? names.find(name) : null;
+      if (value instanceof Expr.Star star) {
+        columns.addAll(names.star(star));
+      } else if (plain != null) {
+        columns.add(plain);
+      } else {
+        ExpressionBinder expressions = new ExpressionBinder(inside);
+        columns.add(
+            new Attribute(
+                "",
+                null,
+                null,
+                true,
+                _ -> expressions.coercion().settled(expressions.bind(value))));
+      }
+    }
+    return columns;
+  }
+
+  /// The row of the view over that of the relation below.
+  RangeEntry entry(Scope inside, List<Column> row, String schema) {
+    List<Attribute> below = columns(inside);
+    List<Attribute> attributes = new ArrayList<>();
+    for (ColumnDescriptor column : descriptor.columns()) {
+      Attribute shown = below.get(attributes.size());
+      attributes.add(
+          new Attribute(
+              column.name(),
+              null,
+              new Heading.Origin(descriptor.id(), column.id()),
+              true,
+              position -> {
+                access.reads(descriptor, column.id());
+                return shown.read(position);
+              }));
+    }
+    RangeEntry.Stored relation = new RangeEntry.Stored(descriptor.id(), schema, descriptor, access);
+    return RangeEntry.of(descriptor.name(), null, attributes, row, relation);
+  }
+
+  /// Null when the view shows all rows.
+  @Nullable RexNode condition(Scope inside) {
+    Expr where = select.where();
+    return where == null ? null : new ExpressionBinder(inside).condition(where, "WHERE");
+  }
+}

@@ -1,0 +1,89 @@
+package io.massifdb.sqlfrontend.bind.dml;
+
+import io.massifdb.sqlfrontend.bind.BoundQuery;
+import io.massifdb.sqlfrontend.bind.BoundStatement;
+import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.query.FromBinder;
+import io.massifdb.sqlfrontend.bind.query.Source;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
+import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.Rows;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.FromItem;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/// Binds UPDATE and DELETE: a query over the table, and those of FROM or USING, that gives the old
+/// row and the new values.
+final class UpdateBinder {
+  private final Scope scope;
+  private final DmlTarget target;
+  private final List<Column> old;
+  private final Rows rows;
+  private final Returning returning;
+
+  private UpdateBinder(
+      Statement.Change change,
+      String verb,
+      List<FromItem> others,
+      @Nullable Expr where,
+      Scope own) {
+    this.target = new DmlTarget(change.table(), change.alias(), verb, own);
+    DmlTarget.Row row = target.scan();
+    Source from = new FromBinder(own).bind(target.visible(row), others);
+    this.old = row.rows().columns();
+    this.scope = own.seeing(from.names());
+    this.rows =
+        where == null
+            ? from.rows()
+            : from.rows()
+                .filter(new ExpressionBinder(scope.in(Clause.WHERE)).condition(where, "WHERE"));
+    this.returning = new Returning(change.returning(), target, from, own);
+  }
+
+  static BoundStatement bind(Statement.Update update, Scope scope) {
+    UpdateBinder binder = new UpdateBinder(update, "update", update.from(), update.where(), scope);
+    DmlTarget target = binder.target;
+    Map<Column, RexNode> queried = new LinkedHashMap<>();
+    Assignments assignments =
+        new Assignments(
+            update.assignments(), target, binder.scope, Assignments.into(queried, scope));
+    BoundQuery query = binder.query(queried, assignments.values());
+    return binder.returning.around(returning ->
+        new BoundStatement.Update(
+            target.table(), query, assignments.columnIds(), target.newRow(), returning));
+  }
+
+  static BoundStatement bind(Statement.Delete delete, Scope scope) {
+    UpdateBinder binder =
+        new UpdateBinder(delete, "delete from", delete.using(), delete.where(), scope);
+    binder.target.note("delete", 0);
+    BoundQuery query = binder.query(Map.of(), List.of());
+    return binder.returning.around(
+        returning -> new BoundStatement.Delete(binder.target.table(), query, returning));
+  }
+
+  private BoundQuery query(Map<Column, RexNode> queried, List<RexNode> assigned) {
+    List<RexNode> values = new ArrayList<>();
+    old.forEach(column -> values.add(column.read()));
+    values.addAll(assigned);
+    returning.joined().forEach(column -> values.add(column.read()));
+    return query(rows.extend(queried), values);
+  }
+
+  /// Columns keep their names, for EXPLAIN.
+  static BoundQuery query(Rows rows, List<RexNode> values) {
+    List<String> names = new ArrayList<>();
+    for (RexNode value : values) {
+      Column.Reference plain = Column.referenceIn(value);
+      names.add(plain == null ? "new" + names.size() : plain.column().name());
+    }
+    return InsertBinder.query(rows, values, names);
+  }
+}

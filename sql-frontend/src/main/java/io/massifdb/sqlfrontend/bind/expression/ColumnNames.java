@@ -1,0 +1,271 @@
+package io.massifdb.sqlfrontend.bind.expression;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.algebra.Operators;
+import io.massifdb.sqlfrontend.algebra.TypeFactory;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.scope.Attribute;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
+import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.Namespace;
+import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.bind.scope.Value;
+import io.massifdb.sqlfrontend.tree.Expr;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.jspecify.annotations.Nullable;
+
+/// Resolves the names of columns and of whole rows, from the innermost scope outwards.
+public final class ColumnNames {
+  private static final String TABLE_OID = "tableoid";
+
+  private final Scope scope;
+  private final Binding binding;
+
+  public ColumnNames(Scope scope) {
+    this.scope = scope;
+    this.binding = scope.binding();
+  }
+
+  /// The column that a name means; null when it means none.
+  public @Nullable Attribute find(Expr.ColumnRef name) {
+    List<String> parts = name.parts();
+    if (parts.size() > 1) {
+      Found found = entry(parts.subList(0, parts.size() - 1), name.position());
+      return found == null
+          ? null
+          : only(found.names.find(found.entry.attributes(), parts.getLast()), name);
+    }
+    for (Scope around = scope; around != null; around = around.parent()) {
+      Attribute found = only(around.names().find(around.names().columns(), parts.getLast()), name);
+      if (found != null) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  private static @Nullable Attribute only(List<Attribute> found, Expr.ColumnRef name) {
+    if (found.size() > 1) {
+      throw ambiguous(name);
+    }
+    return found.isEmpty() ? null : found.getFirst();
+  }
+
+  private static SqlException ambiguous(Expr.ColumnRef name) {
+    return Errors.at(
+        name.position(),
+        SqlState.AMBIGUOUS_COLUMN,
+        "column reference \"" + name.parts().getLast() + "\" is ambiguous");
+  }
+
+  Value value(Expr.ColumnRef name) {
+    int position = name.position();
+    if (scope.clause() == Clause.DEFAULT) {
+      throw Errors.at(
+          position,
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "cannot use column reference in DEFAULT expression");
+    }
+    Attribute attribute = find(name);
+    if (attribute != null) {
+      binding.resolutions().noteColumns(name, List.of(attribute));
+      return Value.of(attribute.read(position));
+    }
+    List<String> qualifier = name.parts().subList(0, name.parts().size() - 1);
+    String last = name.parts().getLast();
+    RangeEntry table = last.equals(TABLE_OID) ? withTableOid(name, qualifier) : null;
+    if (table != null) {
+      binding.resolutions().noteEntry(name, table);
+      return Value.of(tableOid(table, position));
+    }
+    if (qualifier.isEmpty()) {
+      Found row = entry(name.parts(), position);
+      if (row != null) {
+        return wholeRow(row.entry, name);
+      }
+      throw Errors.at(
+          position, SqlState.UNDEFINED_COLUMN, "column \"" + last + "\" does not exist");
+    }
+    throw Errors.at(
+        position,
+        SqlState.UNDEFINED_COLUMN,
+        "column " + required(qualifier, position).name() + "." + last + " does not exist");
+  }
+
+  /// The columns that a star stands for.
+  public List<Attribute> star(Expr.Star star) {
+    if (star.qualifier().isEmpty() && scope.names().entries().isEmpty()) {
+      throw Errors.at(
+          star.position(), SqlState.SYNTAX_ERROR, "SELECT * with no tables specified is not valid");
+    }
+    List<Attribute> all =
+        star.qualifier().isEmpty()
+            ? scope.names().columns()
+            : required(star.qualifier(), star.position()).attributes();
+    List<Attribute> shown = all.stream().filter(Attribute::inStar).toList();
+    binding.resolutions().noteColumns(star, shown);
+    return shown;
+  }
+
+  /// `t.*` as one value.
+  Value wholeRow(Expr.Star star) {
+    return wholeRow(required(star.qualifier(), star.position()), star);
+  }
+
+  private Value wholeRow(RangeEntry entry, Expr name) {
+    binding.resolutions().noteEntry(name, entry);
+    int position = name.position();
+    if (entry.scalar()) {
+      return Value.of(entry.attributes().getFirst().read(position));
+    }
+    List<Value> fields = new ArrayList<>();
+    List<RowType.Field> described = new ArrayList<>();
+    for (Attribute attribute : entry.attributes()) {
+      fields.add(Value.of(attribute.read(position)));
+      described.add(new RowType.Field(entry.nameOf(attribute), fields.getLast().type()));
+    }
+    RowType type = RowType.of(described);
+    TableDescriptor table = entry.table();
+    if (table != null && CatalogTypes.rowType(table).fields().equals(described)) {
+      type = CatalogTypes.rowType(table);
+    }
+    Value row = new RowValues(binding).of(type, fields);
+    return new Value(orNull(row.rex(), entry, position), row.type(), null, fields);
+  }
+
+  /// NULL where an outer join found no row of the entry. Without a marker, such a row cannot be
+  /// told from one that holds nothing but NULL.
+  private RexNode orNull(RexNode value, RangeEntry entry, int position) {
+    Column marker = entry.marker();
+    if (entry.columns().isEmpty() || !entry.columns().getFirst().isPadded()) {
+      return value;
+    }
+    List<RexNode> missing = new ArrayList<>();
+    for (Column column : marker == null ? entry.columns() : List.of(marker)) {
+      missing.add(binding.test(SqlStdOperatorTable.IS_NULL, column.read(position)));
+    }
+    SqlType type = TypeFactory.sqlType(value.getType());
+    return binding.call(
+        type,
+        SqlStdOperatorTable.CASE,
+        List.of(new Comparisons(binding).and(missing), binding.nullOf(type), value));
+  }
+
+  private @Nullable RangeEntry withTableOid(Expr.ColumnRef name, List<String> qualifier) {
+    if (!qualifier.isEmpty()) {
+      RangeEntry entry = required(qualifier, name.position());
+      return hasTableOid(entry) ? entry : null;
+    }
+    for (Scope around = scope; around != null; around = around.parent()) {
+      List<RangeEntry> tables =
+          around.names().entries().stream().filter(ColumnNames::hasTableOid).toList();
+      if (tables.size() > 1) {
+        throw ambiguous(name);
+      }
+      if (!tables.isEmpty()) {
+        return tables.getFirst();
+      }
+    }
+    return null;
+  }
+
+  private static boolean hasTableOid(RangeEntry entry) {
+    TableDescriptor table = entry.table();
+    return entry.relation() != null && !(table != null && table.isView());
+  }
+
+  private RexNode tableOid(RangeEntry entry, int position) {
+    RangeEntry.Stored relation = requireNonNull(entry.relation());
+    TableDescriptor table = relation.table();
+    if (table != null) {
+      // Nobody can be granted a system column alone.
+      relation.access().reads(table, 0);
+    }
+    // Calcite's rules compute with literals and casts of them, and know nothing of our types.
+    RexNode oid =
+        binding.call(
+            SqlType.OID, Operators.ASSIGN, List.of(binding.integer(relation.oid(), SqlType.INT8)));
+    return orNull(oid, entry, position);
+  }
+
+  private record Found(Namespace names, RangeEntry entry) {}
+
+  private @Nullable Found entry(List<String> name, int position) {
+    BindContext context = binding.context();
+    List<String> parts =
+        name.size() < 3
+            ? name
+            : Errors.placed(
+                position,
+                () -> CatalogNames.withoutDatabase(name, context.catalog(), context.databaseId()));
+    for (Scope around = scope; around != null; around = around.parent()) {
+      RangeEntry found = null;
+      for (RangeEntry entry : around.names().entries()) {
+        if (answers(entry, parts)) {
+          if (found != null) {
+            throw Errors.at(
+                position,
+                new SqlState("42P09"),
+                "table reference \"" + parts.getLast() + "\" is ambiguous");
+          }
+          found = entry;
+        }
+      }
+      if (found != null) {
+        return new Found(around.names(), found);
+      }
+    }
+    return null;
+  }
+
+  private boolean answers(RangeEntry entry, List<String> name) {
+    if (name.getLast().equals(StoredText.OWN_ROW)) {
+      return entry.relation() != null;
+    }
+    RangeEntry.Stored relation = entry.relation();
+    return entry.name().equals(name.getLast())
+        && (name.size() == 1
+            || (relation != null
+                && relation
+                    .schema()
+                    .equals(CatalogNames.schema(name.getFirst(), binding.context().searchPath()))));
+  }
+
+  private RangeEntry required(List<String> name, int position) {
+    Found found = entry(name, position);
+    if (found != null) {
+      return found.entry;
+    }
+    boolean outOfSight = false;
+    for (Scope around = scope; around != null; around = around.parent()) {
+      for (RangeEntry entry : around.level().entries()) {
+        TableDescriptor table = entry.table();
+        outOfSight |=
+            entry.name().equals(name.getLast())
+                || (table != null && table.name().equals(name.getLast()));
+      }
+    }
+    throw Errors.at(
+        position,
+        SqlState.UNDEFINED_TABLE,
+        (outOfSight ? "invalid reference to" : "missing")
+            + " FROM-clause entry for table \""
+            + name.getLast()
+            + "\"");
+  }
+}

@@ -1,0 +1,185 @@
+package io.massifdb.sqlfrontend.bind.expression;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.algebra.Operators;
+import io.massifdb.sqlfrontend.algebra.QuantifiedOperator;
+import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.Value;
+import io.massifdb.sqlfrontend.tree.Expr;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlOperator;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+
+/// Operators over bound values: those of the function library, comparisons of rows, AND, OR, NOT.
+public final class Comparisons {
+  private final Binding binding;
+
+  public Comparisons(Binding binding) {
+    this.binding = binding;
+  }
+
+  static boolean isComparison(String symbol) {
+    return switch (symbol) {
+      case "=", "<>", "<", "<=", ">", ">=" -> true;
+      default -> false;
+    };
+  }
+
+  static ResolvedFunction resolve(String name, List<SqlType> types, int position) {
+    try {
+      return FunctionLibrary.resolveOrThrow(name, types);
+    } catch (SqlException e) {
+      throw Errors.at(position, e);
+    }
+  }
+
+  public RexNode binary(String symbol, Value left, Value right, int position) {
+    if (isComparison(symbol) && isConstructor(left) && isConstructor(right)) {
+      return rows(symbol, requireNonNull(left.fields()), requireNonNull(right.fields()), position);
+    }
+    List<Value> values = List.of(left, right);
+    ResolvedFunction resolved = resolve(symbol, Value.types(values), position);
+    List<RexNode> operands = new Coercion(binding).implicit(values, resolved.arguments());
+    SqlOperator known = Operators.binary(symbol);
+    return known == null
+        ? binding.call(resolved.result(), true, new ResolvedOperator(resolved.function()), operands)
+        : binding.call(resolved.result(), known, operands);
+  }
+
+  /// Only `ROW(…)` compares field by field, so that a NULL in it makes the answer unknown.
+  static boolean isConstructor(Value value) {
+    return value.source() instanceof Expr.Row && value.fields() != null;
+  }
+
+  RexNode prefix(String symbol, Value value, int position) {
+    ResolvedFunction resolved = resolve(symbol, List.of(value.type()), position);
+    List<RexNode> operand = new Coercion(binding).implicit(List.of(value), resolved.arguments());
+    return switch (symbol) {
+      case "+" -> operand.getFirst();
+      case "-" -> binding.call(resolved.result(), SqlStdOperatorTable.UNARY_MINUS, operand);
+      default ->
+          binding.call(resolved.result(), true, new ResolvedOperator(resolved.function()), operand);
+    };
+  }
+
+  static void requireSameWidth(List<Value> left, List<Value> right, int position) {
+    if (left.size() != right.size()) {
+      throw Errors.at(
+          position, SqlState.SYNTAX_ERROR, "unequal number of entries in row expressions");
+    }
+  }
+
+  RexNode rows(String symbol, List<Value> left, List<Value> right, int position) {
+    requireSameWidth(left, right, position);
+    if (left.isEmpty()) {
+      throw Errors.at(
+          position, SqlState.FEATURE_NOT_SUPPORTED, "cannot compare rows of zero length");
+    }
+    if (symbol.equals("=") || symbol.equals("<>")) {
+      List<RexNode> tests = new ArrayList<>();
+      for (int i = 0; i < left.size(); i++) {
+        tests.add(binary("=", left.get(i), right.get(i), position));
+      }
+      return symbol.equals("=") ? and(tests) : not(and(tests));
+    }
+    // `(a, b) < (c, d)` is `a < c OR a = c AND b < d`.
+    SharedOperands shared = new SharedOperands(binding);
+    List<Value> lefts = shared.each(left, 2);
+    List<Value> rights = shared.each(right, 2);
+    RexNode rest = binary(symbol, lefts.getLast(), rights.getLast(), position);
+    for (int i = lefts.size() - 2; i >= 0; i--) {
+      RexNode equal = binary("=", lefts.get(i), rights.get(i), position);
+      RexNode decided = binary(symbol.substring(0, 1), lefts.get(i), rights.get(i), position);
+      rest = or(List.of(decided, and(List.of(equal, rest))));
+    }
+    return shared.around(rest);
+  }
+
+  RexNode distinct(Value left, Value right, boolean negated, int position) {
+    List<Value> lefts = left.fields();
+    List<Value> rights = right.fields();
+    if (lefts != null && rights != null) {
+      requireSameWidth(lefts, rights, position);
+      List<RexNode> tests = new ArrayList<>();
+      for (int i = 0; i < lefts.size(); i++) {
+        tests.add(distinct(lefts.get(i), rights.get(i), negated, position));
+      }
+      return negated ? and(tests) : or(tests);
+    }
+    List<Value> values = List.of(left, right);
+    List<SqlType> types = resolve("=", Value.types(values), position).arguments();
+    return binding.call(
+        SqlType.BOOLEAN,
+        false,
+        negated ? SqlStdOperatorTable.IS_NOT_DISTINCT_FROM : SqlStdOperatorTable.IS_DISTINCT_FROM,
+        new Coercion(binding).implicit(values, types));
+  }
+
+  /// `left symbol ANY (array)`, or ALL.
+  public RexNode quantified(String symbol, boolean all, Value left, Value array, int position) {
+    TypeKind kind = array.type().kind();
+    boolean vector = kind == TypeKind.INT2VECTOR || kind == TypeKind.OIDVECTOR;
+    if (!array.isUnknown() && !array.type().isArray() && !vector) {
+      throw Errors.at(
+          position, SqlState.WRONG_OBJECT_TYPE, "op ANY/ALL (array) requires array on right side");
+    }
+    SqlType element =
+        array.isUnknown()
+            ? left.isUnknown() ? SqlType.TEXT : left.type()
+            : array.type().elementType();
+    ResolvedFunction resolved = resolve(symbol, List.of(left.type(), element), position);
+    if (!resolved.result().equals(SqlType.BOOLEAN)) {
+      throw Errors.at(
+          position,
+          SqlState.WRONG_OBJECT_TYPE,
+          "op ANY/ALL (array) requires operator to yield boolean");
+    }
+    SqlType wanted = resolved.arguments().getLast();
+    List<SqlType> types =
+        List.of(
+            resolved.arguments().getFirst(),
+            vector && wanted.sameKind(element) ? array.type() : SqlType.array(wanted));
+    return binding.call(
+        SqlType.BOOLEAN,
+        true,
+        new QuantifiedOperator(symbol, all),
+        new Coercion(binding).implicit(List.of(left, array), types));
+  }
+
+  public RexNode and(List<RexNode> conditions) {
+    return connected(SqlStdOperatorTable.AND, conditions);
+  }
+
+  public RexNode or(List<RexNode> conditions) {
+    return connected(SqlStdOperatorTable.OR, conditions);
+  }
+
+  private RexNode connected(SqlOperator operator, List<RexNode> conditions) {
+    return switch (conditions.size()) {
+      case 0 -> binding.rex().makeLiteral(operator.getKind() == SqlKind.AND);
+      case 1 -> conditions.getFirst();
+      default -> binding.call(SqlType.BOOLEAN, operator, RexUtil.flatten(conditions, operator));
+    };
+  }
+
+  public RexNode not(RexNode condition) {
+    return binding.call(SqlType.BOOLEAN, SqlStdOperatorTable.NOT, List.of(condition));
+  }
+
+  RexNode negatedIf(boolean negated, RexNode condition) {
+    return negated ? not(condition) : condition;
+  }
+}

@@ -1,0 +1,138 @@
+package io.massifdb.sqlfrontend.bind.expression;
+
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.bind.scope.Value;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Trees;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rex.RexNode;
+
+/// Binds the expressions of one scope.
+public final class ExpressionBinder {
+  private final Scope scope;
+
+  public ExpressionBinder(Scope scope) {
+    this.scope = scope;
+  }
+
+  public Scope scope() {
+    return scope;
+  }
+
+  Binding binding() {
+    return scope.binding();
+  }
+
+  public Coercion coercion() {
+    return new Coercion(binding());
+  }
+
+  public Value bind(Expr expression) {
+    Work.checkpoint();
+    Value value = meaning(expression).from(expression);
+    binding().resolutions().noteType(expression, value.type());
+    return value;
+  }
+
+  public List<Value> bind(List<Expr> expressions) {
+    List<Value> values = new ArrayList<>(expressions.size());
+    for (Expr expression : expressions) {
+      values.add(bind(expression));
+    }
+    return values;
+  }
+
+  /// With a value for each column of `t.*` and each field of `(row).*`.
+  public List<Value> expand(List<Expr> expressions) {
+    List<Value> values = new ArrayList<>(expressions.size());
+    for (Expr expression : expressions) {
+      switch (expression) {
+        case Expr.Star star ->
+            new ColumnNames(scope)
+                .star(star)
+                .forEach(it -> values.add(Value.of(it.read(star.position()))));
+        case Expr.AllFields all -> values.addAll(new RowValues(binding()).fields(bind(all.row())));
+        default -> values.add(bind(expression));
+      }
+    }
+    return values;
+  }
+
+  /// @param construct as an error calls it: `WHERE`
+  public RexNode condition(Expr expression, String construct) {
+    return coercion().condition(bind(expression), construct);
+  }
+
+  private Value meaning(Expr expression) {
+    return switch (expression) {
+      case Expr.Literal it -> Constants.literal(it, binding());
+      case Expr.Parameter it -> Constants.parameter(it, binding());
+      case Expr.ColumnRef it -> new ColumnNames(scope).value(it);
+      case Expr.Star it -> new ColumnNames(scope).wholeRow(it);
+      case Expr.Operator it -> operator(it);
+      case Expr.Logical it -> Value.of(new Predicates(this).logical(it));
+      case Expr.Not it -> Value.of(new Comparisons(binding()).not(condition(it.operand(), "NOT")));
+      case Expr.Test it -> Value.of(new Predicates(this).test(it));
+      case Expr.IsDistinct it -> Value.of(new Predicates(this).distinct(it));
+      case Expr.Between it -> Value.of(new Predicates(this).between(it));
+      case Expr.InList it -> Value.of(new Predicates(this).in(it));
+      case Expr.QuantifiedArray it -> Value.of(new Predicates(this).quantified(it));
+      case Expr.QuantifiedQuery it -> Value.of(new SubQueries(this).quantified(it));
+      case Expr.SubQuery it -> Value.of(new SubQueries(this).of(it));
+      case Expr.Cast it -> cast(it);
+      case Expr.Collate it -> bind(it.operand());
+      case Expr.Case it -> Value.of(new Conditionals(this).choice(it));
+      case Expr.Row it -> new RowValues(binding()).anonymous(expand(it.fields()));
+      case Expr.ArrayOf it -> Value.of(new ArrayValues(this).constructor(it));
+      case Expr.Subscript it -> Value.of(new ArrayValues(this).subscript(it));
+      case Expr.Field it -> new RowValues(binding()).field(bind(it.row()), it.name());
+      case Expr.WithField it ->
+          new RowValues(binding()).withField(bind(it.row()), it.name(), bind(it.value()));
+      case Expr.Call it -> Value.of(new FunctionCalls(this).bind(it));
+      case Expr.AllFields it ->
+          throw Errors.at(
+              Trees.start(it),
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "row expansion via \"*\" is not supported here");
+      case Expr.Default _, Expr.NamedArgument _ ->
+          throw Errors.at(
+              expression.position(),
+              SqlState.SYNTAX_ERROR,
+              (expression instanceof Expr.Default ? "DEFAULT" : "a named argument")
+                  + " is not allowed in this context");
+    };
+  }
+
+  private Value operator(Expr.Operator operator) {
+    Comparisons operators = new Comparisons(binding());
+    Expr left = operator.left();
+    if (left == null) {
+      return Value.of(
+          operators.prefix(operator.symbol(), bind(operator.right()), operator.position()));
+    }
+    if (left instanceof Expr.Row
+        && operator.right() instanceof Expr.SubQuery query
+        && query.kind() == Expr.SubQuery.Kind.SCALAR
+        && Comparisons.isComparison(operator.symbol())) {
+      return Value.of(new SubQueries(this).compareRow(operator, bind(left), query));
+    }
+    return Value.of(
+        operators.binary(
+            operator.symbol(), bind(left), bind(operator.right()), operator.position()));
+  }
+
+  private Value cast(Expr.Cast cast) {
+    SqlType type = binding().resolve(cast.type(), cast.position());
+    Value operand =
+        cast.operand() instanceof Expr.ArrayOf array && type.isArray()
+            ? new ArrayValues(this).constructor(array, type)
+            : bind(cast.operand());
+    return Value.of(coercion().explicit(operand, type, cast.position()));
+  }
+}

@@ -1,0 +1,167 @@
+package io.massifdb.sqlfrontend.bind.expression;
+
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.QueryLevel;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.bind.scope.Value;
+import io.massifdb.sqlfrontend.tree.Expr;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/// Calls by name: finds the function, and by its kind hands the call on.
+final class FunctionCalls {
+  /// They write, though the plan of the query that calls them does not.
+  private static final Set<String> WRITING =
+      Set.of(
+          "lo_creat",
+          "lo_create",
+          "lo_from_bytea",
+          "lo_put",
+          "lo_unlink",
+          "lowrite",
+          "lo_truncate",
+          "lo_truncate64");
+
+  private final ExpressionBinder expressions;
+  private final Binding binding;
+
+  FunctionCalls(ExpressionBinder expressions) {
+    this.expressions = expressions;
+    this.binding = expressions.binding();
+  }
+
+  RexNode bind(Expr.Call call) {
+    List<Value> arguments = expressions.bind(NamedArguments.positional(call));
+    // JDBC's `{? = call f(?)}` has a parameter of type void for the result.
+    arguments.removeIf(
+        it -> it.source() instanceof Expr.Parameter && it.type().equals(SqlType.VOID));
+    String name = name(call, arguments);
+    if (call.has(Expr.Call.Flag.WITHIN_GROUP)) {
+      return new AggregateCalls(expressions, call).withinGroup(arguments);
+    }
+    if (WindowCalls.isWindowFunction(name)) {
+      return new WindowCalls(expressions, call).function(arguments);
+    }
+    if (name.equals("count") || name.equals("grouping") || isAggregate(name)) {
+      return new AggregateCalls(expressions, call).bind(arguments);
+    }
+    RexNode special = special(call, name, arguments);
+    if (special != null) {
+      requirePlain(call);
+      return special;
+    }
+    ResolvedFunction resolved =
+        Comparisons.resolve(
+            call.has(Expr.Call.Flag.VARIADIC) ? FunctionLibrary.overArray(name) : name,
+            Value.types(arguments),
+            call.position());
+    requirePlain(call);
+    if (WRITING.contains(name)) {
+      binding.noteWritingFunction();
+    }
+    List<RexNode> operands = expressions.coercion().implicit(arguments, resolved.arguments());
+    return resolved.function().kind() == Function.Kind.SET_RETURNING
+        ? set(resolved, operands, call.position())
+        : binding.call(
+            resolved.result(), true, new ResolvedOperator(resolved.function()), operands);
+  }
+
+  private static boolean isAggregate(String name) {
+    List<Function> functions = FunctionLibrary.functions(name);
+    return !functions.isEmpty() && functions.getFirst().kind() == Function.Kind.AGGREGATE;
+  }
+
+  /// All functions are in the system's schemas.
+  private String name(Expr.Call call, List<Value> arguments) {
+    List<String> parts = call.name();
+    if (parts.size() > 1 && !SystemSchemas.isSystem(parts.get(parts.size() - 2))) {
+      throw Errors.at(
+          call.position(),
+          FunctionLibrary.undefined(String.join(".", parts), Value.types(arguments)));
+    }
+    return parts.getLast();
+  }
+
+  /// What looks like a call and is none of the library's; null for anything else.
+  private @Nullable RexNode special(Expr.Call call, String name, List<Value> arguments) {
+    if (name.equals("coalesce") && !arguments.isEmpty()) {
+      return new Conditionals(expressions).coalesce(arguments);
+    }
+    if (name.equals("nullif") && arguments.size() == 2) {
+      return new Conditionals(expressions).nullIf(arguments, call.position());
+    }
+    // The name of a type in place of a function's is a cast: date('2026-01-01').
+    SqlType type = arguments.size() == 1 ? SqlType.fromName(name) : null;
+    if (type == null || FunctionLibrary.resolve(name, Value.types(arguments)) != null) {
+      return null;
+    }
+    Value value = arguments.getFirst();
+    if (Casts.context(value.type(), type) == null) {
+      return null;
+    }
+    binding.resolutions().noteConversion(value.isUnknown() ? value.source() : null, type);
+    return expressions.coercion().explicit(value, type, call.position());
+  }
+
+  private static void requirePlain(Expr.Call call) {
+    String name = call.simpleName();
+    String clause = null;
+    if (call.has(Expr.Call.Flag.STAR)) {
+      clause = name + "(*)";
+    } else if (call.has(Expr.Call.Flag.DISTINCT)) {
+      clause = "DISTINCT";
+    } else if (!call.order().isEmpty()) {
+      clause = "ORDER BY";
+    } else if (call.filter() != null) {
+      clause = "FILTER";
+    }
+    if (clause != null) {
+      throw Errors.at(
+          call.position(),
+          SqlState.WRONG_OBJECT_TYPE,
+          clause + " specified, but " + name + " is not an aggregate function");
+    }
+    if (call.over() != null) {
+      throw Errors.at(
+          call.position(),
+          SqlState.WRONG_OBJECT_TYPE,
+          "OVER specified, but " + name + " is not a window function nor an aggregate function");
+    }
+  }
+
+  private RexNode set(ResolvedFunction function, List<RexNode> arguments, int position) {
+    Scope scope = expressions.scope();
+    scope.clause().require(Column.Kind.SET, position);
+    Map<QueryLevel.SetUse, Column> sets = scope.level().sets();
+    Set<Column> read = new HashSet<>();
+    arguments.forEach(it -> ColumnRewriter.references(it).forEach(use -> read.add(use.column())));
+    int nesting = 0;
+    for (Map.Entry<QueryLevel.SetUse, Column> inner : sets.entrySet()) {
+      if (read.contains(inner.getValue())) {
+        nesting = Math.max(nesting, inner.getKey().nesting() + 1);
+      }
+    }
+    SqlType type = ResultColumns.type(function);
+    return sets.computeIfAbsent(
+            new QueryLevel.SetUse(function, arguments, type, nesting),
+            _ ->
+                scope.column(
+                    Column.Kind.SET, function.function().name(), binding.types().type(type, true)))
+        .read(position);
+  }
+}

@@ -1,0 +1,65 @@
+package io.massifdb.sqlfrontend.bind.expression;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The functions that name the columns of their results, as OUT parameters do in PostgreSQL.
+public final class ResultColumns {
+  private static final Map<String, List<RowType.Field>> NAMED =
+      Map.ofEntries(
+          entry(
+              "pg_get_keywords",
+              "word text, catcode char, barelabel bool, catdesc text, baredesc text"),
+          entry("pg_timezone_names", "name text, abbrev text, utc_offset interval, is_dst bool"),
+          entry("pg_options_to_table", "option_name text, option_value text"),
+          entry("pg_partition_ancestors", "relid regclass"),
+          entry("aclexplode", "grantor oid, grantee oid, privilege_type text, is_grantable bool"),
+          entry("json_each", "key text, value json"),
+          entry("jsonb_each", "key text, value jsonb"),
+          entry("json_each_text", "key text, value text"),
+          entry("jsonb_each_text", "key text, value text"),
+          entry("json_array_elements", "value json"),
+          entry("jsonb_array_elements", "value jsonb"),
+          entry("json_array_elements_text", "value text"),
+          entry("jsonb_array_elements_text", "value text"));
+
+  private ResultColumns() {}
+
+  private static Map.Entry<String, List<RowType.Field>> entry(String function, String columns) {
+    List<RowType.Field> fields = new ArrayList<>();
+    for (String column : columns.split(", ", -1)) {
+      int blank = column.indexOf(' ');
+      SqlType type = requireNonNull(SqlType.fromName(column.substring(blank + 1)));
+      fields.add(new RowType.Field(column.substring(0, blank), type));
+    }
+    return Map.entry(function, List.copyOf(fields));
+  }
+
+  /// The function's result, with the fields of a record where they are known.
+  static SqlType type(ResolvedFunction function) {
+    String name = function.function().name();
+    if (name.equals("_pg_expandarray")) {
+      SqlType element = function.arguments().getFirst().elementType();
+      return SqlType.row(
+          RowType.of(
+              List.of(new RowType.Field("x", element), new RowType.Field("n", SqlType.INT4))));
+    }
+    List<RowType.Field> fields = NAMED.get(name);
+    return fields == null || fields.size() == 1
+        ? function.result()
+        : SqlType.row(RowType.of(fields));
+  }
+
+  /// The name of a function's one column; null when an alias or the function gives it.
+  public static @Nullable String single(String function) {
+    List<RowType.Field> fields = NAMED.get(function);
+    return fields == null ? null : fields.getFirst().name();
+  }
+}

@@ -1,0 +1,35 @@
+package io.massifdb.sqlfrontend.bind.query;
+
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Node;
+import io.massifdb.sqlfrontend.tree.Trees;
+import java.util.function.Predicate;
+
+/// What the names of calls tell before they are bound.
+public final class Calls {
+  private Calls() {}
+
+  /// Whether the expression has such a call outside its sub-queries.
+  public static boolean anyIn(Node node, Predicate<Expr.Call> wanted) {
+    return node instanceof Expr
+        && ((node instanceof Expr.Call call && wanted.test(call))
+            || Trees.children(node).stream().anyMatch(child -> anyIn(child, wanted)));
+  }
+
+  static boolean isAggregate(Expr.Call call) {
+    return call.over() == null && is(call, Function.Kind.AGGREGATE);
+  }
+
+  /// Whether it computes one value of one row.
+  public static boolean isScalar(Expr.Call call) {
+    return call.over() == null
+        && !is(call, Function.Kind.AGGREGATE)
+        && !is(call, Function.Kind.SET_RETURNING);
+  }
+
+  private static boolean is(Expr.Call call, Function.Kind kind) {
+    return FunctionLibrary.functions(call.simpleName()).stream().anyMatch(it -> it.kind() == kind);
+  }
+}

@@ -1,0 +1,97 @@
+package io.massifdb.sqlfrontend.bind.query;
+
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.bind.BoundQuery;
+import io.massifdb.sqlfrontend.bind.scope.Attribute;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.Namespace;
+import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import io.massifdb.sqlfrontend.bind.scope.Rows;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.tree.FromItem;
+import java.util.List;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.jspecify.annotations.Nullable;
+
+/// Binds a FROM clause. Each item is bound with what stands on its left in sight if it is LATERAL
+/// or a function, and with nothing of this query in sight otherwise.
+public final class FromBinder {
+  private final Scope scope;
+  private final RowLocks locks;
+
+  /// @param scope of the query, which sees nothing of its FROM yet
+  public FromBinder(Scope scope) {
+    this(scope, RowLocks.NONE);
+  }
+
+  FromBinder(Scope scope, RowLocks locks) {
+    this.scope = scope;
+    this.locks = locks;
+  }
+
+  /// @param first what stands before the items, as the table of UPDATE does
+  public Source bind(@Nullable Source first, List<FromItem> items) {
+    Source all = first;
+    for (FromItem item : items) {
+      Source next = item(item, all == null ? Namespace.EMPTY : all.names(), locks);
+      all =
+          all == null
+              ? next
+              : new Source(
+                  all.rows().lateral(next.rows(), JoinRelType.INNER),
+                  all.names().plus(next.names()));
+    }
+    return all == null ? new Source(Rows.one(scope), Namespace.EMPTY) : all;
+  }
+
+  /// @param left what LATERAL sees
+  private Source item(FromItem item, Namespace left, RowLocks around) {
+    return switch (item) {
+      case FromItem.Table table -> new Relations(scope).bind(table, around);
+      case FromItem.Derived derived -> derived(derived, left, around);
+      case FromItem.Functions functions -> new FromFunctions(scope.seeing(left)).bind(functions);
+      case FromItem.Join join -> join(join, left, around);
+    };
+  }
+
+  private Source derived(FromItem.Derived derived, Namespace left, RowLocks around) {
+    FromItem.Alias alias = derived.alias();
+    Scope outer = derived.lateral() ? scope.seeing(left) : scope;
+    BoundQuery query =
+        QueryBinder.bind(derived.query(), outer, around.below(alias.name()), Ctes.Steps.NONE)
+            .finish();
+    Rows rows = scope.rows(query.rows());
+    RangeEntry entry = RangeEntry.of(alias.name(), derived, query.columns(), rows.columns());
+    return Source.of(rows, entry.renamed(withoutTypes(derived)), scope);
+  }
+
+  static FromItem.@Nullable Alias withoutTypes(FromItem item) {
+    FromItem.Alias alias = item.alias();
+    if (alias != null && !alias.types().isEmpty()) {
+      throw Errors.at(
+          item.position(),
+          SqlState.SYNTAX_ERROR,
+          "a column definition list is only allowed for functions returning \"record\"");
+    }
+    return alias;
+  }
+
+  private Source join(FromItem.Join join, Namespace before, RowLocks around) {
+    FromItem.Alias alias = withoutTypes(join);
+    RowLocks inside = alias == null ? around : around.below(alias.name());
+    Source left = item(join.left(), before, inside);
+    Source right = item(join.right(), before.beside(left.names()), inside);
+    Source joined = new Joins(scope, before).bind(join, left, right);
+    if (alias == null) {
+      return joined;
+    }
+    List<Attribute> columns =
+        joined.names().columns().stream()
+            .filter(it -> !StoredText.isReference(it.name()))
+            .map(it -> it.named(it.name(), join))
+            .toList();
+    RangeEntry entry = RangeEntry.of(alias.name(), join, columns, joined.rows().columns(), null);
+    return Source.of(joined.rows(), entry.renamed(alias), scope);
+  }
+}

@@ -1,0 +1,176 @@
+package io.massifdb.sqlfrontend.bind.query;
+
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.algebra.TypeFactory;
+import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.expression.ArrayValues;
+import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.expression.ResultColumns;
+import io.massifdb.sqlfrontend.bind.expression.RowValues;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
+import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.QueryLevel;
+import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import io.massifdb.sqlfrontend.bind.scope.Rows;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.bind.scope.Value;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.FromItem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/// Functions in FROM. One that returns no set gives one row, and a row as a result gives a column
+/// for each field.
+final class FromFunctions {
+  /// One function.
+  ///
+  /// @param set null when it returns none, and `value` is its result
+  private record Called(String name, Value value, QueryLevel.@Nullable SetUse set) {}
+
+  private final Scope scope;
+  private final Binding binding;
+
+  /// @param scope sees what stands on the left
+  FromFunctions(Scope scope) {
+    this.scope = scope;
+    this.binding = scope.binding();
+  }
+
+  Source bind(FromItem.Functions item) {
+    List<Called> calls = new ArrayList<>();
+    for (Expr call : item.calls()) {
+      separate(defined(call, item)).forEach(each -> calls.add(call(each)));
+    }
+    FromItem.Alias alias = item.alias();
+    String name = alias == null ? calls.getFirst().name() : alias.name();
+    List<Column> columns = new ArrayList<>();
+    for (Called call : calls) {
+      addColumns(call, calls.size() == 1 ? name : call.name(), columns);
+    }
+    if (item.ordinality()) {
+      columns.add(scope.column("ordinality", binding.types().type(SqlType.INT8, false)));
+    }
+    Rows rows = rows(calls, columns, item.ordinality());
+    List<Heading> headings =
+        columns.stream()
+            .map(it -> new Heading(it.name(), TypeFactory.sqlType(it.type()), null))
+            .toList();
+    RangeEntry entry = RangeEntry.of(name, item, headings, columns).renamed(alias);
+    boolean scalar = columns.size() == 1 && calls.getFirst().value().type().row() == null;
+    return Source.of(rows, scalar ? entry.asScalar() : entry, scope);
+  }
+
+  /// `json_to_record(j) AS t(a int)` is `json_populate_record(NULL::(a int), j)`.
+  private Expr defined(Expr function, FromItem.Functions item) {
+    FromItem.Alias alias = item.alias();
+    if (alias == null
+        || alias.types().isEmpty()
+        || !(function instanceof Expr.Call call)
+        || !call.simpleName().contains("_to_record")
+        || call.arguments().size() != 1) {
+      var _ = FromBinder.withoutTypes(item);
+      return function;
+    }
+    List<RowType.Field> fields = new ArrayList<>();
+    alias
+        .columns()
+        .forEach(it -> fields.add(new RowType.Field(it, alias.types().get(fields.size()))));
+    Expr none = new Expr.Literal(Expr.Literal.Kind.NULL, "null", 0);
+    return Expr.Call.of(
+        call.simpleName().replace("_to_record", "_populate_record"),
+        List.of(
+            new Expr.Cast(none, SqlType.row(RowType.of(fields)), item.position()),
+            call.arguments().getFirst()),
+        call.position());
+  }
+
+  /// `unnest(a, b)` is `ROWS FROM (unnest(a), unnest(b))`.
+  private static List<Expr> separate(Expr function) {
+    return function instanceof Expr.Call call
+            && call.simpleName().equals("unnest")
+            && call.arguments().size() > 1
+        ? call.arguments().stream()
+            .<Expr>map(array -> Expr.Call.of("unnest", List.of(array), call.position()))
+            .toList()
+        : List.of(function);
+  }
+
+  private Called call(Expr call) {
+    Map<QueryLevel.SetUse, Column> sets = scope.level().sets();
+    ExpressionBinder expressions = new ExpressionBinder(scope.in(Clause.FROM_FUNCTION));
+    Value value = expressions.bind(call);
+    QueryLevel.SetUse set = sets.isEmpty() ? null : sets.keySet().iterator().next();
+    if (sets.size() > 1 || (set != null && Column.referenceIn(value.rex()) == null)) {
+      throw Errors.at(
+          call.position(),
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "set-returning functions must appear at top level of FROM");
+    }
+    sets.clear();
+    if (value.type().kind() == TypeKind.RECORD && value.type().row() == null) {
+      throw Errors.at(
+          call.position(),
+          SqlState.SYNTAX_ERROR,
+          "a column definition list is required for functions returning \"record\"");
+    }
+    return new Called(TargetNames.of(call), value, set);
+  }
+
+  private void addColumns(Called call, String name, List<Column> columns) {
+    SqlType type = call.value().type();
+    RowType row = type.row();
+    List<RowType.Field> fields =
+        row != null
+            ? row.fields()
+            : List.of(
+                new RowType.Field(
+                    Objects.requireNonNullElse(ResultColumns.single(call.name()), name), type));
+    fields.forEach(
+        it -> columns.add(scope.column(it.name(), binding.types().type(it.type(), true))));
+  }
+
+  private Rows rows(List<Called> calls, List<Column> columns, boolean ordinality) {
+    Called first = calls.getFirst();
+    if (calls.size() == 1 && first.set() != null) {
+      return SetExpansion.scan(null, first.set(), columns, ordinality, scope);
+    }
+    List<Column> whole = new ArrayList<>();
+    calls.forEach(
+        it -> whole.add(scope.column(it.name(), binding.types().type(it.value().type(), true))));
+    List<RexNode> values = new ArrayList<>();
+    for (Column column : whole) {
+      Value value = Value.of(column.read());
+      List<Value> parts =
+          value.type().row() == null ? List.of(value) : new RowValues(binding).fields(value);
+      parts.forEach(part -> values.add(part.rex()));
+    }
+    if (calls.size() == 1) {
+      if (ordinality) {
+        values.add(binding.integer(1, SqlType.INT8));
+      }
+      return Rows.one(scope).compute(List.of(first.value().rex()), whole).compute(values, columns);
+    }
+    if (ordinality) {
+      whole.add(columns.getLast());
+      values.add(columns.getLast().read());
+    }
+    List<RexNode> arrays = new ArrayList<>();
+    for (Called call : calls) {
+      arrays.add(
+          call.set() == null
+              ? ArrayValues.of(List.of(call.value()), binding)
+              : SetExpansion.asArray(call.set(), scope));
+    }
+    return SetExpansion.scan(null, SetExpansion.sideBySide(arrays), whole, ordinality, scope)
+        .compute(values, columns);
+  }
+}

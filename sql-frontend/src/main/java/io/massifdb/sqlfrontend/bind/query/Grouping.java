@@ -1,0 +1,200 @@
+package io.massifdb.sqlfrontend.bind.query;
+
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.scope.Attribute;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
+import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import io.massifdb.sqlfrontend.bind.scope.Rows;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.QueryBody;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.util.ImmutableBitSet;
+
+/// The keys and aggregates of a grouped SELECT. What is computed of the groups must first pass
+/// through [#above], which may add keys; then [#apply] builds the node.
+final class Grouping {
+  private final Scope scope;
+  private final Binding binding;
+  private final TargetList targets;
+
+  /// With the column that each has above the grouping; a key that is a column keeps it.
+  private final Map<RexNode, Column> keys = new LinkedHashMap<>();
+
+  private final Map<RexNode, Integer> numbers = new HashMap<>();
+  private final Set<Column> grouped = new HashSet<>();
+  private final boolean hasSets;
+  private List<ImmutableBitSet> sets;
+
+  Grouping(QueryBody.Select select, TargetList targets, Scope scope) {
+    this.scope = scope;
+    this.binding = scope.binding();
+    this.targets = targets;
+    this.hasSets = GroupingSets.areIn(select.groupBy());
+    List<ImmutableBitSet> all = new GroupingSets(this::key).expand(select.groupBy());
+    this.sets = select.distinctSets() ? all.stream().distinct().toList() : all;
+  }
+
+  List<RexNode> keys() {
+    return List.copyOf(keys.keySet());
+  }
+
+  /// A bare name means a column of FROM rather than a result.
+  private int key(Expr key) {
+    boolean ofFrom =
+        key instanceof Expr.ColumnRef name
+            && !scope.names().find(scope.names().columns(), name.parts().getLast()).isEmpty();
+    int result = ofFrom ? -1 : targets.result(key, "GROUP BY");
+    if (result < 0) {
+      ExpressionBinder expressions = new ExpressionBinder(scope.in(Clause.GROUP_BY));
+      return add(expressions.coercion().settled(expressions.bind(key)));
+    }
+    RexNode value = targets.settle(result);
+    for (Column.Reference reference : ColumnRewriter.references(value)) {
+      if (isOwn(reference.column())) {
+        Clause.GROUP_BY.require(reference.column().kind(), reference.position());
+      }
+    }
+    return add(value);
+  }
+
+  private boolean isOwn(Column column) {
+    return column.depth() == scope.level().depth();
+  }
+
+  private int add(RexNode key) {
+    return numbers.computeIfAbsent(
+        key,
+        _ -> {
+          Column.Reference plain = Column.referenceIn(key);
+          Column column =
+              plain != null && isOwn(plain.column())
+                  ? plain.column()
+                  : scope.column("$f" + keys.size(), key.getType());
+          if (hasSets) {
+            column.makeNullable();
+          }
+          keys.put(key, column);
+          grouped.add(column);
+          return keys.size() - 1;
+        });
+  }
+
+  /// The expression over the groups.
+  ///
+  /// @throws SqlException 42803 when it reads a column that they lack
+  RexNode above(RexNode expression) {
+    Column whole = keys.get(expression);
+    return whole != null && !expression.isAlwaysTrue()
+        ? whole.read()
+        : expression.accept(new Above());
+  }
+
+  private final class Above extends ColumnRewriter {
+    @Override
+    @SuppressWarnings("ReferenceEquality") // an unchanged call is the same object
+    public RexNode visitCall(RexCall call) {
+      Column key = isInSubQuery() ? null : keys.get(call);
+      if (key != null) {
+        return key.read();
+      }
+      RexNode visited = super.visitCall(call);
+      return visited == call ? call : widened(visited);
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // an unchanged call is the same object
+    public RexNode visitSubQuery(RexSubQuery query) {
+      Column key = isInSubQuery() ? null : keys.get(query);
+      if (key != null) {
+        return key.read();
+      }
+      RexNode visited = super.visitSubQuery(query);
+      return visited == query || query.getOperands().isEmpty() ? visited : widened(visited);
+    }
+
+    /// A key is NULL in the sets that leave it out, and so may be what is computed of it.
+    private RexNode widened(RexNode node) {
+      return hasSets && node instanceof RexCall call && !isInSubQuery()
+          ? call.clone(
+              binding.types().createTypeWithNullability(call.getType(), true), call.operands)
+          : node;
+    }
+
+    @Override
+    protected RexNode replace(RexCall node, Column.Reference reference) {
+      Column column = reference.column();
+      if (isOwn(column) && column.kind() == Column.Kind.PLAIN && !grouped.contains(column)) {
+        addDependent(reference, isInSubQuery());
+      }
+      return node;
+    }
+  }
+
+  /// Columns that depend on a grouped primary key may be selected; they join the keys.
+  private void addDependent(Column.Reference reference, boolean inSubQuery) {
+    Column column = reference.column();
+    RangeEntry entry =
+        scope.level().entries().stream()
+            .filter(it -> it.columns().contains(column))
+            .findFirst()
+            .orElse(null);
+    if (entry != null && isGroupedByKey(entry)) {
+      int number = add(column.read());
+      sets = sets.stream().map(set -> set.set(number)).toList();
+      return;
+    }
+    String name = entry == null ? column.name() : entry.name() + "." + nameIn(entry, column);
+    throw Errors.at(
+        reference.position(),
+        SqlState.GROUPING_ERROR,
+        inSubQuery
+            ? "subquery uses ungrouped column \"" + name + "\" from outer query"
+            : "column \"%s\" must appear in the GROUP BY clause or be used in an aggregate function"
+                .formatted(name));
+  }
+
+  private static String nameIn(RangeEntry entry, Column column) {
+    return entry.attributes().stream()
+        .filter(it -> it.read(0).equals(column.read()))
+        .map(Attribute::name)
+        .findFirst()
+        .orElse(column.name());
+  }
+
+  private boolean isGroupedByKey(RangeEntry entry) {
+    TableDescriptor table = entry.table();
+    IndexDescriptor key = table == null ? null : table.primaryKey().orElse(null);
+    if (table == null || key == null) {
+      return false;
+    }
+    for (int id : key.columnIds()) {
+      Column column = entry.columns().get(table.publicColumns().indexOf(table.column(id)));
+      Integer number = numbers.get(column.read());
+      if (number == null || !sets.stream().allMatch(set -> set.get(number))) {
+        return false;
+      }
+    }
+    scope.binding().resolutions().noteGroupedKey(key.oid());
+    return true;
+  }
+
+  Rows apply(Rows input) {
+    return new Aggregation(scope, keys, sets).apply(input);
+  }
+}

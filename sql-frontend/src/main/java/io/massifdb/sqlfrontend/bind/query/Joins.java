@@ -1,0 +1,115 @@
+package io.massifdb.sqlfrontend.bind.query;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.algebra.TypeFactory;
+import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
+import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.Contents;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.Namespace;
+import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import io.massifdb.sqlfrontend.bind.scope.Rows;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.FromItem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.logical.LogicalUnion;
+import org.apache.calcite.rex.RexNode;
+
+/// Joins two sources.
+public final class Joins {
+  private final Scope scope;
+  private final Binding binding;
+  private final Namespace before;
+
+  /// @param before what stands before the join in FROM
+  public Joins(Scope scope, Namespace before) {
+    this.scope = scope;
+    this.binding = scope.binding();
+    this.before = before;
+  }
+
+  Source bind(FromItem.Join join, Source left, Source right) {
+    Namespace both = left.names().plus(right.names());
+    JoinRelType type = JoinRelType.valueOf(join.kind().name());
+    if (join.natural() || !join.using().isEmpty()) {
+      UsingColumns using = new UsingColumns(join, left.names(), right.names(), binding);
+      Rows rows = rows(left.rows(), right.rows(), using.condition(), type);
+      return new Source(rows, both.withColumns(using.columns()));
+    }
+    Expr on = join.on();
+    RexNode condition = on == null ? binding.rex().makeLiteral(true) : condition(on, both);
+    return new Source(rows(left.rows(), right.rows(), condition, type), both);
+  }
+
+  /// PostgreSQL's ON sees the two sides alone. Released versions also let it see earlier items of
+  /// FROM, which comes second here.
+  public RexNode condition(Expr on, Namespace sides) {
+    Scope around = scope.in(Clause.JOIN);
+    Scope inner = before.entries().isEmpty() ? around : around.seeing(before).defining(Map.of());
+    return new ExpressionBinder(inner.seeing(sides)).condition(on, "JOIN/ON");
+  }
+
+  public Rows rows(Rows left, Rows right, RexNode condition, JoinRelType type) {
+    Column.Reference lateral = left.readBy(right);
+    if (lateral != null && type.generatesNullsOnLeft()) {
+      throw Errors.at(
+          lateral.position(),
+          new SqlException(
+              SqlState.INVALID_COLUMN_REFERENCE,
+              "invalid reference to FROM-clause entry for table \""
+                  + nameOf(lateral.column())
+                  + "\"",
+              "The combining JOIN type must be INNER or LEFT for a LATERAL reference.",
+              null));
+    }
+    Rows joined =
+        lateral != null
+            ? left.lateral(right.filter(condition), type)
+            : Contents.of(condition).hasSubQuery()
+                ? queried(left, right, condition, type)
+                : left.join(right, condition, type);
+    if (type.generatesNullsOnLeft()) {
+      left.columns().forEach(Column::pad);
+    }
+    if (type.generatesNullsOnRight()) {
+      right.columns().forEach(Column::pad);
+    }
+    return joined;
+  }
+
+  private String nameOf(Column column) {
+    return scope.level().entries().stream()
+        .filter(entry -> entry.columns().contains(column))
+        .map(RangeEntry::name)
+        .findFirst()
+        .orElse(column.name());
+  }
+
+  /// Sub-queries may read both sides, so they stand in a filter: above an inner join, and for an
+  /// outer one on the nullable side, which runs for each row of the other. A full join adds the
+  /// right rows for which that leaves nothing.
+  private Rows queried(Rows left, Rows right, RexNode condition, JoinRelType type) {
+    return switch (type) {
+      case LEFT -> left.lateral(right.filter(condition), JoinRelType.LEFT);
+      case RIGHT -> right.lateral(left.filter(condition), JoinRelType.LEFT);
+      case FULL -> {
+        Rows matched = left.lateral(right.filter(condition), JoinRelType.LEFT);
+        Rows lonely = right.lateral(left.filter(condition), JoinRelType.ANTI);
+        List<RexNode> padded = new ArrayList<>();
+        left.columns().forEach(it -> padded.add(binding.nullOf(TypeFactory.sqlType(it.type()))));
+        padded.addAll(right.readAll());
+        RelNode rest = lonely.compute(padded, matched.columns()).node();
+        yield matched.over(LogicalUnion.create(List.of(matched.node(), rest), true));
+      }
+      default -> left.join(right, binding.rex().makeLiteral(true), type).filter(condition);
+    };
+  }
+}

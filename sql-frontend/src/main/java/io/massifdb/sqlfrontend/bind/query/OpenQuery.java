@@ -1,0 +1,59 @@
+package io.massifdb.sqlfrontend.bind.query;
+
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.algebra.TypeFactory;
+import io.massifdb.sqlfrontend.bind.BoundQuery;
+import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.expression.Coercion;
+import io.massifdb.sqlfrontend.bind.scope.Rows;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.bind.scope.Value;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rex.RexNode;
+
+/// A query without its last projection: whoever reads it can still give its strings, NULLs and
+/// parameters a type, as UNION and INSERT do.
+///
+/// @param outputs over the rows' columns
+public record OpenQuery(Scope scope, Rows rows, List<Output> outputs) {
+  /// The first columns of the rows as they are.
+  static OpenQuery of(Scope scope, BoundQuery query) {
+    Rows rows = scope.rows(query.rows());
+    List<Output> outputs = new ArrayList<>();
+    for (Heading heading : query.columns()) {
+      Value value = Value.of(rows.columns().get(outputs.size()).read());
+      outputs.add(new Output(heading.name(), value, heading.origin()));
+    }
+    return new OpenQuery(scope, rows, outputs);
+  }
+
+  public List<Value> values() {
+    return outputs.stream().map(Output::value).toList();
+  }
+
+  public List<String> names() {
+    return outputs.stream().map(Output::name).toList();
+  }
+
+  /// What is still unknown becomes text.
+  public BoundQuery finish() {
+    return finish(values().stream().map(new Coercion(scope.binding())::settled).toList());
+  }
+
+  /// @param values one for each output
+  BoundQuery finish(List<RexNode> values) {
+    List<Heading> headings = new ArrayList<>(outputs.size());
+    for (Output output : outputs) {
+      SqlType type = TypeFactory.sqlType(values.get(headings.size()).getType());
+      headings.add(new Heading(output.name(), type, output.origin()));
+    }
+    boolean projected =
+        !(rows.node() instanceof TableScan)
+            && rows.node().getRowType().getFieldNames().equals(names());
+    return new BoundQuery(
+        projected && values.equals(rows.readAll()) ? rows.node() : rows.project(values, names()),
+        headings);
+  }
+}

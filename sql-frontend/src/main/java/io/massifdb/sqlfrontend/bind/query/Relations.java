@@ -1,0 +1,150 @@
+package io.massifdb.sqlfrontend.bind.query;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.algebra.LockingScan;
+import io.massifdb.sqlfrontend.algebra.Scans;
+import io.massifdb.sqlfrontend.algebra.StoredRows;
+import io.massifdb.sqlfrontend.bind.Access;
+import io.massifdb.sqlfrontend.bind.BoundQuery;
+import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.scope.Attribute;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.NamedQuery;
+import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import io.massifdb.sqlfrontend.bind.scope.Rows;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.system.SequenceRow;
+import io.massifdb.sqlfrontend.system.SystemTable;
+import io.massifdb.sqlfrontend.tree.FromItem;
+import io.massifdb.sqlfrontend.tree.QueryExpr;
+import io.massifdb.sqlfrontend.tree.RowLock;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.TableScan;
+import org.jspecify.annotations.Nullable;
+
+/// A name in FROM: a CTE, a table, a view, a sequence or a system table.
+public final class Relations {
+  private final Scope scope;
+  private final Binding binding;
+
+  Relations(Scope scope) {
+    this.scope = scope;
+    this.binding = scope.binding();
+  }
+
+  Source bind(FromItem.Table item, RowLocks locks) {
+    FromItem.Alias alias = FromBinder.withoutTypes(item);
+    String last = item.name().getLast();
+    NamedQuery cte = item.name().size() == 1 ? scope.cte(last) : null;
+    if (cte != null) {
+      return query(
+          item,
+          alias == null ? last : alias.name(),
+          cte.read(item.position()),
+          cte.hiddenColumns());
+    }
+    StoredRows stored = binding.context().stored();
+    if (stored != null && item.name().equals(List.of(StoredRows.SCHEMA, stored.name()))) {
+      return query(item, alias == null ? last : alias.name(), stored(stored, binding), 0);
+    }
+    RelationLookup.Found found = RelationLookup.find(item.name(), item.position(), scope);
+    Relation relation = found.relation();
+    if (relation == null) {
+      return system(item, requireNonNull(found.system()));
+    }
+    scope.access().reads(relation, Access.ANY_COLUMN);
+    if (!(relation instanceof TableDescriptor table)) {
+      return system(item, new SequenceRow((SequenceDescriptor) relation, found.schema()));
+    }
+    String name = alias == null ? table.name() : alias.name();
+    RowLock lock = locks.of(name);
+    if (lock != null && locks.asked()) {
+      // Any column's UPDATE is enough to lock a row.
+      scope.access().note(table, "update", Access.ANY_COLUMN);
+    }
+    Rows rows = scope.rows(table.isView() ? view(table, lock) : scan(table, found.schema(), lock));
+    RangeEntry.Stored source =
+        new RangeEntry.Stored(table.id(), found.schema(), table, scope.access());
+    return Source.of(rows, RangeEntry.of(name, item, rows.columns(), source).namedBy(item), scope);
+  }
+
+  /// The rows that a step of the statement left.
+  public static BoundQuery stored(StoredRows rows, Binding binding) {
+    List<Heading> headings = new ArrayList<>();
+    rows.columns()
+        .forEach(it -> headings.add(new Heading(it, rows.types().get(headings.size()), null)));
+    return new BoundQuery(Scans.of(binding.cluster(), rows), headings);
+  }
+
+  private Source query(FromItem.Table item, String name, BoundQuery query, int hidden) {
+    Rows rows = scope.rows(query.rows());
+    RangeEntry entry = RangeEntry.of(name, item, query.columns(), rows.columns());
+    List<Attribute> attributes = new ArrayList<>(entry.attributes());
+    for (int i = attributes.size() - hidden; i < attributes.size(); i++) {
+      Attribute it = attributes.get(i);
+      attributes.set(i, new Attribute(it.name(), item, it.origin(), false, it.reader()));
+    }
+    return Source.of(rows, entry.with(attributes).renamed(item.alias()), scope);
+  }
+
+  private Source system(FromItem.Table item, SystemTable table) {
+    Rows rows = scope.rows(Scans.of(binding.cluster(), table));
+    List<Attribute> attributes =
+        rows.columns().stream()
+            .map(it -> new Attribute(it.name(), item, null, true, it::read))
+            .toList();
+    FromItem.Alias alias = item.alias();
+    RangeEntry entry =
+        RangeEntry.of(
+            alias == null ? table.name() : alias.name(),
+            item,
+            attributes,
+            rows.columns(),
+            new RangeEntry.Stored(table.oid(), table.schema(), null, scope.access()));
+    return Source.of(rows, entry.renamed(alias), scope);
+  }
+
+  private RelNode scan(TableDescriptor table, String schema, @Nullable RowLock lock) {
+    if (!table.properties().populated() && !binding.resolutions().areKept()) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "materialized view \"" + table.name() + "\" has not been populated",
+          null,
+          "Use the REFRESH MATERIALIZED VIEW command.");
+    }
+    TableScan scan = Scans.of(binding.cluster(), schema, table);
+    return lock == null ? scan : new LockingScan(scan, lock);
+  }
+
+  private RelNode view(TableDescriptor view, @Nullable RowLock lock) {
+    Scope inside = Scope.root(binding, scope.access().through(view));
+    RowLocks locks = new RowLocks(lock, List.of(), false);
+    Supplier<BoundQuery> query =
+        () -> QueryBinder.bind(definition(view), inside, locks, Ctes.Steps.NONE).finish();
+    if (lock != null) {
+      return query.get().rows();
+    }
+    NamedQuery reused = binding.views().get(view.id());
+    if (reused == null) {
+      reused = ReusedQuery.ofView(view.name(), query, binding);
+      binding.views().put(view.id(), reused);
+    }
+    return reused.read(0).rows();
+  }
+
+  public static QueryExpr definition(TableDescriptor view) {
+    return ((Statement.Query) SqlParser.parseOne(requireNonNull(view.viewSql())).statement())
+        .node();
+  }
+}

@@ -1,0 +1,74 @@
+package io.massifdb.sqlfrontend.bind.query;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.QueryLevel;
+import io.massifdb.sqlfrontend.tree.LockingClause;
+import io.massifdb.sqlfrontend.tree.RowLock;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/// The locking clauses that apply to one FROM.
+///
+/// @param all the lock on each table; null when only those of `named` are locked
+/// @param asked whether the statement's own text asks, which takes a privilege of its own
+record RowLocks(@Nullable RowLock all, List<LockingClause> named, boolean asked) {
+  static final RowLocks NONE = new RowLocks(null, List.of(), true);
+
+  RowLocks and(List<LockingClause> clauses) {
+    if (clauses.isEmpty()) {
+      return this;
+    }
+    RowLock each = all;
+    List<LockingClause> some = new ArrayList<>(named);
+    for (LockingClause clause : clauses) {
+      if (clause.tables().isEmpty()) {
+        each = each == null ? clause.lock() : each.and(clause.lock());
+      } else {
+        some.add(clause);
+      }
+    }
+    return new RowLocks(each, some, true);
+  }
+
+  /// Of the item of FROM with this name; null when it is not locked.
+  @Nullable RowLock of(String name) {
+    RowLock lock = all;
+    for (LockingClause clause : named) {
+      if (clause.tables().stream().anyMatch(it -> it.names.getLast().equals(name))) {
+        lock = lock == null ? clause.lock() : lock.and(clause.lock());
+      }
+    }
+    return lock;
+  }
+
+  /// For the FROM of a sub-query in FROM: all its tables have its lock.
+  RowLocks below(String name) {
+    return new RowLocks(of(name), List.of(), asked);
+  }
+
+  void refuse(boolean present, String what) {
+    RowLock lock = all != null || named.isEmpty() ? all : named.getFirst().lock();
+    if (present && lock != null) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, lock.clause() + " is not allowed with " + what);
+    }
+  }
+
+  void requireNamesIn(QueryLevel level) {
+    for (LockingClause clause : named) {
+      for (SqlIdentifier table : clause.tables()) {
+        if (level.entries().stream().noneMatch(it -> it.name().equals(table.names.getLast()))) {
+          throw Errors.at(
+              table,
+              SqlState.UNDEFINED_TABLE,
+              "relation \"%s\" in %s clause not found in FROM clause"
+                  .formatted(table, clause.lock().clause()));
+        }
+      }
+    }
+  }
+}

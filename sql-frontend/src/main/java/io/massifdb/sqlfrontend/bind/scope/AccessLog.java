@@ -1,0 +1,44 @@
+package io.massifdb.sqlfrontend.bind.scope;
+
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.sqlfrontend.bind.Access;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Notes what takes a privilege, and in whose name it happens.
+public final class AccessLog {
+  /// For what a table computes by itself, such as its checks: nobody is asked.
+  public static final AccessLog NONE = new AccessLog(null, null);
+
+  private final @Nullable Set<Access> log;
+  private final @Nullable String owner;
+
+  AccessLog(@Nullable Set<Access> log, @Nullable String owner) {
+    this.log = log;
+    this.owner = owner;
+  }
+
+  /// A view reads and writes in its owner's name.
+  public AccessLog through(TableDescriptor view) {
+    return new AccessLog(log, view.owner());
+  }
+
+  /// @param columnId as in [Access.OnRelation]
+  public void note(Relation relation, String privilege, int columnId) {
+    if (log != null) {
+      log.add(new Access.OnRelation(relation.id(), privilege, columnId, owner));
+    }
+  }
+
+  public void reads(Relation relation, int columnId) {
+    note(relation, "select", columnId);
+  }
+
+  /// What a view names was settled when it was made.
+  public void uses(long schemaId) {
+    if (log != null && owner == null) {
+      log.add(new Access.OnSchema(schemaId));
+    }
+  }
+}

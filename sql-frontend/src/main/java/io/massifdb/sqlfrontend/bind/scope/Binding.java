@@ -1,0 +1,182 @@
+package io.massifdb.sqlfrontend.bind.scope;
+
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.expression.Limits;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.algebra.TypeFactory;
+import io.massifdb.sqlfrontend.bind.Access;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlOperator;
+
+/// One pass over one statement: what all its scopes share.
+public final class Binding {
+  private final BindContext context;
+  private final RelOptCluster cluster;
+  private final Resolutions resolutions;
+  private final Parameters parameters;
+  private final Set<Access> accesses = new LinkedHashSet<>();
+  private final Map<Long, NamedQuery> views = new HashMap<>();
+  private boolean callsWritingFunction;
+  private boolean lenient;
+  private int ids;
+  private int steps;
+  private int copiedNodes;
+  private int depth;
+  private int deepest;
+
+  public Binding(BindContext context, RelOptCluster cluster, Resolutions resolutions) {
+    this.context = context;
+    this.cluster = cluster;
+    this.resolutions = resolutions;
+    this.parameters = new Parameters(context.parameterTypes());
+  }
+
+  public BindContext context() {
+    return context;
+  }
+
+  public RelOptCluster cluster() {
+    return cluster;
+  }
+
+  public RexBuilder rex() {
+    return cluster.getRexBuilder();
+  }
+
+  public TypeFactory types() {
+    return (TypeFactory) cluster.getTypeFactory();
+  }
+
+  public Resolutions resolutions() {
+    return resolutions;
+  }
+
+  public Parameters parameters() {
+    return parameters;
+  }
+
+  /// Whether the pass takes what PostgreSQL refuses and released versions took: a column of nothing
+  /// but NULL keeps no type, and an expression of ORDER BY may name a result.
+  public boolean isLenient() {
+    return lenient;
+  }
+
+  public void setLenient(boolean value) {
+    lenient = value;
+  }
+
+  /// The log of whoever runs the statement.
+  public AccessLog user() {
+    return new AccessLog(accesses, null);
+  }
+
+  public List<Access> accesses() {
+    return List.copyOf(accesses);
+  }
+
+  public void noteWritingFunction() {
+    callsWritingFunction = true;
+  }
+
+  public boolean callsWritingFunction() {
+    return callsWritingFunction;
+  }
+
+  /// The views that the statement has read so far, by id.
+  public Map<Long, NamedQuery> views() {
+    return views;
+  }
+
+  /// A name that no other step of the statement has.
+  public String stepName(String prefix) {
+    return prefix + "#" + steps++;
+  }
+
+  /// A number that nothing else in the statement has.
+  public int newId() {
+    return ids++;
+  }
+
+  public RexNode call(
+      SqlType type, boolean nullable, SqlOperator operator, List<RexNode> operands) {
+    return rex().makeCall(types().type(type, nullable), operator, operands);
+  }
+
+  /// A call that gives NULL only if an operand is NULL.
+  public RexNode call(SqlType type, SqlOperator operator, List<RexNode> operands) {
+    boolean nullable = false;
+    for (RexNode operand : operands) {
+      nullable |= operand.getType().isNullable();
+    }
+    return call(type, nullable, operator, operands);
+  }
+
+  /// `IS NULL`, `IS TRUE` and their kin.
+  public RexNode test(SqlOperator operator, RexNode... operands) {
+    return call(SqlType.BOOLEAN, false, operator, List.of(operands));
+  }
+
+  public RexNode nullOf(SqlType type) {
+    return rex().makeNullLiteral(types().type(type, true));
+  }
+
+  public RexNode integer(long value, SqlType type) {
+    return rex().makeExactLiteral(BigDecimal.valueOf(value), types().type(type, false));
+  }
+
+  /// The type that a name of the parser's means.
+  public SqlType resolve(SqlType type, int position) {
+    return Errors.placed(
+        position,
+        () ->
+            CatalogTypes.resolve(
+                type, context.catalog(), context.databaseId(), context.searchPath()));
+  }
+
+  /// Binds a query inside another; every later stage recurses as deep.
+  public <T> T nested(Supplier<T> query) {
+    reach(1);
+    depth++;
+    try {
+      return query.get();
+    } finally {
+      depth--;
+    }
+  }
+
+  /// The present query reads one that has so many levels.
+  public void reach(int levels) {
+    deepest = Math.max(deepest, depth + levels);
+    if (depth + levels > Limits.QUERY_DEPTH + 1) {
+      throw Limits.tooDeep("Queries, CTEs and views", Limits.QUERY_DEPTH);
+    }
+  }
+
+  /// How many levels of queries the work binds or reads.
+  public int levelsOf(Runnable work) {
+    int before = deepest;
+    deepest = depth;
+    work.run();
+    int levels = deepest - depth;
+    deepest = Math.max(before, deepest);
+    return levels;
+  }
+
+  /// A CTE or a view is bound again for one more reader.
+  public void noteCopy(int nodes) {
+    copiedNodes += nodes;
+    if (copiedNodes > Limits.COPIED_NODES) {
+      throw Limits.tooManyCopies();
+    }
+  }
+}

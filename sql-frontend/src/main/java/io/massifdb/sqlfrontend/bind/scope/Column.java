@@ -1,0 +1,112 @@
+package io.massifdb.sqlfrontend.bind.scope;
+
+import java.util.List;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlSpecialOperator;
+import org.jspecify.annotations.Nullable;
+
+/// The identity of a value that rows carry, wherever among their fields it will stand.
+public final class Column {
+  /// What computes it.
+  public enum Kind {
+    PLAIN,
+    AGGREGATE,
+    WINDOW,
+    SET
+  }
+
+  private final Binding binding;
+  private final int id;
+  private final int depth;
+  private final Kind kind;
+  private String name;
+  private RelDataType type;
+  private boolean padded;
+
+  Column(Binding binding, int depth, Kind kind, String name, RelDataType type) {
+    this.binding = binding;
+    this.id = binding.newId();
+    this.depth = depth;
+    this.kind = kind;
+    this.name = name;
+    this.type = type;
+  }
+
+  /// Of the query level that delivers it.
+  public int depth() {
+    return depth;
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  /// Plans call what is computed as the result that shows it.
+  public void rename(String other) {
+    name = other;
+  }
+
+  public RelDataType type() {
+    return type;
+  }
+
+  /// Whether an outer join gives NULL for it where it finds no row.
+  public boolean isPadded() {
+    return padded;
+  }
+
+  /// From now on it is on the nullable side of an outer join.
+  public void pad() {
+    padded = true;
+    makeNullable();
+  }
+
+  /// From now on: a grouping set may leave it out.
+  public void makeNullable() {
+    type = binding.types().createTypeWithNullability(type, true);
+  }
+
+  public RexNode read() {
+    return read(0);
+  }
+
+  /// @param position of the name that means it
+  public RexNode read(int position) {
+    return binding.rex().makeCall(type, new Reference(this, position), List.of());
+  }
+
+  /// Null unless the node is a column and nothing else.
+  public static @Nullable Reference referenceIn(RexNode node) {
+    return node instanceof RexCall call && call.getOperator() instanceof Reference reference
+        ? reference
+        : null;
+  }
+
+  /// Stands for a column in an expression until [Rows] knows its field. References to one column
+  /// are equal, wherever they are written.
+  public static final class Reference extends SqlSpecialOperator {
+    private final Column column;
+    private final int position;
+
+    private Reference(Column column, int position) {
+      super("@" + column.id, SqlKind.OTHER);
+      this.column = column;
+      this.position = position;
+    }
+
+    public Column column() {
+      return column;
+    }
+
+    public int position() {
+      return position;
+    }
+  }
+}

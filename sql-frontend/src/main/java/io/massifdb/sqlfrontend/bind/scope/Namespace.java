@@ -1,0 +1,112 @@
+package io.massifdb.sqlfrontend.bind.scope;
+
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.FromItem;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// What a FROM clause, or a part of it, puts in sight: entries for qualified names, and columns for
+/// bare ones, in the order of `*`.
+public final class Namespace {
+  public static final Namespace EMPTY = new Namespace(List.of(), List.of());
+
+  /// Longer lists of columns are searched by an index.
+  private static final int SCANNED_MAX = 64;
+
+  private final List<RangeEntry> entries;
+  private final List<Attribute> columns;
+  private final IdentityHashMap<List<Attribute>, Map<String, List<Attribute>>> indexes =
+      new IdentityHashMap<>(0);
+
+  private Namespace(List<RangeEntry> entries, List<Attribute> columns) {
+    this.entries = entries;
+    this.columns = columns;
+  }
+
+  public static Namespace of(RangeEntry entry) {
+    return new Namespace(List.of(entry), entry.attributes());
+  }
+
+  public List<RangeEntry> entries() {
+    return entries;
+  }
+
+  public List<Attribute> columns() {
+    return columns;
+  }
+
+  /// Both side by side.
+  ///
+  /// @throws SqlException 42712 when they share a name, unless two schemas tell the tables apart
+  public Namespace plus(Namespace right) {
+    for (RangeEntry entry : right.entries) {
+      for (RangeEntry other : entries) {
+        if (other.name().equals(entry.name()) && !areDifferentTables(entry, other)) {
+          throw new SqlException(
+              SqlState.DUPLICATE_ALIAS,
+              "table name \"" + entry.name() + "\" specified more than once");
+        }
+      }
+    }
+    return beside(right);
+  }
+
+  /// Both side by side, whatever they are called.
+  public Namespace beside(Namespace right) {
+    return entries.isEmpty()
+        ? right
+        : new Namespace(Rows.concat(entries, right.entries), Rows.concat(columns, right.columns));
+  }
+
+  private static boolean areDifferentTables(RangeEntry first, RangeEntry second) {
+    return first.item() instanceof FromItem.Table one
+        && one.alias() == null
+        && second.item() instanceof FromItem.Table other
+        && other.alias() == null
+        && first.relation() != null
+        && second.relation() != null
+        && first.relation().oid() != second.relation().oid();
+  }
+
+  /// With another entry, of as many columns, in place of the first.
+  public Namespace withFirst(RangeEntry entry) {
+    int width = entry.attributes().size();
+    return new Namespace(
+        Rows.concat(List.of(entry), entries.subList(1, entries.size())),
+        Rows.concat(entry.attributes(), columns.subList(width, columns.size())));
+  }
+
+  /// The same entries with other columns for bare names: USING merges some.
+  public Namespace withColumns(List<Attribute> others) {
+    return new Namespace(entries, others);
+  }
+
+  /// The columns of that name among these: the namespace's own, or those of one of its entries.
+  public List<Attribute> find(List<Attribute> among, String name) {
+    // An expression of a table names its columns by id alone.
+    int id = StoredText.isOwnColumn(name) ? StoredText.columnId(name) : 0;
+    if (id != 0) {
+      return among.stream()
+          .filter(it -> it.origin() != null && it.origin().columnId() == id)
+          .toList();
+    }
+    if (among.size() > SCANNED_MAX) {
+      return indexes
+          .computeIfAbsent(
+              among, _ -> among.stream().collect(Collectors.groupingBy(Attribute::name)))
+          .getOrDefault(name, List.of());
+    }
+    List<Attribute> found = new ArrayList<>(1);
+    for (Attribute attribute : among) {
+      if (attribute.name().equals(name)) {
+        found.add(attribute);
+      }
+    }
+    return found;
+  }
+}

@@ -1,0 +1,45 @@
+package io.massifdb.sqlfrontend.bind.scope;
+
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What is known of the types of `$1`, `$2` …: those that the client gave, and those that the first
+/// conversion chose.
+public final class Parameters {
+  private final List<@Nullable SqlType> types = new ArrayList<>();
+  private boolean inferred;
+
+  Parameters(List<@Nullable SqlType> given) {
+    for (SqlType type : given) {
+      types.add(SqlType.UNKNOWN.equals(type) ? null : type);
+    }
+  }
+
+  /// UNKNOWN while nothing has chosen.
+  public SqlType type(int index) {
+    while (types.size() <= index) {
+      types.add(null);
+    }
+    SqlType type = types.get(index);
+    inferred |= type == null;
+    return type == null ? SqlType.UNKNOWN : type;
+  }
+
+  public void infer(int index, SqlType type) {
+    if (types.get(index) == null) {
+      types.set(index, type.withoutModifiers());
+    }
+  }
+
+  /// Whether some parameter was met before it had a type.
+  public boolean wereInferred() {
+    return inferred;
+  }
+
+  /// A parameter that nothing restricts is text.
+  public List<SqlType> all() {
+    return types.stream().map(type -> type == null ? SqlType.TEXT : type).toList();
+  }
+}

@@ -1,0 +1,150 @@
+package io.massifdb.sqlfrontend.bind.scope;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.tree.FromItem;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// An item of FROM as qualified names find it.
+///
+/// @param columns the fields of its rows, hidden ones included
+/// @param relation null unless it is a table, a view or a system table
+/// @param scalar whether it is a function whose whole row is its one value
+/// @param marker a column that is NULL only where an outer join found no row of the entry
+public record RangeEntry(
+    String name,
+    @Nullable FromItem item,
+    List<Attribute> attributes,
+    List<Column> columns,
+    RangeEntry.@Nullable Stored relation,
+    boolean scalar,
+    @Nullable Column marker) {
+
+  /// The relation behind an entry.
+  ///
+  /// @param table null for a system table
+  /// @param access in whose name it is read
+  public record Stored(
+      long oid, String schema, @Nullable TableDescriptor table, AccessLog access) {}
+
+  public static RangeEntry of(
+      String name,
+      @Nullable FromItem item,
+      List<Attribute> attributes,
+      List<Column> columns,
+      RangeEntry.@Nullable Stored relation) {
+    Column marker = columns.stream().filter(it -> !it.type().isNullable()).findFirst().orElse(null);
+    return new RangeEntry(name, item, attributes, columns, relation, false, marker);
+  }
+
+  /// Of a table or a view, whose public columns these are.
+  public static RangeEntry of(
+      String name, @Nullable FromItem item, List<Column> columns, Stored relation) {
+    TableDescriptor table = requireNonNull(relation.table());
+    List<ColumnDescriptor> descriptors = table.publicColumns();
+    List<Attribute> attributes = new ArrayList<>(descriptors.size());
+    for (int i = 0; i < descriptors.size(); i++) {
+      ColumnDescriptor descriptor = descriptors.get(i);
+      Column column = columns.get(i);
+      if (!descriptor.hidden()) {
+        attributes.add(
+            new Attribute(
+                descriptor.name(),
+                item,
+                new Heading.Origin(table.id(), descriptor.id()),
+                true,
+                position -> {
+                  relation.access().reads(table, descriptor.id());
+                  return column.read(position);
+                }));
+      }
+    }
+    return of(name, item, attributes, columns, relation);
+  }
+
+  /// Of a query, whose rows begin with these columns.
+  public static RangeEntry of(
+      String name, @Nullable FromItem item, List<Heading> headings, List<Column> columns) {
+    List<Attribute> attributes = new ArrayList<>(headings.size());
+    for (Heading heading : headings) {
+      Column column = columns.get(attributes.size());
+      attributes.add(new Attribute(heading.name(), item, heading.origin(), true, column::read));
+    }
+    return of(name, item, attributes, columns, null);
+  }
+
+  public RangeEntry with(List<Attribute> others) {
+    return new RangeEntry(name, item, others, columns, relation, scalar, marker);
+  }
+
+  public RangeEntry named(String other) {
+    return new RangeEntry(other, item, attributes, columns, relation, scalar, marker);
+  }
+
+  public RangeEntry asScalar() {
+    return new RangeEntry(name, item, attributes, columns, relation, true, marker);
+  }
+
+  /// As an item of FROM calls the columns of its table. In a stored definition they are called by
+  /// their references, but for those that the alias pairs with a name: so no name in the text can
+  /// come to mean a column that was added or renamed later.
+  public RangeEntry namedBy(FromItem.Table written) {
+    FromItem.Alias alias = written.alias();
+    if (!StoredText.isReference(written.name().getLast())) {
+      return renamed(alias);
+    }
+    Map<String, String> paired = new HashMap<>();
+    for (int i = 0; alias != null && i < alias.columns().size(); i += 2) {
+      paired.put(alias.columns().get(i), alias.columns().get(i + 1));
+    }
+    List<Attribute> named = new ArrayList<>(attributes.size());
+    for (Attribute column : attributes) {
+      Heading.Origin origin = requireNonNull(column.origin());
+      String reference = StoredText.column(origin.tableId(), origin.columnId());
+      String fixed = paired.get(reference);
+      named.add(
+          new Attribute(
+              fixed == null ? reference : fixed, item, origin, fixed != null, column.reader()));
+    }
+    return with(named);
+  }
+
+  /// The name that a column has in its table, whatever an alias calls it.
+  public String nameOf(Attribute column) {
+    TableDescriptor table = table();
+    Heading.Origin origin = column.origin();
+    return table != null && origin != null ? table.column(origin.columnId()).name() : column.name();
+  }
+
+  /// With the first columns called as an alias says.
+  public RangeEntry renamed(FromItem.@Nullable Alias alias) {
+    if (alias == null || alias.columns().isEmpty()) {
+      return this;
+    }
+    if (alias.columns().size() > attributes.size()) {
+      throw new SqlException(
+          SqlState.INVALID_COLUMN_REFERENCE,
+          "table \"%s\" has %d columns available but %d columns specified"
+              .formatted(name, attributes.size(), alias.columns().size()));
+    }
+    List<Attribute> renamed = new ArrayList<>(attributes);
+    for (int i = 0; i < alias.columns().size(); i++) {
+      renamed.set(i, renamed.get(i).named(alias.columns().get(i), item));
+    }
+    return with(renamed);
+  }
+
+  public @Nullable TableDescriptor table() {
+    return relation == null ? null : relation.table();
+  }
+}

@@ -1,0 +1,138 @@
+package io.massifdb.sqlfrontend.bind.scope;
+
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.FromItem;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// What the binder found the nodes of a tree to mean, by their identity: all that it takes to store
+/// a definition resolved, and to print it. Lookups give null for a node that has no such meaning.
+public final class Resolutions {
+  /// Keeps nothing.
+  public static final Resolutions NONE = new Resolutions(false);
+
+  /// The two columns that USING or NATURAL compares, and the one that it makes of them.
+  public record Merged(Attribute left, Attribute right, Attribute column) {}
+
+  private final boolean keeps;
+  private final IdentityHashMap<Expr, SqlType> types = new IdentityHashMap<>();
+  private final IdentityHashMap<Expr, SqlType> conversions = new IdentityHashMap<>();
+  private final IdentityHashMap<Expr, List<Attribute>> columns = new IdentityHashMap<>();
+  private final IdentityHashMap<Expr, RangeEntry> wholeRows = new IdentityHashMap<>();
+  private final IdentityHashMap<Expr, Integer> results = new IdentityHashMap<>();
+  private final IdentityHashMap<FromItem, RangeEntry> entries = new IdentityHashMap<>();
+  private final IdentityHashMap<FromItem, List<Merged>> merged = new IdentityHashMap<>();
+
+  private final Set<Long> groupedKeys = new LinkedHashSet<>();
+
+  public Resolutions() {
+    this(true);
+  }
+
+  private Resolutions(boolean keeps) {
+    this.keeps = keeps;
+  }
+
+  /// Whether a definition is bound to be stored or shown, not to be run.
+  public boolean areKept() {
+    return keeps;
+  }
+
+  private <K, V> void put(IdentityHashMap<K, V> map, @Nullable K node, V meaning) {
+    if (keeps && node != null) {
+      map.put(node, meaning);
+    }
+  }
+
+  /// The expression's own type: UNKNOWN for a string and for NULL.
+  public @Nullable SqlType type(Expr expression) {
+    return types.get(expression);
+  }
+
+  public void noteType(Expr expression, SqlType type) {
+    put(types, expression, type);
+  }
+
+  /// The type that its context converts it to, implicitly or by assignment.
+  public @Nullable SqlType conversion(Expr expression) {
+    return conversions.get(expression);
+  }
+
+  public void noteConversion(@Nullable Expr expression, SqlType type) {
+    put(conversions, expression, type);
+  }
+
+  /// Before the tree is bound again. All else is noted anew, but a conversion may not recur.
+  public void forgetConversions() {
+    if (keeps) {
+      conversions.clear();
+    }
+  }
+
+  /// The one column of a name, or all of an expanded star.
+  public @Nullable List<Attribute> columns(Expr name) {
+    return columns.get(name);
+  }
+
+  public void noteColumns(Expr name, List<Attribute> attributes) {
+    put(columns, name, attributes);
+  }
+
+  /// Whether a name or a star means a column of this name of the item.
+  public boolean isNamed(FromItem item, String column) {
+    return columns.values().stream()
+        .flatMap(List::stream)
+        .anyMatch(it -> item.equals(it.item()) && it.name().equals(column));
+  }
+
+  /// The entry whose whole row, or whose `tableoid`, a name or a star means.
+  public @Nullable RangeEntry entryOf(Expr name) {
+    return wholeRows.get(name);
+  }
+
+  public void noteEntry(Expr name, RangeEntry entry) {
+    put(wholeRows, name, entry);
+  }
+
+  /// The result column, from 0, that a key of ORDER BY, GROUP BY or DISTINCT ON means by its name
+  /// or number.
+  public @Nullable Integer result(Expr key) {
+    return results.get(key);
+  }
+
+  public void noteResult(Expr key, int place) {
+    put(results, key, place);
+  }
+
+  /// The oids of the primary keys that let a grouped query read other columns of their tables.
+  public Set<Long> groupedKeys() {
+    return groupedKeys;
+  }
+
+  public void noteGroupedKey(long oid) {
+    if (keeps) {
+      groupedKeys.add(oid);
+    }
+  }
+
+  /// A join has an entry only if it has an alias.
+  public @Nullable RangeEntry entry(FromItem item) {
+    return entries.get(item);
+  }
+
+  public void noteEntry(FromItem item, RangeEntry entry) {
+    put(entries, item, entry);
+  }
+
+  public @Nullable List<Merged> merged(FromItem.Join join) {
+    return merged.get(join);
+  }
+
+  public void noteMerged(FromItem.Join join, List<Merged> pairs) {
+    put(merged, join, pairs);
+  }
+}

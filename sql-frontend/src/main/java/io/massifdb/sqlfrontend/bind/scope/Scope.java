@@ -1,0 +1,81 @@
+package io.massifdb.sqlfrontend.bind.scope;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeField;
+import org.jspecify.annotations.Nullable;
+
+/// Where an expression or a query stands: what it has in sight, in which clause of which query, and
+/// in whose name it reads. Names that a scope lacks are looked for in its parent.
+public record Scope(
+    Binding binding,
+    @Nullable Scope parent,
+    QueryLevel level,
+    Namespace names,
+    Map<String, NamedQuery> ctes,
+    Clause clause,
+    AccessLog access) {
+
+  /// Sees nothing: a statement begins here, and so does a view or a default.
+  public static Scope root(Binding binding, AccessLog access) {
+    return new Scope(
+        binding, null, new QueryLevel(0), Namespace.EMPTY, Map.of(), Clause.FROM, access);
+  }
+
+  /// Of a query inside this scope.
+  public Scope child() {
+    QueryLevel inner = new QueryLevel(level.depth() + 1);
+    return new Scope(binding, this, inner, Namespace.EMPTY, Map.of(), Clause.FROM, access);
+  }
+
+  public Scope seeing(Namespace others) {
+    return new Scope(binding, parent, level, others, ctes, clause, access);
+  }
+
+  public Scope in(Clause other) {
+    return new Scope(binding, parent, level, names, ctes, other, access);
+  }
+
+  /// With further CTEs, which hide those of the same names.
+  public Scope defining(Map<String, NamedQuery> more) {
+    return new Scope(binding, this, level, Namespace.EMPTY, more, clause, access);
+  }
+
+  public @Nullable NamedQuery cte(String name) {
+    for (Scope scope = this; scope != null; scope = scope.parent) {
+      NamedQuery found = scope.ctes.get(name);
+      if (found != null) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  /// The innermost scope of the query level with this depth.
+  public Scope at(int depth) {
+    Scope scope = this;
+    while (scope.level.depth() > depth && scope.parent != null) {
+      scope = scope.parent;
+    }
+    return scope;
+  }
+
+  public Column column(Column.Kind kind, String name, RelDataType type) {
+    return new Column(binding, level.depth(), kind, name, type);
+  }
+
+  public Column column(String name, RelDataType type) {
+    return column(Column.Kind.PLAIN, name, type);
+  }
+
+  /// The node with a new column for each field.
+  public Rows rows(RelNode node) {
+    List<RelDataTypeField> fields = node.getRowType().getFieldList();
+    List<Column> columns = new ArrayList<>(fields.size());
+    fields.forEach(field -> columns.add(column(field.getName(), field.getType())));
+    return new Rows(node, columns);
+  }
+}

@@ -1,0 +1,54 @@
+package io.massifdb.sqlfrontend.bind.scope;
+
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.algebra.TypeFactory;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Trees;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rex.RexDynamicParam;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/// A bound expression.
+///
+/// @param type UNKNOWN for a string, NULL or a parameter that waits for its context to choose
+/// @param source null for what stands in no text
+/// @param fields of a row that is made of known parts: `ROW(…)`, a whole row; else null
+public record Value(
+    RexNode rex, SqlType type, @Nullable Expr source, @Nullable List<Value> fields) {
+  public static Value of(RexNode rex) {
+    return new Value(rex, TypeFactory.sqlType(rex.getType()), null, null);
+  }
+
+  public static List<SqlType> types(List<Value> values) {
+    List<SqlType> types = new ArrayList<>(values.size());
+    values.forEach(value -> types.add(value.type));
+    return types;
+  }
+
+  public boolean isUnknown() {
+    return type.kind() == TypeKind.UNKNOWN;
+  }
+
+  /// A string, NULL or a parameter that is still unknown.
+  public boolean isUntypedConstant() {
+    return isUnknown() && (rex instanceof RexLiteral || rex instanceof RexDynamicParam);
+  }
+
+  /// Where its text begins; 0 without one.
+  public int position() {
+    return source == null ? 0 : Trees.start(source);
+  }
+
+  public Value from(Expr expression) {
+    return new Value(rex, type, expression, fields);
+  }
+
+  /// The same value, read in another way.
+  public Value as(RexNode other) {
+    return new Value(other, type, source, null);
+  }
+}

@@ -1,0 +1,229 @@
+package io.massifdb.sqlfrontend.deparse;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.CanonicalText;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.UserCasts;
+import io.massifdb.expression.type.UserValues;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlfrontend.algebra.Clusters;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.Binder;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
+import io.massifdb.sqlfrontend.bind.scope.Resolutions;
+import io.massifdb.sqlfrontend.deparse.Printed.Shape;
+import io.massifdb.sqlfrontend.lexer.Lexer;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Node;
+import io.massifdb.sqlfrontend.tree.QueryExpr;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/// Binds definitions and prints them. Confined to one statement.
+public final class Deparser {
+  private final BindContext context;
+  private final EvaluationContext session;
+
+  /// @param session reads and writes constants: its time zone, its styles, its time
+  public Deparser(BindContext context, EvaluationContext session) {
+    this.context = context;
+    this.session = session;
+  }
+
+  /// The stored form of a text as its author wrote it.
+  ///
+  /// @throws SqlException what the binder finds wrong with it
+  public String stored(Definition definition) {
+    return store(
+        definition,
+        (text, type) -> CanonicalText.of(text, type, session),
+        UnaryOperator.identity());
+  }
+
+  /// The stored form after a type has changed: with the new names of its labels and fields.
+  ///
+  /// @param retyped from a type of the present catalog to what it becomes
+  public String retyped(Definition definition, UnaryOperator<SqlType> retyped) {
+    return store(
+        definition,
+        (text, type) ->
+            retyped.apply(type).equals(type)
+                ? text
+                : UserValues.respelled(text, type, retyped.apply(type)),
+        retyped);
+  }
+
+  /// The stored form of a text that an earlier release kept as written; the text itself if it is
+  /// stored already or cannot be bound. A name without schema is taken to mean what is beside the
+  /// owner, or else in `public`.
+  public String migrated(Definition definition) {
+    if (StoredText.isResolved(definition.text())) {
+      return definition.text();
+    }
+    CatalogSnapshot catalog = context.catalog();
+    String schema = catalog.schema(definition.owner().schemaId()).orElseThrow().name();
+    BindContext beside =
+        BindContext.of(catalog, context.databaseId(), List.of(schema, SystemSchemas.PUBLIC));
+    try {
+      return new Deparser(beside, session)
+          .store(definition, CanonicalText::withoutSession, UnaryOperator.identity());
+    } catch (SqlException e) {
+      Work.checkpoint();
+      return definition.text();
+    }
+  }
+
+  /// PostgreSQL's text; a query ends without its semicolon.
+  public String shown(Definition definition, Style style) {
+    return shown(definition, style, 0);
+  }
+
+  /// @param width beyond which a query's lists go on in a new line; negative for never
+  public String shown(Definition definition, Style style, int width) {
+    return show(definition, style, width).text();
+  }
+
+  /// As the key of an index: in parentheses unless it looks like a call.
+  public String indexKey(Definition definition, Style style) {
+    Printed key = show(definition, style, 0);
+    return key.shape() == Shape.CALL || key.shape() == Shape.KEYWORD_CALL
+        ? key.text()
+        : "(" + key.text() + ")";
+  }
+
+  /// The oids of the primary keys without which the definition cannot be bound.
+  public Set<Long> groupedKeys(Definition definition) {
+    Resolutions resolutions = new Resolutions();
+    if (definition.text().contains("GROUP BY") && isValid(definition)) {
+      var _ = bind(definition, resolutions);
+    }
+    return resolutions.groupedKeys();
+  }
+
+  /// Whether the definition can be bound.
+  public boolean isValid(Definition definition) {
+    try {
+      var _ = bind(definition, new Resolutions());
+      return true;
+    } catch (SqlException e) {
+      Work.checkpoint();
+      return false;
+    }
+  }
+
+  private Printed show(Definition definition, Style style, int width) {
+    Definition resolved = definition.withText(migrated(definition));
+    try {
+      return print(
+          resolved,
+          style,
+          width,
+          (text, type) -> CanonicalText.shown(text, type, session),
+          UnaryOperator.identity());
+    } catch (SqlException e) {
+      Work.checkpoint();
+      if (StoredText.references(resolved.text()).isEmpty()) {
+        // An earlier release has accepted it, and it means what its names mean when it is used.
+        return new Printed(StoredText.replace(definition.text(), _ -> ""), Shape.OPEN);
+      }
+      throw e;
+    }
+  }
+
+  private String store(
+      Definition definition, Literals.Spelling spelling, UnaryOperator<SqlType> retyped) {
+    return StoredText.resolved(print(definition, Style.STORED, 0, spelling, retyped).text());
+  }
+
+  private Printed print(
+      Definition definition,
+      Style style,
+      int width,
+      Literals.Spelling spelling,
+      UnaryOperator<SqlType> retyped) {
+    Resolutions resolutions = new Resolutions();
+    Node tree = bind(definition, resolutions);
+    ObjectTexts objects = new ObjectTexts(context, style);
+    Layout layout = new Layout(style, width);
+    Printer printer =
+        new Printer(
+            style, resolutions, layout, objects, new Literals(style, objects, spelling), retyped);
+    try {
+      Printed printed =
+          tree instanceof QueryExpr query
+              ? new Printed(
+                  new QueryPrinter(printer).print(query, names(definition, style), true),
+                  Shape.OPEN)
+              : printer.expressions.print((Expr) tree);
+      return new Printed(layout.finish(printed.text()), printed.shape());
+    } catch (StackOverflowError e) {
+      throw Lexer.tooDeep();
+    }
+  }
+
+  /// A view's columns may have been named or renamed apart from its query.
+  private static List<String> names(Definition query, Style style) {
+    return style == Style.STORED
+        ? List.of()
+        : ((TableDescriptor) query.owner())
+            .visibleColumns().stream().map(ColumnDescriptor::name).toList();
+  }
+
+  private Node bind(Definition definition, Resolutions resolutions) {
+    UserCasts casts =
+        context
+            .catalog()
+            .database(context.databaseId())
+            .map(DatabaseDescriptor::casts)
+            .orElse(new UserCasts(List.of()));
+    Binder binder = new Binder(context, Clusters.create(), resolutions);
+    try {
+      return casts.during(() -> bind(definition, binder));
+    } catch (SqlException e) {
+      // Positions count from the definition's own text, which the client has not sent by itself.
+      throw e.withPosition(0);
+    }
+  }
+
+  private static Node bind(Definition definition, Binder binder) {
+    if (definition.kind() == Definition.Kind.QUERY) {
+      Statement.Query query = (Statement.Query) SqlParser.parseOne(definition.text()).statement();
+      var _ = binder.bind(query);
+      return query.node();
+    }
+    Expr tree = SqlParser.parseExpression(definition.text()).node();
+    if (definition.owner() instanceof TypeDescriptor domain) {
+      SqlType base = domain.type().base();
+      var _ =
+          definition.kind() == Definition.Kind.DOMAIN_CHECK
+              ? binder.valueCondition(tree, base)
+              : binder.expression(
+                  tree, Clause.DEFAULT, null, ColumnDescriptor.of(1, domain.name(), base, true));
+      return tree;
+    }
+    TableDescriptor table = (TableDescriptor) definition.owner();
+    var _ =
+        switch (definition.kind()) {
+          case DEFAULT ->
+              binder.expression(tree, Clause.DEFAULT, null, table.column(definition.number()));
+          case GENERATED ->
+              binder.expression(tree, Clause.GENERATED, table, table.column(definition.number()));
+          case INDEXED -> binder.expression(tree, Clause.INDEX, table, null);
+          case CHECK -> binder.expression(tree, Clause.CHECK, table, null);
+          case QUERY, DOMAIN_DEFAULT, DOMAIN_CHECK -> throw new AssertionError(definition.kind());
+        };
+    return tree;
+  }
+}

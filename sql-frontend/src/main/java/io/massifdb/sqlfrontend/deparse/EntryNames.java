@@ -1,0 +1,217 @@
+package io.massifdb.sqlfrontend.deparse;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.scope.Attribute;
+import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import io.massifdb.sqlfrontend.bind.scope.Resolutions;
+import io.massifdb.sqlfrontend.bind.scope.Value;
+import io.massifdb.sqlfrontend.lexer.Lexer;
+import io.massifdb.sqlfrontend.tree.FromItem;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// What the items of FROM and their columns are called in the text. Each item gets a name that no
+/// other has in its query or in those around it, so that a qualified column cannot be captured.
+final class EntryNames {
+  private final boolean stores;
+  private final Resolutions resolutions;
+  private final ObjectTexts objects;
+  private final IdentityHashMap<FromItem, String> names = new IdentityHashMap<>();
+  private final IdentityHashMap<FromItem, List<String>> columns = new IdentityHashMap<>();
+
+  /// The columns of tables that joins find by name, so that the stored style must fix their names.
+  private final Set<Attribute> pinned = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private final Set<String> taken = new HashSet<>();
+  private final Deque<List<String>> levels = new ArrayDeque<>();
+  private int unnamed;
+
+  EntryNames(boolean stores, Resolutions resolutions, ObjectTexts objects) {
+    this.objects = objects;
+    this.stores = stores;
+    this.resolutions = resolutions;
+  }
+
+  /// A query with this FROM begins.
+  void enter(List<FromItem> from) {
+    levels.push(new ArrayList<>());
+    from.forEach(item -> declare(item, false));
+  }
+
+  void leave() {
+    levels.pop().forEach(taken::remove);
+  }
+
+  /// @param hidden whether it is inside a join with an alias, which takes its columns by place
+  private void declare(FromItem item, boolean hidden) {
+    if (item instanceof FromItem.Join join) {
+      declare(join.left(), hidden || join.alias() != null);
+      declare(join.right(), hidden || join.alias() != null);
+      merged(join).forEach(it -> pinned.addAll(List.of(it.left(), it.right())));
+    }
+    RangeEntry entry = resolutions.entry(item);
+    if (entry == null) {
+      return;
+    }
+    if (hidden) {
+      entry.attributes().stream().filter(Attribute::inStar).forEach(pinned::add);
+    }
+    Relation relation = objects.find(entry);
+    String name =
+        relation == null || hasAlias(item)
+            ? entry.name()
+            : stores ? StoredText.alias(++unnamed) : relation.name();
+    name = unique(name, taken);
+    names.put(item, name);
+    levels.element().add(name);
+  }
+
+  static boolean hasAlias(FromItem item) {
+    FromItem.Alias alias = item.alias();
+    return alias != null && !StoredText.isReference(alias.name());
+  }
+
+  List<Resolutions.Merged> merged(FromItem.Join join) {
+    return Objects.requireNonNullElse(resolutions.merged(join), List.of());
+  }
+
+  private static String unique(String name, Set<String> taken) {
+    String candidate = name;
+    for (int i = 1; !taken.add(candidate); i++) {
+      String base = name;
+      while ((base + "_" + i).getBytes(StandardCharsets.UTF_8).length
+          > Lexer.IDENTIFIER_BYTES_MAX) {
+        base = base.substring(0, base.offsetByCodePoints(base.length(), -1));
+      }
+      candidate = base + "_" + i;
+    }
+    return candidate;
+  }
+
+  boolean isInPresentQuery(@Nullable FromItem item) {
+    return item != null && levels.element().contains(names.get(item));
+  }
+
+  /// Null for a join without alias.
+  @Nullable String of(FromItem item) {
+    return names.get(item);
+  }
+
+  /// The qualifier of an entry's whole row.
+  String of(RangeEntry entry) {
+    FromItem item = entry.item();
+    String name = item == null ? null : names.get(item);
+    return Printer.name(name != null ? name : stores ? StoredText.OWN_ROW : entry.name());
+  }
+
+  RangeEntry entry(FromItem item) {
+    return requireNonNull(resolutions.entry(item));
+  }
+
+  /// The names of an entry's columns, made different.
+  List<String> columns(FromItem item) {
+    List<String> known = columns.get(item);
+    if (known != null) {
+      return known;
+    }
+    RangeEntry entry = entry(item);
+    List<Attribute> attributes = entry.attributes();
+    List<String> all = new ArrayList<>(Collections.nCopies(attributes.size(), ""));
+    Set<String> used = new HashSet<>();
+    // A fixed name is kept; a column that was added or renamed since gives way to it.
+    for (boolean fixed : List.of(true, false)) {
+      for (int i = 0; i < attributes.size(); i++) {
+        Attribute column = attributes.get(i);
+        if (isFixed(entry, column) == fixed) {
+          String name = fixed ? column.name() : ownName(entry, column);
+          // A whole row shows the names, so they change only where a star has to tell them apart.
+          boolean repeated = stores && used.contains(name) && !resolutions.isNamed(item, name);
+          all.set(i, repeated ? name : unique(name, used));
+        }
+      }
+    }
+    columns.put(item, all);
+    return all;
+  }
+
+  /// Whether the column's name does not follow the table's.
+  private boolean isFixed(RangeEntry entry, Attribute column) {
+    FromItem item = entry.item();
+    FromItem.Alias alias = item == null ? null : item.alias();
+    return entry.table() == null
+        || pinned.contains(column)
+        || (alias != null
+            && !StoredText.isReference(column.name())
+            && alias.columns().contains(column.name()));
+  }
+
+  private String ownName(RangeEntry entry, Attribute column) {
+    Heading.Origin origin = requireNonNull(column.origin());
+    return stores ? StoredText.column(origin.tableId(), origin.columnId()) : entry.nameOf(column);
+  }
+
+  /// What the column is called within its entry.
+  String nameOf(Attribute column) {
+    FromItem item = column.item();
+    if (item == null || !names.containsKey(item)) {
+      Attribute side = sideOf(column);
+      return side != null && !stores ? nameOf(side) : column.name();
+    }
+    List<Attribute> attributes = entry(item).attributes();
+    int place = attributes.indexOf(column);
+    // A CTE is bound once for each reader, and only the last binding is kept.
+    for (int i = 0; place < 0 && i < attributes.size(); i++) {
+      place = attributes.get(i).name().equals(column.name()) ? i : -1;
+    }
+    return place < 0 ? column.name() : columns(item).get(place);
+  }
+
+  /// The column, qualified.
+  String reference(Attribute column) {
+    FromItem item = column.item();
+    if (item == null) {
+      // Of a table's own expression, or the value of a domain.
+      Heading.Origin origin = column.origin();
+      return origin == null
+          ? column.name().equals("value") ? "VALUE" : Printer.name(column.name())
+          : stores ? StoredText.column(origin.columnId()) : Printer.name(column.name());
+    }
+    String entry = names.get(item);
+    if (entry != null) {
+      return Printer.name(entry) + "." + Printer.name(nameOf(column));
+    }
+    Attribute side = sideOf(column);
+    return side != null ? reference(side) : Printer.name(column.name());
+  }
+
+  /// The column that a merged one of a join without alias is; null when it is computed.
+  private @Nullable Attribute sideOf(Attribute column) {
+    if (column.item() instanceof FromItem.Join join && join.kind() != FromItem.Join.Kind.FULL) {
+      for (Resolutions.Merged pair : merged(join)) {
+        if (pair.column().name().equals(column.name())) {
+          Attribute side = join.kind() == FromItem.Join.Kind.RIGHT ? pair.right() : pair.left();
+          return typeOf(side).equals(typeOf(column)) ? side : null;
+        }
+      }
+    }
+    return null;
+  }
+
+  private static SqlType typeOf(Attribute column) {
+    return Value.of(column.read(0)).type();
+  }
+}

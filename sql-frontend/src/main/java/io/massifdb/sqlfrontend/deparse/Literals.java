@@ -1,0 +1,110 @@
+package io.massifdb.sqlfrontend.deparse;
+
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.deparse.Printed.Shape;
+import io.massifdb.sqlfrontend.lexer.NumberLiterals;
+import io.massifdb.sqlfrontend.tree.Expr;
+import org.jspecify.annotations.Nullable;
+
+/// Prints constants. A string is read as the type that its context gives it, and its value is
+/// written anew.
+final class Literals {
+  /// What the text of a value is made of.
+  interface Spelling {
+    /// The text for the value that a string means.
+    String of(String text, SqlType type);
+  }
+
+  private final boolean stores;
+  private final ObjectTexts objects;
+  private final Spelling spelling;
+
+  Literals(Style style, ObjectTexts objects, Spelling spelling) {
+    this.stores = style == Style.STORED;
+    this.objects = objects;
+    this.spelling = spelling;
+  }
+
+  static boolean isUntyped(Expr expression) {
+    return expression instanceof Expr.Literal literal
+        && (literal.kind() == Expr.Literal.Kind.STRING || literal.kind() == Expr.Literal.Kind.NULL);
+  }
+
+  /// A number or a truth value.
+  Printed typed(Expr.Literal literal, SqlType type) {
+    if (!literal.isNumber() || stores) {
+      boolean negative = literal.text().startsWith("-");
+      return new Printed(literal.text(), negative ? Shape.OPEN : Shape.CONSTANT);
+    }
+    String digits = NumberLiterals.parse(literal.text(), literal.position()).toPlainString();
+    return labelled(digits, type.kind() == TypeKind.UNKNOWN ? SqlType.INT4 : type, true);
+  }
+
+  /// A string or NULL as a value of the type, whose modifiers and domain are left to the caller.
+  ///
+  /// @param label whether the type is to be said
+  Printed untyped(Expr.Literal literal, SqlType type, boolean label) {
+    boolean known = ObjectTexts.hasName(type);
+    SqlType plain = type.withoutModifiers();
+    String cast = known && label ? "::" + objects.of(plain) : "";
+    if (literal.kind() == Expr.Literal.Kind.NULL) {
+      return new Printed("NULL" + cast, Shape.CONSTANT);
+    }
+    if (!known) {
+      return new Printed(quoted(literal.text()), Shape.CONSTANT);
+    }
+    Relation object = objectOf(literal.text(), plain);
+    // The oid of a table's row type is not the table's.
+    if (object != null && (plain.kind() == TypeKind.REGCLASS || object instanceof TypeDescriptor)) {
+      String oid = stores ? StoredText.oid(object.id()) : quoted(objects.of(object));
+      return new Printed(oid + cast, Shape.CONSTANT);
+    }
+    if (stores && plain.kind() == TypeKind.REGCLASS) {
+      objects.requireRelation(literal.text());
+    }
+    String text = spelling.of(literal.text(), type.base().asRead());
+    return stores ? new Printed(quoted(text) + cast, Shape.CONSTANT) : labelled(text, plain, label);
+  }
+
+  /// The user's object that a `regclass` or a `regtype` names.
+  private @Nullable Relation objectOf(String text, SqlType type) {
+    if (type.kind() != TypeKind.REGCLASS && type.kind() != TypeKind.REGTYPE) {
+      return null;
+    }
+    if (text.matches("[0-9]{1,18}")) {
+      return objects.find(Long.parseLong(text));
+    }
+    try {
+      boolean builtIn = type.kind() == TypeKind.REGTYPE && SqlType.fromName(text) != null;
+      return builtIn ? null : objects.find(Quoting.parseIdentifier(text));
+    } catch (SqlException _) {
+      // No name: reading it as its type says what is wrong.
+      return null;
+    }
+  }
+
+  /// PostgreSQL's `get_const_expr`: bare where the parser would find the type by itself.
+  private Printed labelled(String text, SqlType type, boolean label) {
+    boolean digit = !text.isEmpty() && Character.isDigit(text.charAt(0));
+    String bare =
+        switch (type.kind()) {
+          case BOOLEAN -> String.valueOf(text.startsWith("t"));
+          case INT4 -> digit ? text : null;
+          case NUMERIC -> digit && text.contains(".") ? text : null;
+          default -> null;
+        };
+    return new Printed(
+        bare != null ? bare : quoted(text) + (label ? "::" + objects.of(type) : ""),
+        Shape.CONSTANT);
+  }
+
+  static String quoted(String text) {
+    return "'" + text.replace("'", "''") + "'";
+  }
+}

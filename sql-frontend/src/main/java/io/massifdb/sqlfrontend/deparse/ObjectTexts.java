@@ -1,0 +1,143 @@
+package io.massifdb.sqlfrontend.deparse;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.type.UserType;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The names of relations and types: id references in the stored style, else the present name, with
+/// its schema unless the search path finds the object.
+final class ObjectTexts {
+  private final BindContext context;
+  private final boolean stores;
+
+  ObjectTexts(BindContext context, Style style) {
+    this.context = context;
+    this.stores = style == Style.STORED;
+  }
+
+  /// The user's relation or type that a name means; null when there is none.
+  @Nullable Relation find(List<String> name) {
+    if (name.size() == 1) {
+      for (String schema : CatalogNames.withImplicit(context.searchPath())) {
+        if (isSystemTable(schema, name.getFirst())) {
+          return null;
+        }
+        Relation found = lookUp(List.of(schema, name.getFirst()));
+        if (found != null) {
+          return found;
+        }
+      }
+    }
+    return lookUp(name);
+  }
+
+  /// @throws SqlException unless a `regclass` that is no user's relation is an oid, a system table
+  ///   or an index
+  void requireRelation(String text) {
+    if (text.equals("-") || text.matches("[0-9]+")) {
+      return;
+    }
+    List<String> name =
+        CatalogNames.withoutDatabase(
+            Quoting.parseIdentifier(text), context.catalog(), context.databaseId());
+    List<String> schemas =
+        name.size() == 1 ? CatalogNames.withImplicit(context.searchPath()) : name.subList(0, 1);
+    for (String schema : schemas) {
+      if (isSystemTable(schema, name.getLast())
+          || context
+              .catalog()
+              .schema(context.databaseId(), schema)
+              .flatMap(it -> context.catalog().tableOfIndex(it.id(), name.getLast()))
+              .isPresent()) {
+        return;
+      }
+    }
+    throw new SqlException(SqlState.UNDEFINED_TABLE, "relation \"" + text + "\" does not exist");
+  }
+
+  private @Nullable Relation lookUp(List<String> name) {
+    return CatalogNames.relation(
+            name, context.catalog(), context.databaseId(), context.searchPath())
+        .orElse(null);
+  }
+
+  private boolean isSystemTable(String schema, String name) {
+    return SystemSchemas.isSystem(schema) && context.systemTables().find(schema, name).isPresent();
+  }
+
+  @Nullable Relation find(long id) {
+    return context
+        .catalog()
+        .relation(id)
+        .filter(it -> it.databaseId() == context.databaseId())
+        .orElse(null);
+  }
+
+  /// Null unless the entry is a user's relation.
+  @Nullable Relation find(RangeEntry entry) {
+    RangeEntry.Stored stored = entry.relation();
+    return stored == null || SystemSchemas.isSystem(stored.schema()) ? null : find(stored.oid());
+  }
+
+  String of(Relation relation) {
+    return of(relation, false);
+  }
+
+  /// @param hidden whether a CTE has the same name
+  String of(Relation relation, boolean hidden) {
+    if (stores) {
+      return StoredText.relation(relation.id());
+    }
+    String name = Quoting.identifier(relation.name());
+    Relation found = find(List.of(relation.name()));
+    if (!hidden && found != null && found.id() == relation.id()) {
+      return name;
+    }
+    String schema = context.catalog().schema(relation.schemaId()).orElseThrow().name();
+    return Quoting.identifier(schema) + "." + name;
+  }
+
+  String ofSystemTable(String schema, String name) {
+    boolean visible =
+        !stores
+            && CatalogNames.withImplicit(context.searchPath()).contains(schema)
+            && find(List.of(name)) == null;
+    return (visible ? "" : schema + ".") + Quoting.identifier(name);
+  }
+
+  /// Of a type as the parser or the binder has it.
+  String of(SqlType type) {
+    if (type.isArray() && type.domain() == null) {
+      return of(type.elementWithDomain()) + "[]";
+    }
+    Relation defined =
+        type.user() instanceof UserType.Name name
+            ? lookUp(name.parts())
+            : type.user() == null ? null : find(type.catalogOid());
+    if (defined == null && type.row() != null) {
+      defined = find(RowType.tableOf(type.catalogOid()));
+    }
+    return defined == null ? type.sqlName() : of(defined);
+  }
+
+  /// Whether SQL has a name for it.
+  static boolean hasName(SqlType type) {
+    SqlType element = type.isArray() ? type.elementType() : type;
+    RowType row = element.row();
+    return element.kind() == TypeKind.RECORD
+        ? row != null && row.isNamed()
+        : element.kind() != TypeKind.UNKNOWN && !element.kind().isPolymorphic();
+  }
+}

@@ -1,0 +1,47 @@
+package io.massifdb.sqlfrontend.tree;
+
+import io.massifdb.expression.type.SqlType;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What stands in FROM.
+public sealed interface FromItem extends Node {
+  @Nullable Alias alias();
+
+  /// @param columns may be fewer than the item has
+  /// @param types of a column definition list; else empty
+  record Alias(String name, List<String> columns, List<SqlType> types) {}
+
+  /// A table, a view or a CTE.
+  record Table(List<String> name, @Nullable Alias alias, int position) implements FromItem {}
+
+  record Derived(QueryExpr query, boolean lateral, Alias alias, int position) implements FromItem {}
+
+  /// One function, or those of ROWS FROM.
+  record Functions(List<Expr> calls, boolean ordinality, @Nullable Alias alias, int position)
+      implements FromItem {}
+
+  /// A CROSS JOIN is an inner one without a condition.
+  record Join(
+      Kind kind,
+      FromItem left,
+      FromItem right,
+      boolean natural,
+      List<String> using,
+      @Nullable Expr on,
+      @Nullable Alias alias,
+      int position)
+      implements FromItem {
+    /// Whose rows are kept without a partner.
+    public enum Kind {
+      INNER,
+      LEFT,
+      RIGHT,
+      FULL
+    }
+
+    public Join withAlias(Alias other) {
+      return new Join(kind, left, right, natural, using, on, other, position);
+    }
+  }
+}
