@@ -1,9 +1,25 @@
-/**
- * The gateway's half of transactions: {@link io.massifdb.txnlayer.Transaction} buffers writes,
- * remembers what was read and commits in one round. Read {@code Transaction} first, then {@code
- * Committer}. Routing to ranges lies in {@code routing}, the timestamp oracle in {@code oracle},
- * the deadlock detector in {@code deadlock}. May depend on kv-api only.
- */
+/// The gateway's half of transactions. It depends on `kv-api` alone.
+///
+/// [TransactionCoordinator] begins a [Transaction], which one thread then reads and writes through,
+/// and commits or rolls back. A transaction is one attempt: after a [TransactionRetryException] the
+/// caller rolls back and runs its work again in a new one. After a [CommitAmbiguousException]
+/// nobody knows the outcome yet, and the caller must not run the work again.
+///
+/// ## The way of a transaction
+///
+/// 1. Reads see the snapshot of the begin timestamp. [ReadSpans] remembers what they covered.
+/// 2. Writes stay in the [WriteBuffer]. When that is full, [WriteThrough] lays them down as
+///    intents.
+/// 3. When the timestamp has to move, [Refresher] checks that no read has changed in between.
+/// 4. [Committer] commits in one round where it can; its comment lists the forms.
+/// 5. [Cleanup] turns the intents into versions, after the client has its answer.
+///
+/// | package | holds |
+/// |---|---|
+/// | `routing` | the cache of ranges, and the sender that follows splits and leases |
+/// | `oracle` | the source of timestamps |
+/// | `deadlock` | the detector of cycles among waiting transactions |
+/// | `ingest` | bulk loads as sorted files |
 @NullMarked
 package io.massifdb.txnlayer;
 
