@@ -172,3 +172,13 @@ INSERT INTO tallied (m) VALUES (1) RETURNING n;
 SELECT *, pg_get_viewdef('counted') FROM counted;
 DROP SEQUENCE tally CASCADE;
 SELECT * FROM tallied;
+-- section: ON CONFLICT finds an index whose predicate has a timestamp without a zone
+CREATE TABLE events (id int, at timestamptz);
+SET TIME ZONE 'America/New_York';
+CREATE UNIQUE INDEX ON events (id) WHERE at >= '2020-01-01' AND at < '2020-07-01';
+CREATE UNIQUE INDEX ON events (id) WHERE at >= '2020-07-01';
+INSERT INTO events VALUES (1, '2020-03-01'), (1, '2020-04-01') ON CONFLICT (id) WHERE at >= '2020-01-01' AND at < '2020-07-01' DO NOTHING;
+INSERT INTO events VALUES (1, '2020-08-01'), (1, '2020-09-01') ON CONFLICT (id) WHERE at >= '2020-07-01' DO NOTHING;
+INSERT INTO events VALUES (1, '2020-08-01') ON CONFLICT (id) WHERE at >= '2019-07-01' DO NOTHING;
+SELECT count(*) FROM events;
+RESET TIME ZONE;

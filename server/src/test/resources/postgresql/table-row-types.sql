@@ -42,3 +42,9 @@ CREATE TYPE item AS ENUM ('x');
 CREATE VIEW grouped AS SELECT id, label FROM item GROUP BY id;
 CREATE VIEW counted AS SELECT id, count(*) FROM item GROUP BY id;
 SELECT r.ev_class::regclass::text, c.conname::text FROM pg_depend d JOIN pg_rewrite r ON r.oid = d.objid AND d.classid = 'pg_rewrite'::regclass JOIN pg_constraint c ON c.oid = d.refobjid AND d.refclassid = 'pg_constraint'::regclass WHERE c.conrelid = 'item'::regclass;
+-- values of a row type in definitions get the new columns
+CREATE TABLE shape (id int, label text);
+CREATE VIEW shapes AS SELECT ('(1,a)'::shape).label AS a, (ROW(2, 'b')::shape).label AS b, ('{"(3,c)"}'::shape[])[1]::text AS c;
+ALTER TABLE shape ADD size int;
+SELECT * FROM shapes;
+SELECT pg_get_viewdef('shapes') IS NOT NULL;

@@ -69,7 +69,8 @@ public final class ColumnChanges {
     columns.add(column);
     GeneratedColumnRules.check(column, columns);
     TableDescriptor changed = table.withColumns(columns).withVersion(table.version() + 1);
-    SchemaChange change = SchemaChange.of(catalog.with(changed));
+    SchemaChange change =
+        SchemaChange.of(RowConstants.widened(changed, catalog.with(changed), context));
     change = withValues(change, table, column, context);
     DomainType domain = column.type().domain();
     if (!column.nullable() || (domain != null && domain.notNull())) {
@@ -136,6 +137,7 @@ public final class ColumnChanges {
     }
     ColumnDescriptor column = column(table, drop.column());
     requireNoKey(table, column);
+    RowConstants.requireNone(table, context);
     List<String> dependants = dependants(table, column, context);
     if (!dependants.isEmpty() && !drop.cascade()) {
       throw new SqlException(

@@ -1,6 +1,7 @@
 package io.massifdb.server.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -9,6 +10,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,6 +97,17 @@ final class LenientStatementsTest {
         text = column(statement, "SELECT pg_get_viewdef('copy" + i + "')");
       }
       one.rollback();
+    }
+  }
+
+  @Test
+  void columnOfARowConstantIsNotDropped() throws SQLException {
+    try (Connection one = CLUSTER.connect(0);
+        Statement statement = one.createStatement()) {
+      statement.execute("CREATE TABLE pair (x int, y int)");
+      statement.execute("CREATE VIEW origin AS SELECT ('(0,1)'::pair).x");
+      assertThatThrownBy(() -> statement.execute("ALTER TABLE pair DROP y"))
+          .hasMessageContaining("view origin has a value of its row type");
     }
   }
 

@@ -7,7 +7,6 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.text.CanonicalText;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
@@ -40,6 +39,10 @@ final class ConflictBinder {
   private final Scope scope;
   private final DmlTarget.Row existing;
 
+  private final IndexConstants constants = new IndexConstants();
+
+  private record Candidate(IndexDescriptor index, Set<RexNode> keys, List<RexNode> conditions) {}
+
   ConflictBinder(Statement.OnConflict conflict, DmlTarget target, Scope scope) {
     this.conflict = conflict;
     this.target = target;
@@ -70,6 +73,20 @@ final class ConflictBinder {
 
   /// The unique index with these keys, whose predicate has no condition that the statement's lacks.
   private IndexDescriptor inferred() {
+    Scope ofTable = TableExpressions.scope(table, existing.rows().columns(), scope);
+    List<Candidate> candidates = new ArrayList<>();
+    for (IndexDescriptor index : table.allIndexes()) {
+      if (index.unique()) {
+        String condition = index.predicateSql();
+        candidates.add(
+            new Candidate(
+                index,
+                keys(index, ofTable),
+                condition == null
+                    ? List.of()
+                    : conjuncts(TableExpressions.parse(condition), ofTable)));
+      }
+    }
     Scope own = scope.seeing(Namespace.of(existing.entry()));
     ExpressionBinder keys = new ExpressionBinder(own.in(Clause.INDEX));
     Set<RexNode> wanted = new HashSet<>();
@@ -79,14 +96,9 @@ final class ConflictBinder {
     if (predicate != null) {
       given = conjuncts(predicate.node(), own);
     }
-    Scope ofTable = TableExpressions.scope(table, existing.rows().columns(), scope);
-    for (IndexDescriptor index : table.allIndexes()) {
-      String condition = index.predicateSql();
-      if (index.unique()
-          && wanted.equals(keys(index, ofTable))
-          && (condition == null
-              || given.containsAll(conjuncts(TableExpressions.parse(condition), ofTable)))) {
-        return index;
+    for (Candidate candidate : candidates) {
+      if (wanted.equals(candidate.keys) && given.containsAll(candidate.conditions)) {
+        return candidate.index;
       }
     }
     throw new SqlException(
@@ -110,8 +122,7 @@ final class ConflictBinder {
                 && call.operands.getFirst() instanceof RexLiteral literal
                 && literal.getValue() instanceof NlsString text) {
               String value =
-                  CanonicalText.withoutSession(
-                      text.getValue(), TypeFactory.sqlType(call.getType()).asRead());
+                  constants.spelled(text.getValue(), TypeFactory.sqlType(call.getType()).asRead());
               return call.clone(
                   call.getType(),
                   List.of(scope.binding().rex().makeCharLiteral(new NlsString(value, null, null))));

@@ -1,0 +1,63 @@
+package io.massifdb.ddl.table;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.Definitions;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import java.util.List;
+
+/// Definitions that write values of a table's row type, as `'(1,a)'::item` or `ROW(1, 'a')::item`.
+/// Such a value knows its fields by place, so a change of the table's columns concerns it.
+final class RowConstants {
+  private RowConstants() {}
+
+  /// The values get NULL for a column that was added.
+  ///
+  /// @param context before the column was added
+  static CatalogSnapshot widened(TableDescriptor table, CatalogSnapshot after, DdlContext context) {
+    SqlType wider = SqlType.row(CatalogTypes.rowType(table));
+    CatalogSnapshot catalog = after;
+    for (Definition user : users(table, context)) {
+      String text = context.deparser().retyped(user, type -> replaced(type, wider));
+      catalog =
+          Definitions.rewritten(
+              catalog.relation(user.owner().id()).orElseThrow(),
+              it -> it.kind() == user.kind() && it.number() == user.number() ? text : it.text(),
+              catalog);
+    }
+    return catalog;
+  }
+
+  /// @throws SqlException 0A000 when a definition writes such a value
+  static void requireNone(TableDescriptor table, DdlContext context) {
+    List<Definition> users = users(table, context);
+    if (!users.isEmpty()) {
+      Relation owner = users.getFirst().owner();
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "cannot drop a column of table %s because %s %s has a value of its row type"
+              .formatted(table.name(), owner.kindName(), owner.name()));
+    }
+  }
+
+  private static List<Definition> users(TableDescriptor table, DdlContext context) {
+    String cast = "::" + StoredText.relation(table.id());
+    return context.catalog().dependents(table.id()).stream()
+        .filter(it -> it.text().contains("'" + cast) || it.text().contains(")" + cast))
+        .toList();
+  }
+
+  private static SqlType replaced(SqlType type, SqlType row) {
+    if (type.oid() == row.oid()) {
+      return row;
+    }
+    return type.oid() == row.arrayOid() ? SqlType.array(row) : type;
+  }
+}
