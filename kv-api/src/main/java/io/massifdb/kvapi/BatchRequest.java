@@ -19,6 +19,11 @@ public record BatchRequest(
   }
 
   public boolean isReadOnly() {
-    return requests.stream().allMatch(Request::isReadOnly);
+    for (Request request : requests) {
+      if (!request.isReadOnly()) {
+        return false;
+      }
+    }
+    return true;
   }
 }

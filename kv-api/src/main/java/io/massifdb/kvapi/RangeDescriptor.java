@@ -15,7 +15,12 @@ public record RangeDescriptor(
   }
 
   public Optional<ReplicaDescriptor> replicaOn(NodeId node) {
-    return replicas.stream().filter(replica -> replica.node().equals(node)).findFirst();
+    for (ReplicaDescriptor replica : replicas) {
+      if (replica.node().equals(node)) {
+        return Optional.of(replica);
+      }
+    }
+    return Optional.empty();
   }
 
   public Optional<ReplicaDescriptor> replica(long replicaId) {

@@ -2,6 +2,7 @@ package io.massifdb.catalog.descriptor;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -162,7 +163,7 @@ public record TableDescriptor(
   public List<ColumnDescriptor> publicColumns() {
     for (ColumnDescriptor column : columns) {
       if (!column.state().isPublic()) {
-        return columns.stream().filter(it -> it.state().isPublic()).toList();
+        return Each.filter(columns, it -> it.state().isPublic());
       }
     }
     return columns;
@@ -170,9 +171,7 @@ public record TableDescriptor(
 
   /// The columns that `*` stands for.
   public List<ColumnDescriptor> visibleColumns() {
-    return columns.stream()
-        .filter(column -> column.state().isPublic() && !column.hidden())
-        .toList();
+    return Each.filter(columns, column -> column.state().isPublic() && !column.hidden());
   }
 
   public Optional<ColumnDescriptor> column(String columnName) {
@@ -249,7 +248,7 @@ public record TableDescriptor(
 
   /// The secondary indexes that queries may read.
   public List<IndexDescriptor> publicIndexes() {
-    return indexes.stream().filter(index -> index.state().isPublic()).toList();
+    return Each.filter(indexes, index -> index.state().isPublic());
   }
 
   /// Whether the primary key is the hidden column that a table without PRIMARY KEY gets.
@@ -288,9 +287,7 @@ public record TableDescriptor(
   /// The same table with one column exchanged.
   public TableDescriptor withColumn(int columnId, UnaryOperator<ColumnDescriptor> change) {
     return withColumns(
-        columns.stream()
-            .map(column -> column.id() == columnId ? change.apply(column) : column)
-            .toList());
+        Each.map(columns, column -> column.id() == columnId ? change.apply(column) : column));
   }
 
   public TableDescriptor withPrimary(IndexDescriptor newPrimary) {
@@ -317,7 +314,7 @@ public record TableDescriptor(
   }
 
   public TableDescriptor withoutIndex(int indexId) {
-    return withIndexes(indexes.stream().filter(index -> index.id() != indexId).toList());
+    return withIndexes(Each.filter(indexes, index -> index.id() != indexId));
   }
 
   public TableDescriptor withChecks(List<CheckConstraint> newChecks) {
@@ -380,10 +377,9 @@ public record TableDescriptor(
 
   /// Whether a key, check or reference has this name.
   public boolean hasConstraint(String constraint) {
-    return checks.stream().anyMatch(check -> check.name().equals(constraint))
-        || foreignKeys.stream().anyMatch(key -> key.name().equals(constraint))
-        || allIndexes().stream()
-            .anyMatch(index -> index.constraint() && index.name().equals(constraint));
+    return Each.any(checks, check -> check.name().equals(constraint))
+        || Each.any(foreignKeys, key -> key.name().equals(constraint))
+        || Each.any(allIndexes(), index -> index.constraint() && index.name().equals(constraint));
   }
 
   private TableDescriptor edit(Consumer<Builder> change) {

@@ -10,6 +10,7 @@ import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.RowCodec;
 import io.massifdb.expression.codec.RowColumn;
 import io.massifdb.expression.codec.RowLayout;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.expression.text.TextParser;
@@ -104,7 +105,7 @@ public record IndexLayout(
       keyColumns.addAll(suffix);
       suffix = List.of();
     }
-    List<Integer> keyIds = keyColumns.stream().map(IndexColumn::columnId).toList();
+    List<Integer> keyIds = Each.map(keyColumns, IndexColumn::columnId);
     for (int id : keyIds) {
       if (isLossy(table.column(id).type())) {
         valueIds.add(id);
@@ -145,7 +146,7 @@ public record IndexLayout(
         keyIds,
         names(table, keyIds),
         keyColumns(table, suffix),
-        ordinals(table, suffix.stream().map(IndexColumn::columnId).toList()),
+        ordinals(table, Each.map(suffix, IndexColumn::columnId)),
         new RowLayout(values),
         ordinals(table, valueIds),
         names(table, valueIds),
@@ -154,7 +155,7 @@ public record IndexLayout(
   }
 
   private static List<String> names(TableDescriptor table, List<Integer> ids) {
-    return ids.stream().map(id -> TableLayout.shownName(table, table.column(id))).toList();
+    return Each.map(ids, id -> TableLayout.shownName(table, table.column(id)));
   }
 
   /// What rows older than the column have in its place.
@@ -173,7 +174,7 @@ public record IndexLayout(
   }
 
   private static List<Integer> ordinals(TableDescriptor table, List<Integer> ids) {
-    return ids.stream().map(table::ordinal).toList();
+    return Each.map(ids, table::ordinal);
   }
 
   private static boolean isLossy(SqlType type) {
@@ -193,7 +194,7 @@ public record IndexLayout(
     if (keyIds.contains(columnId)) {
       return true;
     }
-    return valueLayout.columns().stream().anyMatch(column -> column.id() == columnId);
+    return Each.any(valueLayout.columns(), column -> column.id() == columnId);
   }
 
   /// Where a scan finds the column, which the index must cover.
@@ -241,7 +242,7 @@ public record IndexLayout(
   public boolean mayConflict(@Nullable Object[] row) {
     return unique
         && includes(row)
-        && (nullsConflict || keyOrdinals.stream().noneMatch(ordinal -> row[ordinal] == null));
+        && (nullsConflict || !Each.any(keyOrdinals, ordinal -> row[ordinal] == null));
   }
 
   /// Whether the index has an entry for the row.

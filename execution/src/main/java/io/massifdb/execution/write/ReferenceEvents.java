@@ -115,7 +115,7 @@ public final class ReferenceEvents implements AutoCloseable {
 
   /// The groups, references before removed keys. They stay here.
   public List<KeyEvents> groups() {
-    return groups.stream().sorted(ORDER).toList();
+    return groups.isEmpty() ? List.of() : groups.stream().sorted(ORDER).toList();
   }
 
   /// Hands a group over to the caller.

@@ -1,5 +1,6 @@
 package io.massifdb.expression.type;
 
+import io.massifdb.expression.collect.Each;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,6 @@ public final class CommonType {
         return null;
       }
     }
-    return types.stream().allMatch(chosen::equals) ? chosen : chosen.withoutModifiers();
+    return Each.all(types, chosen::equals) ? chosen : chosen.withoutModifiers();
   }
 }

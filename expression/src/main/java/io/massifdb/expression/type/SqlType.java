@@ -1,5 +1,6 @@
 package io.massifdb.expression.type;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.value.IntervalFields;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -192,9 +193,9 @@ public record SqlType(
     }
     return row(
         RowType.of(
-            row.fields().stream()
-                .map(field -> new RowType.Field(field.name(), field.type().withoutTableNames()))
-                .toList()));
+            Each.map(
+                row.fields(),
+                field -> new RowType.Field(field.name(), field.type().withoutTableNames()))));
   }
 
   /// The type below a domain; any other type itself.
@@ -343,7 +344,7 @@ public record SqlType(
     RowType row = row();
     List<SqlType> parts =
         row != null ? row.types() : isArray() ? List.of(elementWithDomain()) : List.of();
-    return parts.stream().anyMatch(part -> part.domain() != null || part.hasDomainParts());
+    return Each.any(parts, part -> part.domain() != null || part.hasDomainParts());
   }
 
   /// Same type when modifiers are left aside.

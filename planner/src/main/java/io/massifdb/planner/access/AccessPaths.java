@@ -3,6 +3,7 @@ package io.massifdb.planner.access;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.plan.ExpressionTree;
@@ -57,9 +58,7 @@ public final class AccessPaths {
     Read keysWhere(List<Expression> conditions) {
       // Locked rows are tested again, and what is volatile must be asked once.
       List<Expression> tested =
-          conditions.stream()
-              .filter(it -> !(locking.locks() && ExpressionTree.isVolatile(it)))
-              .toList();
+          Each.filter(conditions, it -> !(locking.locks() && ExpressionTree.isVolatile(it)));
       return new Read(
           table, table.primary().keyOrdinals(), tested, locking.ofCandidates(), generated);
     }
@@ -170,8 +169,11 @@ public final class AccessPaths {
               path.spans().template(),
               first.sortKeys(),
               ordinal -> read.table().columns().get(ordinal).nullable());
+      if (order == IndexOrder.OTHER) {
+        continue;
+      }
       double share = Math.min(1, CAUTION * first.count() / rows + passedOver(read, path, rows));
-      if (order != IndexOrder.OTHER && path.cost(read, share) <= bestCost) {
+      if (path.cost(read, share) <= bestCost) {
         best = TableReads.by(read, path.index(), path.spans(), order == IndexOrder.BACKWARD);
         bestCost = path.cost(read, share);
       }
@@ -243,19 +245,17 @@ public final class AccessPaths {
   }
 
   private Planned intersectionOr(Planned best, Read read, List<Path> paths) {
+    List<Path> narrowed = Each.filter(paths, path -> !path.spans().used().isEmpty());
+    if (narrowed.size() < 2) {
+      return best;
+    }
     List<Path> two =
-        paths.stream()
-            .filter(path -> !path.spans().used().isEmpty())
-            .sorted(Comparator.comparingDouble(Path::entries))
-            .limit(2)
-            .toList();
-    if (two.size() < 2
-        || !Collections.disjoint(two.get(0).spans().used(), two.get(1).spans().used())) {
+        narrowed.stream().sorted(Comparator.comparingDouble(Path::entries)).limit(2).toList();
+    if (!Collections.disjoint(two.get(0).spans().used(), two.get(1).spans().used())) {
       return best;
     }
     double all = estimator.spanRows(read.table().primary(), SpanTemplate.ALL);
-    double share =
-        CardinalityEstimator.together(two.stream().map(path -> path.entries() / all).toList());
+    double share = CardinalityEstimator.together(Each.map(two, path -> path.entries() / all));
     return combinedOr(best, read, SetOperation.Kind.INTERSECT, two, all * share);
   }
 
@@ -269,7 +269,7 @@ public final class AccessPaths {
     if (cost >= best.cost()) {
       return best;
     }
-    List<PhysicalPlan> inputs = parts.stream().map(part -> part.keys(read)).toList();
+    List<PhysicalPlan> inputs = Each.map(parts, part -> part.keys(read));
     PhysicalPlan keys = new SetOperation(inputs.getFirst().columns(), kind, false, inputs);
     return new Planned(TableReads.rows(read, keys, read.conjuncts()), cost);
   }
@@ -283,7 +283,7 @@ public final class AccessPaths {
     conjuncts.add(shards.condition(read.conjuncts()));
     SpanBuilder.Spans spans = new SpanBuilder(conjuncts).spans(index.keyOrdinals());
     // All shards and nothing else is the whole index.
-    return spans.template().branches().stream().allMatch(branch -> branch.size() > 1)
+    return Each.all(spans.template().branches(), branch -> branch.size() > 1)
         ? spans
         : builder.spans(index.keyOrdinals());
   }

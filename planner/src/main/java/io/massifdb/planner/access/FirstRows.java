@@ -3,6 +3,7 @@ package io.massifdb.planner.access;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.Expression.Constant;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.plan.ExpressionTree;
@@ -35,9 +36,8 @@ public record FirstRows(List<Key> keys, Expression limit, @Nullable Expression o
 
   public FirstRows map(UnaryOperator<Expression> change) {
     return new FirstRows(
-        keys.stream()
-            .map(key -> new Key(change.apply(key.value()), key.descending(), key.nullsFirst()))
-            .toList(),
+        Each.map(
+            keys, key -> new Key(change.apply(key.value()), key.descending(), key.nullsFirst())),
         limit,
         offset);
   }
@@ -58,7 +58,7 @@ public record FirstRows(List<Key> keys, Expression limit, @Nullable Expression o
   }
 
   public List<Expression> values() {
-    return keys.stream().map(Key::value).toList();
+    return Each.map(keys, Key::value);
   }
 
   public SortedSet<Integer> columns() {
@@ -67,19 +67,18 @@ public record FirstRows(List<Key> keys, Expression limit, @Nullable Expression o
 
   /// Whether so many first columns alone decide the order.
   public boolean isOver(int width) {
-    return columns().tailSet(width).isEmpty()
-        && values().stream().noneMatch(ExpressionTree::isVolatile);
+    return columns().tailSet(width).isEmpty() && !Each.any(values(), ExpressionTree::isVolatile);
   }
 
   /// Column -1 stands for what is computed.
   public List<SortKey> sortKeys() {
-    return keys.stream()
-        .map(key ->
+    return Each.map(
+        keys,
+        key ->
             new SortKey(
                 key.value() instanceof Column column ? column.index() : -1,
                 key.descending(),
-                key.nullsFirst()))
-        .toList();
+                key.nullsFirst()));
   }
 
   /// How many rows will be looked at, by estimate.

@@ -9,6 +9,7 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Cast;
 import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.sqlfrontend.bind.Binder;
@@ -24,26 +25,25 @@ public final class IndexExpressions {
   /// Whether it is worth while to bind a table's index expressions.
   public static boolean isNeeded(TableDescriptor table, List<Expression> conditions) {
     return conditions.isEmpty()
-        ? table.publicIndexes().stream().anyMatch(index -> HashSharding.isSharded(table, index))
-        : table.columns().stream().anyMatch(column -> column.hidden() && column.isGenerated());
+        ? Each.any(table.publicIndexes(), index -> HashSharding.isSharded(table, index))
+        : Each.any(table.columns(), column -> column.hidden() && column.isGenerated());
   }
 
   /// By the ordinal of their column, over the table row. Only those of public indexes: of others
   /// the column may not be filled yet.
   public static Map<Integer, Expression> of(TableDescriptor table, QueryPlanner queries) {
     List<ColumnDescriptor> columns =
-        table.columns().stream()
-            .filter(column ->
+        Each.filter(
+            table.columns(),
+            column ->
                 column.hidden()
                     && column.isGenerated()
-                    && table.publicIndexes().stream().anyMatch(index -> uses(index, column.id())))
-            .toList();
+                    && Each.any(table.publicIndexes(), index -> uses(index, column.id())));
     if (columns.isEmpty()) {
       return Map.of();
     }
     TableLayout layout = queries.layout(table);
-    List<Integer> ordinals =
-        table.publicColumns().stream().map(column -> layout.ordinal(column.id())).toList();
+    List<Integer> ordinals = Each.map(table.publicColumns(), column -> layout.ordinal(column.id()));
     Binder binder = queries.binder(table.databaseId());
     Map<Integer, Expression> expressions = new LinkedHashMap<>();
     for (ColumnDescriptor column : columns) {
@@ -91,7 +91,8 @@ public final class IndexExpressions {
   }
 
   private static boolean isKey(TableLayout layout, int ordinal) {
-    return layout.secondaries().stream()
-        .anyMatch(index -> index.state().isPublic() && index.keyOrdinals().contains(ordinal));
+    return Each.any(
+        layout.secondaries(),
+        index -> index.state().isPublic() && index.keyOrdinals().contains(ordinal));
   }
 }

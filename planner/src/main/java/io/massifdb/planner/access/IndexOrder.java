@@ -5,9 +5,9 @@ import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.planner.plan.SortKey;
 import io.massifdb.planner.plan.SpanTemplate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /// Which way spans of an index are read to get their entries in a wanted order.
 public enum IndexOrder {
@@ -19,11 +19,12 @@ public enum IndexOrder {
   /// @param keys over the ordinals of the table; -1 for what is no column of it
   public static IndexOrder of(
       IndexLayout index, SpanTemplate spans, List<SortKey> keys, IntPredicate nullable) {
-    List<Integer> varying =
-        IntStream.range(0, index.keyColumns().size())
-            .filter(place -> !spans.isFixed(place))
-            .boxed()
-            .toList();
+    List<Integer> varying = new ArrayList<>();
+    for (int place = 0; place < index.keyColumns().size(); place++) {
+      if (!spans.isFixed(place)) {
+        varying.add(place);
+      }
+    }
     IndexOrder order = FORWARD;
     int matched = 0;
     for (SortKey key : keys) {

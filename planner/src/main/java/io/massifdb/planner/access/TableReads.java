@@ -5,6 +5,7 @@ import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.planner.access.AccessPaths.Read;
 import io.massifdb.planner.join.LookupBuilder;
@@ -126,11 +127,11 @@ public final class TableReads {
     columns.addAll(outputs(table, inner));
     Expression condition =
         ExpressionTree.and(
-            read.conjuncts().stream()
-                .map(conjunct ->
+            Each.map(
+                read.conjuncts(),
+                conjunct ->
                     ExpressionTree.mapColumns(
-                        conjunct, ordinal -> input.columns().size() + inner.indexOf(ordinal)))
-                .toList());
+                        conjunct, ordinal -> input.columns().size() + inner.indexOf(ordinal))));
     PhysicalPlan lookup =
         new KeyLookup(
             columns,
@@ -186,9 +187,7 @@ public final class TableReads {
   /// The conjunction over columns that stand in this order.
   private static @Nullable Expression over(List<Expression> conjuncts, List<Integer> order) {
     return ExpressionTree.and(
-        conjuncts.stream()
-            .map(conjunct -> ExpressionTree.mapColumns(conjunct, order::indexOf))
-            .toList());
+        Each.map(conjuncts, conjunct -> ExpressionTree.mapColumns(conjunct, order::indexOf)));
   }
 
   private static List<Expression> columns(
@@ -201,9 +200,7 @@ public final class TableReads {
   }
 
   public static List<Source> sources(TableLayout table, IndexLayout index, List<Integer> ordinals) {
-    return ordinals.stream()
-        .map(ordinal -> index.source(table.columns().get(ordinal).id()))
-        .toList();
+    return Each.map(ordinals, ordinal -> index.source(table.columns().get(ordinal).id()));
   }
 
   public static List<OutputColumn> outputs(TableLayout table, List<Integer> ordinals) {

@@ -1,6 +1,7 @@
 package io.massifdb.planner.algebra;
 
 import com.google.common.collect.ImmutableSet;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
 import java.math.BigDecimal;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
@@ -39,6 +41,7 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.schema.TransientTable;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.validate.SqlValidatorUtil;
 import org.jspecify.annotations.Nullable;
 
 /// Walks and builds algebra. While a phase runs, the inputs of a node are vertices of Calcite's
@@ -130,7 +133,7 @@ public final class Trees {
           case RexOver over ->
               anyPart(over.operands, test)
                   || anyPart(over.getWindow().partitionKeys, test)
-                  || over.getWindow().orderKeys.stream().anyMatch(key -> anyPart(key.left, test));
+                  || Each.any(over.getWindow().orderKeys, key -> anyPart(key.left, test));
           case RexCall call -> anyPart(call.operands, test);
           case RexFieldAccess access -> anyPart(access.getReferenceExpr(), test);
           default -> false;
@@ -186,8 +189,7 @@ public final class Trees {
     RelNode node = root.stripped();
     return node instanceof TableScan scan
         ? scan.getTable().unwrap(TransientTable.class) != null
-        : !(node instanceof RepeatUnion)
-            && node.getInputs().stream().anyMatch(Trees::readsWorkingTable);
+        : !(node instanceof RepeatUnion) && Each.any(node.getInputs(), Trees::readsWorkingTable);
   }
 
   public static boolean locks(RelNode root) {
@@ -208,10 +210,24 @@ public final class Trees {
       RelNode input, List<? extends RexNode> columns, Set<CorrelationId> variables) {
     List<String> known = input.getRowType().getFieldNames();
     List<String> names =
-        columns.stream()
-            .map(it -> it instanceof RexInputRef column ? known.get(column.getIndex()) : "value")
-            .toList();
-    return LogicalProject.create(input, List.of(), columns, names, variables);
+        Each.map(
+            columns,
+            it -> it instanceof RexInputRef column ? known.get(column.getIndex()) : "value");
+    return project(input, columns, names, variables);
+  }
+
+  /// Calcite's factory would ask for the order of the rows, which nobody reads.
+  private static RelNode project(
+      RelNode input,
+      List<? extends RexNode> columns,
+      List<String> names,
+      Set<CorrelationId> variables) {
+    RelOptCluster cluster = input.getCluster();
+    RelDataType row =
+        RexUtil.createStructType(
+            cluster.getTypeFactory(), columns, names, SqlValidatorUtil.F_SUGGESTER);
+    return new LogicalProject(
+        cluster, cluster.traitSet(), List.of(), input, columns, row, variables);
   }
 
   /// The first columns, with the names and types that nodes above know, nullability included.
@@ -219,10 +235,10 @@ public final class Trees {
     RexBuilder builder = node.getCluster().getRexBuilder();
     List<RexNode> columns = new ArrayList<>();
     for (RelDataTypeField field : known) {
-      columns.add(typed(builder, builder.makeInputRef(node, columns.size()), field.getType()));
+      columns.add(
+          typed(builder, RexInputRef.of(columns.size(), node.getRowType()), field.getType()));
     }
-    return LogicalProject.create(
-        node, List.of(), columns, known.stream().map(RelDataTypeField::getName).toList(), Set.of());
+    return project(node, columns, Each.map(known, RelDataTypeField::getName), Set.of());
   }
 
   public static RexNode typed(RexBuilder builder, RexNode value, RelDataType type) {

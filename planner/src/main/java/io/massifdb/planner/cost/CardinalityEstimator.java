@@ -6,6 +6,7 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
@@ -32,6 +33,7 @@ import io.massifdb.planner.plan.SpanTemplate;
 import io.massifdb.planner.statistics.ColumnStatistics;
 import io.massifdb.planner.translate.Piece;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -139,10 +141,12 @@ public final class CardinalityEstimator {
     if (index.unique() && spans.isPoints(index.keyColumns().size())) {
       return Math.min(tableRows, pointCount(spans));
     }
-    List<SqlType> types = index.keyColumns().stream().map(KeyColumn::type).toList();
+    List<SqlType> types = Each.map(index.keyColumns(), KeyColumn::type);
     Selectivity selectivity = new Selectivity(column -> keyColumn(index, column));
-    double share =
-        spans.branches().stream().mapToDouble(branch -> selectivity.of(branch, types)).sum();
+    double share = 0;
+    for (List<ColumnSpan> branch : spans.branches()) {
+      share += selectivity.of(branch, types);
+    }
     return Math.max(1, tableRows * Math.min(1, share));
   }
 
@@ -167,10 +171,15 @@ public final class CardinalityEstimator {
   }
 
   private static double pointCount(SpanTemplate spans) {
-    return spans.branches().stream()
-        .mapToDouble(
-            branch -> branch.stream().mapToDouble(ColumnSpan::count).reduce(1, (a, b) -> a * b))
-        .sum();
+    double points = 0;
+    for (List<ColumnSpan> branch : spans.branches()) {
+      double ofBranch = 1;
+      for (ColumnSpan span : branch) {
+        ofBranch *= span.count();
+      }
+      points += ofBranch;
+    }
+    return points;
   }
 
   public static double limited(double rows, @Nullable Expression limit) {
@@ -191,7 +200,7 @@ public final class CardinalityEstimator {
     double input = rows(aggregate.input());
     double groups = 0;
     for (List<Integer> set : aggregate.groupSets()) {
-      List<Integer> columns = set.stream().map(aggregate.groups()::get).toList();
+      List<Integer> columns = Each.map(set, aggregate.groups()::get);
       groups += groups(aggregate.input(), columns, input);
     }
     return groups;
@@ -311,7 +320,9 @@ public final class CardinalityEstimator {
   public static double together(List<Double> shares) {
     double together = 1;
     double exponent = 1;
-    for (double share : shares.stream().sorted().toList()) {
+    List<Double> ascending = new ArrayList<>(shares);
+    Collections.sort(ascending);
+    for (double share : ascending) {
       together *= Math.pow(share, exponent);
       exponent /= 2;
     }

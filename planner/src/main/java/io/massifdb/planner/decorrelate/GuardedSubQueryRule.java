@@ -1,5 +1,6 @@
 package io.massifdb.planner.decorrelate;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.algebra.Failures;
 import io.massifdb.planner.algebra.Gate;
 import io.massifdb.planner.algebra.Once;
@@ -61,11 +62,11 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
     return Trees.hasSubQuery(node)
         && switch (node) {
           case LogicalProject project ->
-              project.getProjects().stream().anyMatch(it -> needsCare(it, false));
+              Each.any(project.getProjects(), it -> needsCare(it, false));
           case LogicalFilter filter -> {
             List<RexNode> conjuncts = conjuncts(filter);
             boolean others = hasPlainConjunct(conjuncts);
-            yield conjuncts.stream().anyMatch(it -> needsCare(it, others && isTestedLast(it)));
+            yield Each.any(conjuncts, it -> needsCare(it, others && isTestedLast(it)));
           }
           default -> false;
         };
@@ -76,7 +77,7 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
   }
 
   private static boolean hasPlainConjunct(List<RexNode> conjuncts) {
-    return !conjuncts.stream().allMatch(Trees::hasSubQuery);
+    return !Each.all(conjuncts, Trees::hasSubQuery);
   }
 
   /// The conditions of WHERE without sub-queries are tested first, and guard the others. That needs
@@ -85,8 +86,7 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
   private static boolean isTestedLast(RexNode conjunct) {
     boolean joins =
         conjunct.isA(SqlKind.EQUALS)
-            && ((RexCall) conjunct)
-                .operands.stream().anyMatch(it -> RexUtil.isReferenceOrAccess(it, true));
+            && Each.any(((RexCall) conjunct).operands, it -> RexUtil.isReferenceOrAccess(it, true));
     return !joins
         && !Trees.anyPart(
             conjunct,
@@ -136,10 +136,7 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
     List<RexNode> conjuncts = new ArrayList<>(conjuncts((Filter) node));
     boolean others = hasPlainConjunct(conjuncts);
     lowering.rows =
-        Trees.filter(
-            lowering.rows,
-            conjuncts.stream().filter(it -> !Trees.hasSubQuery(it)).toList(),
-            Set.of());
+        Trees.filter(lowering.rows, Each.filter(conjuncts, it -> !Trees.hasSubQuery(it)), Set.of());
     conjuncts.removeIf(it -> !Trees.hasSubQuery(it));
 
     Guard reached = new Guard(null, lowering.builder.makeLiteral(true));
@@ -330,7 +327,7 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
     /// @param source in place of the query's rows
     /// @param around is applied to the relation of the one value
     private RexNode perRow(RexSubQuery query, RelNode source, UnaryOperator<RelNode> around) {
-      List<RexNode> operands = query.operands.stream().map(this::outer).toList();
+      List<RexNode> operands = Each.map(query.operands, this::outer);
       RelNode value = around.apply(SubQueryValues.of(query, source, operands));
       Set<CorrelationId> read = Trees.variables(value);
       CorrelationId row = variables.stream().filter(read::contains).findFirst().orElse(variable);

@@ -1,5 +1,6 @@
 package io.massifdb.planner.decorrelate;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.rule.RewriteRule;
 import io.massifdb.planner.translate.RelTranslator;
@@ -15,9 +16,9 @@ import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
-import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -45,16 +46,18 @@ public final class InToJoinRule extends RewriteRule<LogicalFilter> {
           && Trees.variables(query.rel).isEmpty();
     }
     return (condition.isA(SqlKind.AND) || condition.isA(SqlKind.OR))
-        && ((RexCall) condition).operands.stream().anyMatch(InToJoinRule::applies);
+        && Each.any(((RexCall) condition).operands, InToJoinRule::applies);
   }
 
   @Override
   protected RelNode rewrite(LogicalFilter filter) {
     Joins joins = new Joins(filter.getInput());
     RexNode condition = joins.replaced(filter.getCondition(), JoinRelType.INNER);
-    return Trees.typed(
-        filter.copy(filter.getTraitSet(), joins.rows, condition),
-        filter.getRowType().getFieldList());
+    RelNode kept =
+        condition instanceof RexLiteral
+            ? joins.rows
+            : filter.copy(filter.getTraitSet(), joins.rows, condition);
+    return Trees.typed(kept, filter.getRowType().getFieldList());
   }
 
   private static final class Joins {
@@ -86,7 +89,8 @@ public final class InToJoinRule extends RewriteRule<LogicalFilter> {
               ? query.rel
               : LogicalAggregate.create(query.rel, List.of(), key, null, List.of());
       int place = rows.getRowType().getFieldCount();
-      RexNode value = RexUtil.shift(builder.makeInputRef(values, 0), place);
+      RexNode value =
+          new RexInputRef(place, values.getRowType().getFieldList().getFirst().getType());
       RexNode equal =
           builder.makeCall(SqlStdOperatorTable.EQUALS, query.operands.getFirst(), value);
       rows = LogicalJoin.create(rows, values, List.of(), equal, Set.of(), kind);

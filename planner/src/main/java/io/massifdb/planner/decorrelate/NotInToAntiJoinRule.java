@@ -1,5 +1,6 @@
 package io.massifdb.planner.decorrelate;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.rule.RewriteRule;
 import java.util.ArrayList;
@@ -26,18 +27,16 @@ public final class NotInToAntiJoinRule extends RewriteRule<LogicalFilter> {
     super(
         LogicalFilter.class,
         filter ->
-            RelOptUtil.conjunctions(filter.getCondition()).stream()
-                .anyMatch(it -> excluded(it) != null));
+            Each.any(RelOptUtil.conjunctions(filter.getCondition()), it -> excluded(it) != null));
   }
 
   private static @Nullable RexSubQuery excluded(RexNode condition) {
     return condition.isA(SqlKind.NOT)
             && ((RexCall) condition).operands.getFirst() instanceof RexSubQuery query
             && query.isA(SqlKind.IN)
-            && query.operands.stream()
-                .allMatch(it -> it instanceof RexInputRef && !it.getType().isNullable())
-            && query.rel.getRowType().getFieldList().stream()
-                .noneMatch(it -> it.getType().isNullable())
+            && Each.all(
+                query.operands, it -> it instanceof RexInputRef && !it.getType().isNullable())
+            && !Each.any(query.rel.getRowType().getFieldList(), it -> it.getType().isNullable())
             && Trees.variables(query.rel).isEmpty()
         ? query
         : null;

@@ -1,6 +1,7 @@
 package io.massifdb.planner.distribute;
 
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.program.ScanAggregation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.cost.CardinalityEstimator;
@@ -68,9 +69,9 @@ public final class PartialAggregates {
   private static boolean isSplittable(Aggregate plan) {
     return plan.groupSets().size() == 1
         && !plan.columns().isEmpty()
-        && plan.calls().stream()
-            .allMatch(call ->
-                call.function().isMergeable() && !call.distinct() && call.order().isEmpty());
+        && Each.all(
+            plan.calls(),
+            call -> call.function().isMergeable() && !call.distinct() && call.order().isEmpty());
   }
 
   /// The scan that delivers the rows, with all that is computed of them; null when there is more
@@ -83,7 +84,7 @@ public final class PartialAggregates {
               && projections != null
               && scan.limit() == null
               && !scan.locking().locks()
-              && projections.stream().allMatch(ExpressionTree::isPushable) ->
+              && Each.all(projections, ExpressionTree::isPushable) ->
           projected(scan, columns, projections);
       default -> null;
     };
@@ -101,7 +102,7 @@ public final class PartialAggregates {
         scan.filter(),
         own.isEmpty()
             ? projections
-            : projections.stream().map(it -> ExpressionTree.substitute(it, own)).toList(),
+            : Each.map(projections, it -> ExpressionTree.substitute(it, own)),
         null,
         scan.reverse(),
         scan.locking());

@@ -10,6 +10,7 @@ import io.massifdb.expression.Expression.IsDistinct;
 import io.massifdb.expression.Expression.IsNull;
 import io.massifdb.expression.Expression.Not;
 import io.massifdb.expression.Expression.Or;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
@@ -85,7 +86,7 @@ final class JoinBuilder {
           kind,
           /* left= */ right,
           /* right= */ left,
-          equalities.stream().map(JoinBuilder::mirror).toList(),
+          Each.map(equalities, JoinBuilder::mirror),
           rest);
     }
     return inMemory(kind, left, right, equalities, rest);
@@ -120,7 +121,7 @@ final class JoinBuilder {
         mirrored,
         /* left= */ right,
         /* right= */ left,
-        equalities.stream().map(JoinBuilder::mirror).toList(),
+        Each.map(equalities, JoinBuilder::mirror),
         rest);
   }
 
@@ -135,9 +136,9 @@ final class JoinBuilder {
             right.plan(),
             left.plan(),
             kind == JoinKind.SEMI ? JoinKind.RIGHT_SEMI : JoinKind.RIGHT_ANTI,
-            equalities.stream().map(equality -> right.map(equality.right())).toList(),
-            equalities.stream().map(equality -> left.map(equality.left())).toList(),
-            equalities.stream().map(Equality::nullEqual).toList(),
+            Each.map(equalities, equality -> right.map(equality.right())),
+            Each.map(equalities, equality -> left.map(equality.left())),
+            Each.map(equalities, Equality::nullEqual),
             condition,
             false);
     double share =
@@ -170,8 +171,8 @@ final class JoinBuilder {
             left.plan(),
             right.plan(),
             kind,
-            keys.stream().map(key -> column(left, key.left())).toList(),
-            keys.stream().map(key -> column(right, key.right())).toList(),
+            Each.map(keys, key -> column(left, key.left())),
+            Each.map(keys, key -> column(right, key.right())),
             ExpressionTree.and(pairs.map(open)));
     double share =
         equalShare(left, right, equalities)
@@ -246,9 +247,9 @@ final class JoinBuilder {
                 left.plan(),
                 right.plan(),
                 kind,
-                equalities.stream().map(equality -> left.map(equality.left())).toList(),
-                equalities.stream().map(equality -> right.map(equality.right())).toList(),
-                equalities.stream().map(Equality::nullEqual).toList(),
+                Each.map(equalities, equality -> left.map(equality.left())),
+                Each.map(equalities, equality -> right.map(equality.right())),
+                Each.map(equalities, Equality::nullEqual),
                 condition,
                 false);
     double share =
@@ -356,7 +357,7 @@ final class JoinBuilder {
 
   static boolean isOf(Expression expression, Piece piece) {
     var columns = ExpressionTree.columns(expression);
-    return !columns.isEmpty() && columns.stream().allMatch(piece::has);
+    return !columns.isEmpty() && Each.all(columns, piece::has);
   }
 
   // ---- lookups

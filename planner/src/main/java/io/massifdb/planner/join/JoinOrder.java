@@ -3,6 +3,7 @@ package io.massifdb.planner.join;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Call;
 import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
@@ -159,8 +160,8 @@ public final class JoinOrder {
   private static List<Expression> applicable(List<Expression> open, Piece left, Piece right) {
     List<Expression> found = new ArrayList<>();
     for (Expression conjunct : open) {
-      if (ExpressionTree.columns(conjunct).stream()
-          .allMatch(column -> left.has(column) || right.has(column))) {
+      if (Each.all(
+          ExpressionTree.columns(conjunct), column -> left.has(column) || right.has(column))) {
         found.add(conjunct);
       }
     }

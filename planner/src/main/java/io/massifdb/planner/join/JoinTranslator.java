@@ -7,6 +7,7 @@ import io.massifdb.expression.Expression.IsNull;
 import io.massifdb.expression.Expression.Not;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.access.Disjunctions;
@@ -95,7 +96,7 @@ public final class JoinTranslator {
       int from = offset;
       int end = offset + input.getRowType().getFieldCount();
       List<Expression> mine =
-          all.stream().filter(conjunct -> JoinOrder.touchesOnly(conjunct, from, end)).toList();
+          Each.filter(all, conjunct -> JoinOrder.touchesOnly(conjunct, from, end));
       open.removeAll(new HashSet<>(mine));
       List<Expression> restrictions = new ArrayList<>(mine);
       restrictions.addAll(Disjunctions.implied(all, from, end));
@@ -103,10 +104,9 @@ public final class JoinTranslator {
       offset = end;
     }
     // What names no column decides for all rows at once.
-    List<Expression> constant =
-        open.stream().filter(conjunct -> !ExpressionTree.hasColumns(conjunct)).toList();
+    List<Expression> constant = Each.filter(open, conjunct -> !ExpressionTree.hasColumns(conjunct));
     open.removeAll(new HashSet<>(constant));
-    if (constant.stream().anyMatch(RelTranslator::isNeverTrue)) {
+    if (Each.any(constant, RelTranslator::isNeverTrue)) {
       return RelTranslator.nothing(root);
     }
     SortedSet<Integer> carried = RelTranslator.withColumns(needed, open);
@@ -183,9 +183,9 @@ public final class JoinTranslator {
       needed.add(column - offset);
     }
     List<Expression> own =
-        conditions.stream()
-            .map(condition -> ExpressionTree.mapColumns(condition, column -> column - offset))
-            .toList();
+        Each.map(
+            conditions,
+            condition -> ExpressionTree.mapColumns(condition, column -> column - offset));
     return translator.translate(input, needed, own).shifted(offset, width);
   }
 
@@ -265,9 +265,8 @@ public final class JoinTranslator {
   private static JoinKind narrowed(
       JoinKind kind, List<Expression> conditions, int leftWidth, int width) {
     boolean rejectsRight =
-        conditions.stream().anyMatch(condition -> rejectsNulls(condition, leftWidth, width));
-    boolean rejectsLeft =
-        conditions.stream().anyMatch(condition -> rejectsNulls(condition, 0, leftWidth));
+        Each.any(conditions, condition -> rejectsNulls(condition, leftWidth, width));
+    boolean rejectsLeft = Each.any(conditions, condition -> rejectsNulls(condition, 0, leftWidth));
     return switch (kind) {
       case LEFT -> rejectsRight ? JoinKind.INNER : kind;
       case RIGHT -> rejectsLeft ? JoinKind.INNER : kind;
@@ -286,7 +285,7 @@ public final class JoinTranslator {
     return switch (condition) {
       case Call call ->
           call.function().isStrict()
-              && call.arguments().stream().anyMatch(argument -> isColumn(argument, from, end));
+              && Each.any(call.arguments(), argument -> isColumn(argument, from, end));
       case Not not when not.operand() instanceof IsNull isNull ->
           isColumn(isNull.operand(), from, end);
       case Expression.In in -> isColumn(in.operand(), from, end);

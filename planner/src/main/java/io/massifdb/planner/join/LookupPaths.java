@@ -4,6 +4,7 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Cast;
 import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.access.AccessPaths;
@@ -103,9 +104,9 @@ public final class LookupPaths {
 
   private static boolean isCovering(LookupTarget target, IndexLayout index) {
     AccessPaths.Read read = target.read();
-    return target.ordinals().values().stream()
-            .allMatch(ordinal -> AccessPaths.covers(read.table(), index, ordinal))
-        && read.conjuncts().stream()
-            .allMatch(conjunct -> AccessPaths.covers(read.table(), index, conjunct));
+    return Each.all(
+            target.ordinals().values(), ordinal -> AccessPaths.covers(read.table(), index, ordinal))
+        && Each.all(
+            read.conjuncts(), conjunct -> AccessPaths.covers(read.table(), index, conjunct));
   }
 }

@@ -60,12 +60,15 @@ public final class Metadata implements MetadataHandlerProvider {
     if (kind == BuiltInMetadata.Selectivity.Handler.class) {
       return kind.cast(new Selectivities(statistics));
     }
+    MetadataHandler<?> known = SHARED.get(kind);
     return kind.cast(
-        SHARED.computeIfAbsent(
-            kind,
-            _ ->
-                new ProxyingMetadataHandlerProvider(DefaultRelMetadataProvider.INSTANCE)
-                    .handler(kind)));
+        known != null
+            ? known
+            : SHARED.computeIfAbsent(
+                kind,
+                _ ->
+                    new ProxyingMetadataHandlerProvider(DefaultRelMetadataProvider.INSTANCE)
+                        .handler(kind)));
   }
 
   /// Tells only one row from many. Calcite's own bound is wrong for grouping sets.

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.apache.calcite.plan.RelOptCostImpl;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
+import org.apache.calcite.plan.RelOptRuleOperand;
 import org.apache.calcite.plan.hep.HepMatchOrder;
 import org.apache.calcite.plan.hep.HepPlanner;
 import org.apache.calcite.plan.hep.HepProgram;
@@ -26,11 +27,14 @@ import org.apache.calcite.rex.RexSubQuery;
 final class Phase {
   private final String name;
   private final List<RelOptRule> rules;
+  private final RelOptRuleOperand[] operands;
   private final HepProgram program;
 
   Phase(String name, RelOptRule... rules) {
     this.name = name;
     this.rules = List.of(rules);
+    this.operands =
+        this.rules.stream().map(RelOptRule::getOperand).toArray(RelOptRuleOperand[]::new);
     this.program =
         new HepProgramBuilder()
             .addMatchOrder(HepMatchOrder.ARBITRARY)
@@ -46,9 +50,27 @@ final class Phase {
     return rules;
   }
 
-  /// @param subQueries false if the tree is known to have none
   /// @param trace is told each rule that changes the tree
-  RelNode apply(RelNode root, boolean subQueries, Consumer<String> trace) {
+  Survey apply(Survey tree, Consumer<String> trace) {
+    for (RelNode node : tree.nodes()) {
+      Work.checkpoint();
+      if (matches(node)) {
+        return new Survey(apply(tree.root(), tree.hasSubQueries(), trace));
+      }
+    }
+    return tree;
+  }
+
+  private boolean matches(RelNode node) {
+    for (RelOptRuleOperand operand : operands) {
+      if (operand.matches(node)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private RelNode apply(RelNode root, boolean subQueries, Consumer<String> trace) {
     Block block = new Block(subQueries, trace);
     RelNode node = block.visit(root);
     if (!block.matches) {
@@ -94,9 +116,7 @@ final class Phase {
       if (subQueries && Trees.hasSubQuery(node)) {
         node = node.accept(this);
       }
-      for (int i = 0; i < rules.size() && !matches; i++) {
-        matches = rules.get(i).getOperand().matches(node);
-      }
+      matches = matches || matches(node);
       return node;
     }
 

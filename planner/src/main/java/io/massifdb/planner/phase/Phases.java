@@ -1,6 +1,5 @@
 package io.massifdb.planner.phase;
 
-import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.decorrelate.DecorrelateRule;
 import io.massifdb.planner.decorrelate.ExistsToSemiJoinRule;
 import io.massifdb.planner.decorrelate.GuardedSubQueryRule;
@@ -84,14 +83,13 @@ public final class Phases {
   }
 
   public RelNode optimize(RelNode root) {
-    boolean subQueries = Trees.anyNode(root, Trees::hasSubQuery);
-    RelNode node = EVALUATION_ORDER.apply(root, subQueries, trace);
-    if (subQueries) {
-      node = GUARDS.apply(node, true, trace);
-      node = decorrelates ? SEMI_JOINS.apply(node, true, trace) : node;
-      node = SUB_QUERIES.apply(node, true, trace);
+    Survey tree = EVALUATION_ORDER.apply(new Survey(root), trace);
+    if (tree.hasSubQueries()) {
+      tree = GUARDS.apply(tree, trace);
+      tree = decorrelates ? SEMI_JOINS.apply(tree, trace) : tree;
+      tree = SUB_QUERIES.apply(tree, trace);
     }
-    node = decorrelates ? DECORRELATION.apply(node, false, trace) : node;
-    return SIMPLIFICATION.apply(node, false, trace);
+    tree = decorrelates ? DECORRELATION.apply(tree, trace) : tree;
+    return SIMPLIFICATION.apply(tree, trace).root();
   }
 }

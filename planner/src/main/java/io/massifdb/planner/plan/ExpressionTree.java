@@ -25,6 +25,7 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
@@ -148,15 +149,20 @@ public final class ExpressionTree {
   /// The columns that the expression reads.
   public static SortedSet<Integer> columns(Expression expression) {
     SortedSet<Integer> found = new TreeSet<>();
-    any(
-        expression,
-        node -> {
-          if (node instanceof Column column) {
-            found.add(column.index());
-          }
-          return false;
-        });
+    addColumns(expression, found);
     return found;
+  }
+
+  /// Adds the columns that the expression reads.
+  public static void addColumns(Expression expression, Set<Integer> found) {
+    if (expression instanceof Column column) {
+      found.add(column.index());
+      return;
+    }
+    Work.checkpoint();
+    for (Expression child : expression.children()) {
+      addColumns(child, found);
+    }
   }
 
   /// The operands of nested ANDs.

@@ -3,6 +3,7 @@ package io.massifdb.planner.plan;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.program.ScanAggregation;
 import io.massifdb.expression.program.ScanProgram.Source;
@@ -158,7 +159,7 @@ public sealed interface PhysicalPlan {
   record Values(List<OutputColumn> columns, List<List<Expression>> rows) implements Leaf {
     public Values {
       columns = List.copyOf(columns);
-      rows = rows.stream().map(List::copyOf).toList();
+      rows = Each.map(rows, List::copyOf);
     }
   }
 
@@ -204,7 +205,7 @@ public sealed interface PhysicalPlan {
     public Aggregate {
       columns = List.copyOf(columns);
       groups = List.copyOf(groups);
-      groupSets = groupSets.stream().map(List::copyOf).toList();
+      groupSets = Each.map(groupSets, List::copyOf);
       calls = List.copyOf(calls);
     }
   }
@@ -560,7 +561,7 @@ public sealed interface PhysicalPlan {
 
     @Override
     public List<PhysicalPlan> children() {
-      List<PhysicalPlan> all = new ArrayList<>(steps.stream().map(Step::plan).toList());
+      List<PhysicalPlan> all = new ArrayList<>(Each.map(steps, Step::plan));
       all.add(body);
       return all;
     }
@@ -601,7 +602,7 @@ public sealed interface PhysicalPlan {
 
     @Override
     public List<PhysicalPlan> children() {
-      List<PhysicalPlan> all = new ArrayList<>(ctes.stream().map(Cte::plan).toList());
+      List<PhysicalPlan> all = new ArrayList<>(Each.map(ctes, Cte::plan));
       all.add(body);
       return all;
     }
@@ -661,7 +662,7 @@ public sealed interface PhysicalPlan {
       case IndexScan scan -> !scan.locking().locks();
       case PointGet get -> !get.locking().locks();
       case KeyLookup _, LockRows _ -> false;
-      default -> children().stream().allMatch(PhysicalPlan::isReadOnly);
+      default -> Each.all(children(), PhysicalPlan::isReadOnly);
     };
   }
 

@@ -1,8 +1,8 @@
 package io.massifdb.planner.plan;
 
+import io.massifdb.expression.collect.Each;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /// The part of an index that a scan reads, before parameters are known: the union of its branches.
 ///
@@ -13,7 +13,7 @@ public record SpanTemplate(List<List<ColumnSpan>> branches) {
   public static final SpanTemplate ALL = of(List.of());
 
   public SpanTemplate {
-    branches = branches.stream().map(List::copyOf).toList();
+    branches = Each.map(branches, List::copyOf);
     for (List<ColumnSpan> branch : branches) {
       for (int i = 0; i + 1 < branch.size(); i++) {
         if (branch.get(i) instanceof ColumnSpan.Range) {
@@ -38,13 +38,12 @@ public record SpanTemplate(List<List<ColumnSpan>> branches) {
 
   /// Whether every column of the key is bound to points, so that rows can be fetched by key.
   public boolean isPoints(int keyColumnCount) {
-    return !isAll()
-        && IntStream.range(0, keyColumnCount)
-            .allMatch(place ->
-                all(
-                    place,
-                    span ->
-                        span instanceof ColumnSpan.Points || span instanceof ColumnSpan.Elements));
+    for (int place = 0; place < keyColumnCount; place++) {
+      if (!all(place, it -> it instanceof ColumnSpan.Points || it instanceof ColumnSpan.Elements)) {
+        return false;
+      }
+    }
+    return !isAll();
   }
 
   /// Whether all entries have the same value in the key column at that place.
@@ -64,7 +63,6 @@ public record SpanTemplate(List<List<ColumnSpan>> branches) {
   }
 
   private boolean all(int place, Predicate<ColumnSpan> test) {
-    return branches.stream()
-        .allMatch(branch -> place < branch.size() && test.test(branch.get(place)));
+    return Each.all(branches, branch -> place < branch.size() && test.test(branch.get(place)));
   }
 }

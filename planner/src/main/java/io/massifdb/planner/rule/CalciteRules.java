@@ -1,5 +1,6 @@
 package io.massifdb.planner.rule;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.algebra.Failures;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.algebra.Volatility;
@@ -74,7 +75,7 @@ public final class CalciteRules {
     }
     int width = join.getLeft().getRowType().getFieldCount();
     return RelOptUtil.InputFinder.bits(project.getProjects(), null).nextSetBit(width) < 0
-        && RelOptUtil.conjunctions(join.getCondition()).stream().allMatch(CalciteRules::isExact)
+        && Each.all(RelOptUtil.conjunctions(join.getCondition()), CalciteRules::isExact)
         && !Volatility.isVolatile(join.getCondition())
         && !Volatility.isVolatile(join.getRight())
         && !Trees.locks(join.getRight())
@@ -96,7 +97,7 @@ public final class CalciteRules {
         || !computes(bottom)
         || top.containsOver()
         || bottom.containsOver()
-        || !bottom.getProjects().stream().allMatch(RexUtil::isDeterministic)
+        || !Each.all(bottom.getProjects(), RexUtil::isDeterministic)
         || Volatility.isVolatile(top.getProjects())) {
       return false;
     }
@@ -110,7 +111,7 @@ public final class CalciteRules {
   }
 
   private static boolean computes(Project project) {
-    return project.getProjects().stream().anyMatch(RexCall.class::isInstance);
+    return Each.any(project.getProjects(), RexCall.class::isInstance);
   }
 
   private static boolean limitsUnion(Sort sort) {
@@ -120,7 +121,7 @@ public final class CalciteRules {
         && sort.getInput().stripped() instanceof Union union
         && union.all
         && Trees.isSmall(union, UNION_NODES_MAX)
-        && union.getInputs().stream().noneMatch(input -> input.stripped() instanceof Sort)
+        && !Each.any(union.getInputs(), input -> input.stripped() instanceof Sort)
         && Trees.anyNode(union, TableScan.class::isInstance)
         && !Volatility.isVolatile(union)
         && !Trees.locks(union);

@@ -26,6 +26,7 @@ public final class VolatileAfterSortRule extends RewriteRule<LogicalSort> {
   private static boolean applies(Sort sort) {
     return !sort.getCollation().getKeys().isEmpty()
         && sort.getInput().stripped() instanceof Project project
+        && Volatility.isVolatile(project.getProjects())
         && IntStream.range(0, project.getProjects().size())
             .anyMatch(it -> isLate(sort, project, it))
         && !isSorted(sort, project);

@@ -4,6 +4,7 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
@@ -179,7 +180,7 @@ public final class AggregateTranslator {
   private static List<List<Integer>> groupSets(Aggregate aggregate, List<Integer> groups) {
     List<List<Integer>> sets = new ArrayList<>();
     for (ImmutableBitSet set : aggregate.getGroupSets()) {
-      sets.add(set.asList().stream().map(groups::indexOf).toList());
+      sets.add(Each.map(set.asList(), groups::indexOf));
     }
     return sets;
   }
@@ -234,7 +235,7 @@ public final class AggregateTranslator {
     }
 
     AggregateCall call(org.apache.calcite.rel.core.AggregateCall call) {
-      List<SqlType> given = call.getArgList().stream().map(this::type).toList();
+      List<SqlType> given = Each.map(call.getArgList(), this::type);
       Function function;
       SqlType result;
       List<SqlType> wanted;

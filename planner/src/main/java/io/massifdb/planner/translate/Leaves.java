@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.PlannerSettings;
@@ -138,12 +139,12 @@ public final class Leaves {
                 descriptor, conditions.isEmpty() && first != null ? first.values() : conditions)
             ? indexExpressions.apply(descriptor)
             : Map.of();
-    List<Integer> output = needed.stream().map(column -> ordinals[column]).toList();
+    List<Integer> output = Each.map(needed, column -> ordinals[column]);
     UnaryOperator<Expression> ofTable =
         value ->
             IndexExpressions.replace(
                 ExpressionTree.mapColumns(value, column -> ordinals[column]), layout, generated);
-    List<Expression> conjuncts = conditions.stream().map(ofTable).toList();
+    List<Expression> conjuncts = Each.map(conditions, ofTable);
     AccessPaths.Read read = new AccessPaths.Read(layout, output, conjuncts, locking, generated);
     int[] positions = new int[ordinals.length];
     Arrays.fill(positions, Piece.ABSENT);

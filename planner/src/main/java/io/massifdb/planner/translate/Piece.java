@@ -1,6 +1,7 @@
 package io.massifdb.planner.translate;
 
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.join.LookupTarget;
 import io.massifdb.planner.plan.ExpressionTree;
@@ -55,7 +56,7 @@ public record Piece(
   }
 
   public List<Expression> map(List<Expression> expressions) {
-    return expressions.stream().map(this::map).toList();
+    return Each.map(expressions, this::map);
   }
 
   /// The same piece seen from a node that counts its columns from an offset.

@@ -5,6 +5,7 @@ import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -274,7 +275,9 @@ public final class RelTranslator {
   public static SortedSet<Integer> withColumns(
       SortedSet<Integer> needed, List<Expression> expressions) {
     SortedSet<Integer> all = new TreeSet<>(needed);
-    expressions.forEach(expression -> all.addAll(ExpressionTree.columns(expression)));
+    for (Expression expression : expressions) {
+      ExpressionTree.addColumns(expression, all);
+    }
     return all;
   }
 
@@ -356,7 +359,7 @@ public final class RelTranslator {
     SortedSet<Integer> carried = withColumns(needed, kept);
     SortedSet<Integer> inputNeeded = new TreeSet<>();
     for (int column : carried) {
-      inputNeeded.addAll(ExpressionTree.columns(present(projections.get(column))));
+      ExpressionTree.addColumns(present(projections.get(column)), inputNeeded);
     }
     Piece input =
         first == null
@@ -370,7 +373,7 @@ public final class RelTranslator {
   }
 
   private static boolean maySortBelow(FirstRows first, List<@Nullable Expression> projections) {
-    return first.values().stream().noneMatch(key -> Inlining.bloats(key, projections));
+    return !Each.any(first.values(), key -> Inlining.bloats(key, projections));
   }
 
   /// Only conditions that keep or drop whole partitions go below window functions.
@@ -447,8 +450,7 @@ public final class RelTranslator {
       Piece input) {
     int[] positions = new int[projections.size()];
     Arrays.fill(positions, Piece.ABSENT);
-    boolean plain =
-        carried.stream().allMatch(column -> present(projections.get(column)) instanceof Column);
+    boolean plain = Each.all(carried, column -> present(projections.get(column)) instanceof Column);
     if (plain) {
       for (int column : carried) {
         positions[column] = input.position(((Column) present(projections.get(column))).index());
@@ -557,11 +559,11 @@ public final class RelTranslator {
   }
 
   private static List<Expression> volatileOf(List<Expression> conditions) {
-    return conditions.stream().filter(ExpressionTree::isVolatile).toList();
+    return Each.filter(conditions, ExpressionTree::isVolatile);
   }
 
   private static List<Expression> stableOf(List<Expression> conditions) {
-    return conditions.stream().filter(it -> !ExpressionTree.isVolatile(it)).toList();
+    return Each.filter(conditions, it -> !ExpressionTree.isVolatile(it));
   }
 
   private static List<FirstRows.Key> keys(org.apache.calcite.rel.core.Sort sort) {
@@ -625,10 +627,9 @@ public final class RelTranslator {
     }
     boolean narrow = kind == SetOperation.Kind.UNION && operation.all && !needed.isEmpty();
     List<Integer> carried = narrow ? List.copyOf(needed) : all(operation);
-    List<String> names =
-        carried.stream().map(i -> operation.getRowType().getFieldNames().get(i)).toList();
+    List<String> names = Each.map(carried, i -> operation.getRowType().getFieldNames().get(i));
     List<SqlType> all = types(operation);
-    List<SqlType> types = carried.stream().map(all::get).toList();
+    List<SqlType> types = Each.map(carried, all::get);
     List<PhysicalPlan> inputs = new ArrayList<>();
     double rows = 0;
     for (RelNode input : operation.getInputs()) {

@@ -21,6 +21,7 @@ import io.massifdb.expression.Expression.RowConstructor;
 import io.massifdb.expression.Expression.When;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
@@ -205,7 +206,7 @@ public final class RexTranslator {
   }
 
   private static List<Expression> casts(List<Expression> operands, SqlType type) {
-    return operands.stream().map(operand -> castTo(operand, type)).toList();
+    return Each.map(operands, operand -> castTo(operand, type));
   }
 
   static Expression castTo(Expression expression, SqlType type) {

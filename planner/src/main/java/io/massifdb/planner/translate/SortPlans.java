@@ -2,6 +2,7 @@ package io.massifdb.planner.translate;
 
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.planner.access.IndexOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -61,10 +62,9 @@ public final class SortPlans {
   /// The scan in the order of the keys, null when the index has another order.
   static @Nullable IndexScan ordered(IndexScan scan, List<SortKey> keys) {
     List<SortKey> ofTable =
-        keys.stream()
-            .map(
-                key -> new SortKey(ordinal(scan, key.column()), key.descending(), key.nullsFirst()))
-            .toList();
+        Each.map(
+            keys,
+            key -> new SortKey(ordinal(scan, key.column()), key.descending(), key.nullsFirst()));
     IndexOrder order =
         IndexOrder.of(scan.index(), scan.spans(), ofTable, _ -> !scan.index().primary());
     if (order == IndexOrder.OTHER || scan.limit() != null) {

@@ -4,6 +4,7 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
@@ -192,17 +193,16 @@ final class WindowTranslator {
         };
     over.getOperands().forEach(operand -> arguments.add(translate(operand.accept(unfiltered))));
     SqlType type = RelTypes.toSqlType(over.getType());
-    List<SqlType> types = arguments.stream().map(Expression::type).toList();
+    List<SqlType> types = Each.map(arguments, Expression::type);
     ResolvedFunction resolved =
-        FunctionLibrary.functions(name).stream().anyMatch(WindowTranslator::isAggregate)
+        Each.any(FunctionLibrary.functions(name), WindowTranslator::isAggregate)
             ? Calls.resolve(name, types)
             : null;
     if (resolved == null) {
       convertShifted(name, arguments, type);
-      return new WindowCall(name, null, arguments.stream().map(this::column).toList(), null, type);
+      return new WindowCall(name, null, Each.map(arguments, this::column), null, type);
     }
-    List<Integer> converted =
-        Calls.cast(arguments, resolved.arguments()).stream().map(this::column).toList();
+    List<Integer> converted = Each.map(Calls.cast(arguments, resolved.arguments()), this::column);
     return new WindowCall(
         name,
         resolved.function(),
@@ -345,6 +345,6 @@ final class WindowTranslator {
 
   /// Whether one of the projections has a window function.
   static boolean isNeeded(List<? extends RexNode> projections) {
-    return projections.stream().anyMatch(RexOver::containsOver);
+    return Each.any(projections, RexOver::containsOver);
   }
 }

@@ -55,7 +55,8 @@ final class LeaseTracker {
     if (voters.isEmpty()) {
       return NEVER;
     }
-    long[] stamps = voters.stream().mapToLong(acknowledgedBy::applyAsLong).toArray();
+    long[] stamps = new long[voters.size()];
+    Arrays.setAll(stamps, i -> acknowledgedBy.applyAsLong(voters.get(i)));
     Arrays.sort(stamps);
     return stamps[stamps.length - (stamps.length / 2 + 1)];
   }

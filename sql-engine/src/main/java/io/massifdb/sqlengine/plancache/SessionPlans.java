@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.plancache;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
@@ -105,7 +106,7 @@ public final class SessionPlans {
         .plans()
         .learnShape(
             key,
-            shape.literals().stream().map(Fingerprint.Literal::text).toList().hashCode(),
+            Each.map(shape.literals(), Fingerprint.Literal::text).hashCode(),
             plan,
             () -> plan(key, catalog));
   }

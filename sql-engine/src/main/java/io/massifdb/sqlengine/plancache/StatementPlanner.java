@@ -7,6 +7,7 @@ import io.massifdb.execution.write.PointWrite;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserCasts;
 import io.massifdb.kvapi.admission.Work;
@@ -101,7 +102,7 @@ public final class StatementPlanner {
         context.catalog().version(),
         dependencies,
         PointWrite.of(plan),
-        columns.stream().map(Column::type).toList(),
+        Each.map(columns, Column::type),
         dependencies.tables(),
         bound.accesses());
   }

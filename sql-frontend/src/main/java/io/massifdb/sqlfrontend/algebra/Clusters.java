@@ -12,12 +12,16 @@ public final class Clusters {
   private static final RexExecutor NO_FOLDING =
       (builder, constants, reduced) -> reduced.addAll(constants);
 
+  /// A builder keeps nothing of a statement, and its constants are slow to make.
+  private static final ThreadLocal<RexBuilder> BUILDER =
+      ThreadLocal.withInitial(() -> new RexBuilder(new TypeFactory()));
+
   private Clusters() {}
 
   /// For one statement.
   public static RelOptCluster create() {
     HepPlanner planner = new HepPlanner(new HepProgramBuilder().build());
     planner.setExecutor(NO_FOLDING);
-    return RelOptCluster.create(planner, new RexBuilder(new TypeFactory()));
+    return RelOptCluster.create(planner, BUILDER.get());
   }
 }

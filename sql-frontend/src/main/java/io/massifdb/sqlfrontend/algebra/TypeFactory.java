@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.rel.type.RelDataTypeFieldImpl;
 import org.apache.calcite.rel.type.RelDataTypeSystem;
+import org.apache.calcite.rel.type.RelRecordType;
 import org.apache.calcite.rel.type.StructKind;
 import org.apache.calcite.sql.SqlCollation;
 import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
@@ -20,8 +23,8 @@ import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.validate.SqlValidatorUtil;
 import org.jspecify.annotations.Nullable;
 
-/// Makes {@link ScalarType} of our types, and of the types that Calcite asks for by itself. One
-/// factory per statement, since types of one query are compared by identity after interning.
+/// Makes {@link ScalarType} of our types, and of the types that Calcite asks for by itself.
+/// Confined to one thread.
 public final class TypeFactory extends SqlTypeFactoryImpl {
   /// Most types are nothing but their kind, and interning one takes its text and a lock.
   private static final AtomicReferenceArray<@Nullable RelDataType> PLAIN =
@@ -40,11 +43,17 @@ public final class TypeFactory extends SqlTypeFactoryImpl {
     Headroom.requireForStep(steps++);
   }
 
+  /// Row types are compared by value. Calcite would keep each in two caches of the process, though
+  /// most belong to one statement.
   @Override
   protected RelDataType canonize(
       StructKind kind, List<String> names, List<RelDataType> types, boolean nullable) {
     checkpoint();
-    return super.canonize(kind, names, types, nullable);
+    List<RelDataTypeField> fields = new ArrayList<>(names.size());
+    for (int i = 0; i < names.size(); i++) {
+      fields.add(new RelDataTypeFieldImpl(names.get(i), i, types.get(i)));
+    }
+    return new RelRecordType(kind, fields, nullable);
   }
 
   public static RelDataTypeSystem system() {
@@ -143,7 +152,9 @@ public final class TypeFactory extends SqlTypeFactoryImpl {
     if (type instanceof ScalarType scalar) {
       return scalar.isNullable() == nullable ? scalar : type(scalar.sqlType(), nullable);
     }
-    return super.createTypeWithNullability(type, nullable);
+    return type.isStruct() && !type.isNullable() && !nullable
+        ? type
+        : super.createTypeWithNullability(type, nullable);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
@@ -13,10 +14,10 @@ public record BoundQuery(RelNode rows, List<Heading> columns) {
   }
 
   public List<String> names() {
-    return columns.stream().map(Heading::name).toList();
+    return Each.map(columns, Heading::name);
   }
 
   public List<SqlType> types() {
-    return columns.stream().map(Heading::type).toList();
+    return Each.map(columns, Heading::type);
   }
 }

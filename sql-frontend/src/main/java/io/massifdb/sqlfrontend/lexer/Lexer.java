@@ -430,17 +430,17 @@ public final class Lexer {
 
   /// ASCII letters only: what PostgreSQL does in an UTF-8 database.
   public static String lowerCase(String word) {
-    StringBuilder lower = null;
+    char[] lower = null;
     for (int i = 0; i < word.length(); i++) {
       char c = word.charAt(i);
       if (c >= 'A' && c <= 'Z') {
         if (lower == null) {
-          lower = new StringBuilder(word);
+          lower = word.toCharArray();
         }
-        lower.setCharAt(i, (char) (c + 32));
+        lower[i] = (char) (c + 32);
       }
     }
-    return lower == null ? word : lower.toString();
+    return lower == null ? word : new String(lower);
   }
 
   private String truncated(String name) {

@@ -13,7 +13,6 @@ import io.massifdb.sqlfrontend.tree.With;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +32,8 @@ final class QueryClauses {
     if (!inner.order().isEmpty() && !outer.order().isEmpty()) {
       throw twice("ORDER BY");
     }
+    List<LockingClause> locks = new ArrayList<>(inner.locks());
+    locks.addAll(outer.locks());
     QueryExpr query =
         new QueryExpr(
             inner.with() == null ? outer.with() : inner.with(),
@@ -41,7 +42,7 @@ final class QueryClauses {
             once(inner.offset(), outer.offset(), "OFFSET"),
             once(inner.limit(), outer.limit(), "LIMIT"),
             inner.withTies() || outer.withTies(),
-            Stream.concat(inner.locks().stream(), outer.locks().stream()).toList());
+            locks);
     if (query.withTies() && query.order().isEmpty()) {
       throw new SqlException(
           SqlState.SYNTAX_ERROR, "WITH TIES cannot be specified without ORDER BY clause");

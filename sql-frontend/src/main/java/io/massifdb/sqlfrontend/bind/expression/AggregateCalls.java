@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.bind.expression;
 import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.AggregateOperator;
@@ -18,6 +19,7 @@ import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.SortItem;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.rel.type.RelDataType;
@@ -75,7 +77,7 @@ final class AggregateCalls {
   }
 
   private List<Value> keys() {
-    return expressions.bind(call.order().stream().map(SortItem::key).toList());
+    return expressions.bind(Each.map(call.order(), SortItem::key));
   }
 
   private @Nullable RexNode filter() {
@@ -142,7 +144,9 @@ final class AggregateCalls {
     }
     Scope here = expressions.scope();
     int depth =
-        references.stream().mapToInt(it -> it.column().depth()).max().orElse(here.level().depth());
+        references.isEmpty()
+            ? here.level().depth()
+            : Collections.max(Each.map(references, it -> it.column().depth()));
     for (Column.Reference reference : references) {
       if (reference.column().depth() == depth) {
         requireNoCall(reference);

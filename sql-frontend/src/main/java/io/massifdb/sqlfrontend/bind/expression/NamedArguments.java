@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
@@ -36,12 +37,12 @@ final class NamedArguments {
 
   static List<Expr> positional(Expr.Call call) {
     List<Expr> arguments = call.arguments();
-    if (arguments.stream().noneMatch(Expr.NamedArgument.class::isInstance)) {
+    if (!Each.any(arguments, Expr.NamedArgument.class::isInstance)) {
       return arguments;
     }
     List<String> parameters =
         List.of(PARAMETERS.getOrDefault(call.simpleName(), "").split(" ", -1));
-    List<String> names = parameters.stream().map(it -> it.split("[=?]", -1)[0]).toList();
+    List<String> names = Each.map(parameters, it -> it.split("[=?]", -1)[0]);
     Map<Integer, Expr> given = new HashMap<>();
     for (int i = 0; i < arguments.size(); i++) {
       Expr argument = arguments.get(i);

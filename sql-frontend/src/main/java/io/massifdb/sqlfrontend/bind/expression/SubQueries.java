@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
@@ -55,7 +56,7 @@ final class SubQueries {
   /// row and fails with several.
   RexNode compareRow(Expr.Operator operator, Value row, Expr.SubQuery query) {
     Rows rows = rows(query.query(), row, operator.position());
-    List<Value> found = rows.readAll().stream().map(Value::of).toList();
+    List<Value> found = Each.map(rows.readAll(), Value::of);
     RexNode test = operators.rows(operator.symbol(), sides(row), found, operator.position());
     return RexSubQuery.scalar(rows.project(List.of(test), List.of("compared")));
   }
@@ -86,7 +87,7 @@ final class SubQueries {
     }
     // `x < ALL (…)` is `NOT x >= ANY (…)`.
     String symbol = test.all() ? negated(test.symbol()) : test.symbol();
-    List<Value> found = rows.readAll().stream().map(Value::of).toList();
+    List<Value> found = Each.map(rows.readAll(), Value::of);
     if (sides.size() > 1 && !symbol.equals("=")) {
       RexNode compared = operators.rows(symbol, sides, found, test.position());
       return operators.negatedIf(test.all(), anyRow(rows, compared));

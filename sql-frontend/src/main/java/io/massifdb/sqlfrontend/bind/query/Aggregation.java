@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.bind.expression.SortKeys;
@@ -93,7 +94,7 @@ final class Aggregation {
           SqlState.GROUPING_ERROR,
           "arguments to GROUPING must be grouping expressions of the associated query level");
     }
-    List<Integer> arguments = use.arguments().stream().map(this::place).toList();
+    List<Integer> arguments = Each.map(use.arguments(), this::place);
     Map<Integer, RelFieldCollation> order = new LinkedHashMap<>();
     use.order()
         .forEach(key -> order.putIfAbsent(place(key.left), SortKeys.at(place(key.left), key)));

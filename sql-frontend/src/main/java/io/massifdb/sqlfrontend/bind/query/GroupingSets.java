@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.bind.query;
 import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.GroupItem;
@@ -21,7 +22,7 @@ final class GroupingSets {
   }
 
   static boolean areIn(List<GroupItem> items) {
-    return items.stream().anyMatch(item -> item.kind() != GroupItem.Kind.KEYS);
+    return Each.any(items, item -> item.kind() != GroupItem.Kind.KEYS);
   }
 
   /// @throws SqlException 54001 when they are too many
@@ -35,7 +36,7 @@ final class GroupingSets {
           SqlState.STATEMENT_TOO_COMPLEX,
           "too many grouping sets present (maximum " + Limits.GROUPING_SETS + ")");
     }
-    return product(items.stream().map(this::sets).toList());
+    return product(Each.map(items, this::sets));
   }
 
   private static double count(GroupItem item) {
@@ -58,10 +59,7 @@ final class GroupingSets {
       }
       case CUBE ->
           sets.addAll(
-              product(
-                  item.items().stream()
-                      .map(it -> List.of(ImmutableBitSet.of(), keysOf(it)))
-                      .toList()));
+              product(Each.map(item.items(), it -> List.of(ImmutableBitSet.of(), keysOf(it)))));
     }
     return sets;
   }
@@ -81,8 +79,11 @@ final class GroupingSets {
     List<ImmutableBitSet> sets = List.of(ImmutableBitSet.of());
     for (List<ImmutableBitSet> factor : factors) {
       Work.checkpoint();
-      List<ImmutableBitSet> before = sets;
-      sets = factor.stream().flatMap(next -> before.stream().map(next::union)).toList();
+      List<ImmutableBitSet> longer = new ArrayList<>();
+      for (ImmutableBitSet next : factor) {
+        longer.addAll(Each.map(sets, next::union));
+      }
+      sets = longer;
     }
     return sets;
   }

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.query;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
@@ -30,16 +31,16 @@ public record OpenQuery(Scope scope, Rows rows, List<Output> outputs) {
   }
 
   public List<Value> values() {
-    return outputs.stream().map(Output::value).toList();
+    return Each.map(outputs, Output::value);
   }
 
   public List<String> names() {
-    return outputs.stream().map(Output::name).toList();
+    return Each.map(outputs, Output::name);
   }
 
   /// What is still unknown becomes text.
   public BoundQuery finish() {
-    return finish(values().stream().map(new Coercion(scope.binding())::settled).toList());
+    return finish(Each.map(values(), new Coercion(scope.binding())::settled));
   }
 
   /// @param values one for each output

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.expression.Coercion;
 import io.massifdb.sqlfrontend.bind.expression.Comparisons;
@@ -101,13 +102,11 @@ final class Ordering {
   private void requireKeysFirst(List<Expr> keys) {
     Set<Integer> open = new HashSet<>(distinctOn);
     boolean columns =
-        keys.stream().allMatch(it -> it instanceof Expr.ColumnRef || it instanceof Expr.Literal);
+        Each.all(keys, it -> it instanceof Expr.ColumnRef || it instanceof Expr.Literal);
     for (int place : order.keySet()) {
       RexNode value = targets.all().get(place).value().rex();
       if (!open.remove(place) && !open.isEmpty()) {
-        if (columns
-            && isColumn(value)
-            && open.stream().allMatch(it -> isColumn(targets.settle(it)))) {
+        if (columns && isColumn(value) && Each.all(open, it -> isColumn(targets.settle(it)))) {
           throw Errors.at(
               keys.getFirst().position(),
               SqlState.INVALID_COLUMN_REFERENCE,
@@ -156,14 +155,14 @@ final class Ordering {
       return new OpenQuery(scope, input, all);
     }
     List<RexNode> values = targets.values();
-    Rows rows = scope.rows(input.project(values, all.stream().map(Output::name).toList()));
+    Rows rows = scope.rows(input.project(values, Each.map(all, Output::name)));
     List<Column> columns = rows.columns();
     if (distinct) {
       ImmutableBitSet keys = ImmutableBitSet.range(columns.size());
       rows = rows.over(LogicalAggregate.create(rows.node(), List.of(), keys, null, List.of()));
     }
     if (!distinctOn.isEmpty()) {
-      List<RexNode> partition = distinctOn.stream().map(it -> columns.get(it).read()).toList();
+      List<RexNode> partition = Each.map(distinctOn, it -> columns.get(it).read());
       rows =
           ranked(
               rows,

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.bind.expression.Coercion;
 import io.massifdb.sqlfrontend.bind.expression.ColumnNames;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
@@ -82,7 +83,7 @@ public final class TargetList {
   }
 
   List<RexNode> values() {
-    return outputs.stream().map(it -> it.value().rex()).toList();
+    return Each.map(outputs, it -> it.value().rex());
   }
 
   /// How many are results.
@@ -110,9 +111,9 @@ public final class TargetList {
   /// The results are in sight behind the columns of FROM.
   private Scope withResults(Scope keys) {
     List<Attribute> results =
-        outputs.subList(0, shown).stream()
-            .map(it -> new Attribute(it.name(), null, null, false, _ -> it.value().rex()))
-            .toList();
+        Each.map(
+            outputs.subList(0, shown),
+            it -> new Attribute(it.name(), null, null, false, _ -> it.value().rex()));
     return keys.seeing(Namespace.EMPTY.withColumns(results))
         .defining(Map.of())
         .seeing(keys.names());

@@ -40,6 +40,10 @@ public final class Parameters {
 
   /// A parameter that nothing restricts is text.
   public List<SqlType> all() {
-    return types.stream().map(type -> type == null ? SqlType.TEXT : type).toList();
+    List<SqlType> all = new ArrayList<>(types.size());
+    for (SqlType type : types) {
+      all.add(type == null ? SqlType.TEXT : type);
+    }
+    return List.copyOf(all);
   }
 }

@@ -43,8 +43,16 @@ public record RangeEntry(
       List<Attribute> attributes,
       List<Column> columns,
       RangeEntry.@Nullable Stored relation) {
-    Column marker = columns.stream().filter(it -> !it.type().isNullable()).findFirst().orElse(null);
-    return new RangeEntry(name, item, attributes, columns, relation, false, marker);
+    return new RangeEntry(name, item, attributes, columns, relation, false, firstNotNull(columns));
+  }
+
+  private static @Nullable Column firstNotNull(List<Column> columns) {
+    for (Column column : columns) {
+      if (!column.type().isNullable()) {
+        return column;
+      }
+    }
+    return null;
   }
 
   /// Of a table or a view, whose public columns these are.

@@ -1,0 +1,5 @@
+/// Helpers for collections.
+@NullMarked
+package io.massifdb.expression.collect;
+
+import org.jspecify.annotations.NullMarked;
