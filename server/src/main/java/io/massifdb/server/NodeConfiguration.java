@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param data its directory; created if absent
  * @param sql {@code host:port} for SQL clients; port 0 takes a free one
- * @param rpc {@code host:port} for other nodes, also how they find this one
+ * @param rpc {@code host:port} for other nodes
  * @param http {@code host:port} for health, metrics and the page
  * @param join RPC addresses of the founders-to-be; empty for a cluster of this node alone
  * @param trust accept any user without password
@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param leases what leaseholders assume of clocks
  * @param acceptsClock the wall clock is right, though it be far beyond the last timestamp
  * @param memory this node's share of the memory of its process
+ * @param advertised the addresses that the node registers
  */
 public record NodeConfiguration(
     Path data,
@@ -43,7 +44,8 @@ public record NodeConfiguration(
     boolean acceptsClock,
     NodeMemory memory,
     LoginSettings logins,
-    AuditSettings audit) {
+    AuditSettings audit,
+    Advertised advertised) {
   public static final long RANGE_SPLIT_BYTES = 64L << 20;
   public static final Duration GC_TTL = MvccSettings.DEFAULT.gcTtl();
   public static final Duration DEAD_AFTER = AllocatorSettings.DEFAULT.deadAfter();
@@ -56,5 +58,41 @@ public record NodeConfiguration(
     if (deadAfter.isNegative() || deadAfter.isZero()) {
       throw new IllegalArgumentException("the silence of dead nodes must be positive");
     }
+  }
+
+  /** A node that is reached where it listens. */
+  public NodeConfiguration(
+      Path data,
+      String sql,
+      String rpc,
+      String http,
+      List<String> join,
+      boolean trust,
+      @Nullable Certificates certificates,
+      long rangeSplitBytes,
+      Duration gcTtl,
+      Duration deadAfter,
+      LeaseSettings leases,
+      boolean acceptsClock,
+      NodeMemory memory,
+      LoginSettings logins,
+      AuditSettings audit) {
+    this(
+        data,
+        sql,
+        rpc,
+        http,
+        join,
+        trust,
+        certificates,
+        rangeSplitBytes,
+        gcTtl,
+        deadAfter,
+        leases,
+        acceptsClock,
+        memory,
+        logins,
+        audit,
+        Advertised.AS_LISTENING);
   }
 }

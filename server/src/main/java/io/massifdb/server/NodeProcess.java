@@ -7,7 +7,6 @@ import io.massifdb.cluster.membership.KnownClusterFile;
 import io.massifdb.cluster.membership.Membership;
 import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.rpc.AddressBook;
-import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.cluster.rpc.NettyTransport;
 import io.massifdb.cluster.rpc.TransportConfiguration;
 import io.massifdb.cluster.version.StoreFormat;
@@ -48,7 +47,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -93,33 +91,48 @@ public final class NodeProcess implements AutoCloseable {
     format.check();
     this.audit = openAuditLog(configuration, clock, metrics);
     this.transport =
-        new NettyTransport(
-            new TransportConfiguration(
-                configuration.rpc(),
-                CONNECT_TIMEOUT,
-                certificates == null ? null : certificates.rpcServer(),
-                certificates == null ? null : certificates.rpcClient(),
-                new RpcAccess(
-                    certificates == null ? null : certificates.roles(), audit, scheduler)),
-            clock,
-            routes == null ? addresses : routes);
+        Listeners.open(
+            "RPC",
+            configuration.rpc(),
+            () ->
+                new NettyTransport(
+                    new TransportConfiguration(
+                        configuration.rpc(),
+                        CONNECT_TIMEOUT,
+                        certificates == null ? null : certificates.rpcServer(),
+                        certificates == null ? null : certificates.rpcClient(),
+                        new RpcAccess(
+                            certificates == null ? null : certificates.roles(), audit, scheduler)),
+                    clock,
+                    routes == null ? addresses : routes));
     this.sql =
-        new SqlServer(
+        Listeners.open(
+            "SQL",
             configuration.sql(),
-            configuration.trust(),
-            certificates == null ? null : certificates.sqlServer(),
-            random,
-            configuration.logins(),
-            audit);
+            () ->
+                new SqlServer(
+                    configuration.sql(),
+                    configuration.trust(),
+                    certificates == null ? null : certificates.sqlServer(),
+                    random,
+                    configuration.logins(),
+                    audit));
     this.console =
-        new Console(
-            configuration.http(), certificates == null ? null : certificates.sqlServer(), metrics);
+        Listeners.open(
+            "HTTP",
+            configuration.http(),
+            () ->
+                new Console(
+                    configuration.http(),
+                    certificates == null ? null : certificates.sqlServer(),
+                    metrics));
+    Advertised told = configuration.advertised();
     this.self =
         new NodeDescriptor(
             new NodeId(0),
-            bound(configuration.rpc(), transport::port),
-            bound(configuration.sql(), sql::port),
-            bound(configuration.http(), console::port),
+            Listeners.advertised(configuration.rpc(), told.rpc(), transport::port),
+            Listeners.advertised(configuration.sql(), told.sql(), sql::port),
+            Listeners.advertised(configuration.http(), told.http(), console::port),
             Version.NUMBER);
     this.membership =
         new Membership(
@@ -151,13 +164,6 @@ public final class NodeProcess implements AutoCloseable {
     return log;
   }
 
-  /** The address as configured, with the port that was really taken. */
-  private static String bound(String configured, IntSupplier port) {
-    return configured.isEmpty()
-        ? ""
-        : new HostAndPort(HostAndPort.parse(configured).host(), port.getAsInt()).toString();
-  }
-
   /** Binds the ports and goes on in the background. */
   public static NodeProcess start(NodeConfiguration configuration) {
     return start(configuration, null);
@@ -179,7 +185,7 @@ public final class NodeProcess implements AutoCloseable {
       return process;
     } catch (IOException e) {
       throw new UncheckedIOException(
-          "cannot use " + configuration.data() + ": " + e.getMessage(), e);
+          "cannot use " + configuration.data() + ": " + FileFailures.reason(e), e);
     }
   }
 

@@ -10,11 +10,8 @@ import io.massifdb.server.memory.MemoryOptions;
 import io.massifdb.server.memory.MemoryPlan;
 import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.sqlengine.audit.AuditSettings;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.logging.Level;
@@ -38,33 +35,7 @@ public final class StartCommand implements Callable<Integer> {
   @Option(names = "--data", required = true, description = "directory of the node's data")
   private Path data = Path.of("");
 
-  @Option(
-      names = "--sql",
-      required = true,
-      paramLabel = "HOST:PORT",
-      description = "for SQL clients")
-  private String sql = "";
-
-  @Option(
-      names = "--rpc",
-      required = true,
-      paramLabel = "HOST:PORT",
-      description = "for other nodes")
-  private String rpc = "";
-
-  @Option(
-      names = "--http",
-      required = true,
-      paramLabel = "HOST:PORT",
-      description = "health, metrics, page")
-  private String http = "";
-
-  @Option(
-      names = "--join",
-      split = ",",
-      paramLabel = "HOST:PORT",
-      description = "RPC addresses of all nodes that form the cluster")
-  private List<String> join = List.of();
+  @Mixin private AddressOptions addresses = new AddressOptions();
 
   @Option(names = "--insecure", description = "no TLS, any user without password; loopback only")
   private boolean insecure;
@@ -163,17 +134,21 @@ public final class StartCommand implements Callable<Integer> {
     if (insecure == (certificates != null)) {
       throw usage("exactly one of --insecure and --certs DIR is needed");
     }
-    for (String address : List.of(sql, rpc, http)) {
-      checkAddress(address);
-    }
-    join.forEach(this::checkAddress);
     try {
+      AddressOptions.Resolved resolved = addresses.resolve();
+      if (insecure && System.getenv("MASSIF_INSECURE_LISTEN") == null) {
+        resolved
+            .firstBeyondLoopback()
+            .ifPresent(address -> {
+              throw usage("--insecure listens on loopback only, not on " + address);
+            });
+      }
       return new NodeConfiguration(
           data,
-          sql,
-          rpc,
-          http,
-          join,
+          resolved.sql().toString(),
+          resolved.rpc().toString(),
+          resolved.http().toString(),
+          resolved.join().stream().map(HostAndPort::toString).toList(),
           insecure,
           certificates == null ? null : new Certificates(certificates),
           rangeSplitBytes,
@@ -183,7 +158,8 @@ public final class StartCommand implements Callable<Integer> {
           acceptsClock,
           memory.budget(MemoryPlan.NODE_PERCENT).forOneNode(),
           new LoginSettings(maxConnections, loginTimeout),
-          new AuditSettings(auditDirectory, auditBytes));
+          new AuditSettings(auditDirectory, auditBytes),
+          resolved.advertised());
     } catch (IllegalArgumentException e) {
       throw usage(String.valueOf(e.getMessage()));
     }
@@ -195,28 +171,6 @@ public final class StartCommand implements Callable<Integer> {
       case "read-index" -> LeaseSettings.Mode.READ_INDEX;
       default -> throw usage("--lease-mode is clock or read-index, not " + leaseMode);
     };
-  }
-
-  private void checkAddress(String text) {
-    HostAndPort address;
-    try {
-      address = HostAndPort.parse(text);
-    } catch (IllegalArgumentException e) {
-      throw usage(String.valueOf(e.getMessage()));
-    }
-    if (insecure
-        && !isLoopback(address.host())
-        && System.getenv("MASSIF_INSECURE_LISTEN") == null) {
-      throw usage("--insecure listens on loopback only, not on " + address.host());
-    }
-  }
-
-  private boolean isLoopback(String host) {
-    try {
-      return InetAddress.getByName(host).isLoopbackAddress();
-    } catch (UnknownHostException _) {
-      throw usage("unknown host " + host);
-    }
   }
 
   private ParameterException usage(String message) {
