@@ -32,6 +32,8 @@
     <module>sql-engine</module>
     <module>jdbc-driver</module>
     <module>server</module>
+    <module>embedded</module>
+    <module>embedded-junit</module>
     <module>shell</module>
     <module>sqllogictest</module>
     <module>simulation</module>
@@ -103,6 +105,8 @@
       <dependency><groupId>io.massifdb</groupId><artifactId>sql-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>jdbc-driver</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.massifdb</groupId><artifactId>embedded</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.massifdb</groupId><artifactId>embedded-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>shell</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>sqllogictest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>

@@ -39,6 +39,8 @@ final class Arrows {
     arrows.put("ddl", List.of("planner", "cluster", "pgwire"));
     arrows.put("sqlengine", List.of("ddl", "execution"));
     arrows.put("server", List.of("sqlengine", "jdbc.spi"));
+    arrows.put("embedded", List.of("jdbc"));
+    arrows.put("junit", List.of("embedded"));
     arrows.put("shell", List.of("jdbc"));
     arrows.put("simulation", List.of("server", "testkit", "jdbc"));
     arrows.put("benchmarks", List.of("server", "testkit", "jdbc"));

@@ -97,6 +97,9 @@ final class Cluster {
     if (connection == null) {
       throw new SQLException("PgJDBC refused the URL", SqlStates.INVALID_URL);
     }
+    if (embeddedServerId != null) {
+      EmbeddedServers.opened(embeddedServerId, connection);
+    }
     return new Physical(connection.unwrap(BaseConnection.class), host);
   }
 

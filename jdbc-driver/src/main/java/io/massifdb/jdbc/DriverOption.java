@@ -32,6 +32,21 @@ enum DriverOption {
       "Try the next host as well when one has not answered for so long; 0: only when it failed"),
   HOST_DOWN_SECONDS(
       "massif.hostDownSeconds", "5", "How long a host that failed is tried only after the others"),
+  NODES(
+      "massif.nodes",
+      "",
+      "Embedded only, short form nodes: the size of the cluster, 1 to 9; by default that of the"
+          + " folder, else 1"),
+  NODE("massif.node", "", "Embedded only, short form node: the node to connect to while it runs"),
+  KEEP_OPEN(
+      "massif.keepOpen",
+      "false",
+      "Embedded only, short form keepOpen: the database outlives its last connection"),
+  INIT(
+      "massif.init",
+      "",
+      "Embedded only, short form init: SQL files or classpath:NAME, separated by commas, that fill"
+          + " a new database"),
   SQL_PORT(
       "massif.sqlPort",
       "",

@@ -1,5 +1,6 @@
 package io.massifdb.jdbc;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -7,12 +8,66 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.postgresql.PGProperty;
 
-/** Finds the properties of an embedded connection that have no effect. */
+/** Checks the properties of an embedded connection, and finds those that have no effect. */
 final class EmbeddedProperties {
   private static final Set<String> REPLACED =
       Set.of(PGProperty.SOCKET_FACTORY.getName(), PGProperty.SOCKET_FACTORY_ARG.getName());
 
+  private static final List<DriverOption> WITH_SHORT_FORM =
+      List.of(DriverOption.NODES, DriverOption.NODE, DriverOption.KEEP_OPEN, DriverOption.INIT);
+
+  /** The connection that starts the server decides on these. */
+  private static final Set<String> AT_START =
+      Set.of(DriverOption.SQL_PORT.key, DriverOption.HTTP_PORT.key, DriverOption.INIT.key);
+
+  private static final int NODES_MAX = 9;
+
   private EmbeddedProperties() {}
+
+  /** Replaces short forms such as {@code nodes} by the full names, and checks the values. */
+  static void normalize(Properties properties, boolean embedded) throws SQLException {
+    for (DriverOption option : WITH_SHORT_FORM) {
+      String shortForm = option.key.substring(DriverOption.PREFIX.length());
+      if (!embedded) {
+        if (properties.containsKey(option.key)) {
+          throw invalid("property " + option.key + " is for embedded databases only");
+        }
+      } else if (properties.remove(shortForm) instanceof String value) {
+        Object other = properties.setProperty(option.key, value);
+        if (other != null && !other.equals(value)) {
+          throw invalid("properties " + shortForm + " and " + option.key + " differ");
+        }
+      }
+    }
+    if (properties.containsKey(DriverOption.NODES.key)) {
+      int nodes = DriverOption.NODES.number(properties);
+      if (nodes < 1 || nodes > NODES_MAX) {
+        throw invalid("property massif.nodes must be from 1 to " + NODES_MAX + ", not " + nodes);
+      }
+    }
+  }
+
+  /** The node that a connection to an open cluster of this size tries first; 0 for any. */
+  static int firstNode(Properties properties, int nodes) throws SQLException {
+    if (properties.containsKey(DriverOption.NODES.key)
+        && DriverOption.NODES.number(properties) != nodes) {
+      throw invalid(
+          "the embedded database is already open with nodes=%d, not nodes=%d"
+              .formatted(nodes, DriverOption.NODES.number(properties)));
+    }
+    if (!properties.containsKey(DriverOption.NODE.key)) {
+      return DriverOption.LOAD_BALANCE.isTrue(properties) ? 0 : 1;
+    }
+    int node = DriverOption.NODE.number(properties);
+    if (node < 1 || node > nodes) {
+      throw invalid("there is no node " + node + ": the embedded database has nodes=" + nodes);
+    }
+    return node;
+  }
+
+  private static SQLException invalid(String message) {
+    return new SQLException(message, SqlStates.INVALID_URL);
+  }
 
   /**
    * One message for each such property. Values are left out, since one may be a mistyped password.
@@ -24,7 +79,7 @@ final class EmbeddedProperties {
     for (String name : new TreeSet<>(given.stringPropertyNames())) {
       if (REPLACED.contains(name)) {
         warnings.add("property " + name + " is ignored: an embedded database uses no socket");
-      } else if (DriverOption.LISTENERS.stream().anyMatch(option -> option.key.equals(name))) {
+      } else if (AT_START.contains(name)) {
         if (!given.getProperty(name).equals(atStart.getProperty(name))) {
           warnings.add("property " + name + " is ignored: the embedded database is already open");
         }

@@ -53,7 +53,7 @@ public final class MassifDriver implements Driver {
       throws SQLException {
     EmbeddedServers.Lease lease = EmbeddedServers.acquire(embedded, url.properties());
     try {
-      Cluster cluster = Cluster.embedded(url, lease.serverId());
+      Cluster cluster = Cluster.embedded(url, lease.route());
       MassifConnection connection = new MassifConnection(cluster, url, lease.release());
       for (String warning : EmbeddedProperties.warnings(url.properties(), lease.atStart())) {
         // Logged as well, because pools clear the warnings of a connection unread.

@@ -44,6 +44,7 @@ record MassifUrl(
       parseQuery(url.substring(question + 1), properties);
     }
     DriverOption.check(properties);
+    EmbeddedProperties.normalize(properties, address.startsWith(EMBEDDED_PREFIX));
     DriverOption.checkListeners(properties, address.startsWith(EMBEDDED_PREFIX));
     properties.putIfAbsent("user", DEFAULT_NAME);
     properties.putIfAbsent("connectTimeout", CONNECT_TIMEOUT_SECONDS);

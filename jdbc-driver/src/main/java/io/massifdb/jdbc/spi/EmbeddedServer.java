@@ -3,6 +3,7 @@ package io.massifdb.jdbc.spi;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.Optional;
 
 /** A server that runs inside this process until it is closed. */
 public interface EmbeddedServer extends AutoCloseable {
@@ -14,6 +15,11 @@ public interface EmbeddedServer extends AutoCloseable {
   /** Opens a connection that speaks the PostgreSQL protocol; by default to {@link #port}. */
   default Socket connect() throws IOException {
     return new Socket(InetAddress.getLoopbackAddress(), port());
+  }
+
+  /** Its nodes and their faults; empty for a server that has none to offer. */
+  default Optional<ClusterControl> control() {
+    return Optional.empty();
   }
 
   /** Stops the server; returns when its ports are free and its files are closed. */

@@ -16,8 +16,8 @@ public interface EmbeddedServerProvider {
    *
    * @param kind {@code mem} (everything in memory, gone when closed) or {@code file}
    * @param location a name for {@code mem}, a folder for {@code file}
-   * @param properties the properties of the first connection; {@code massif.sqlPort} and {@code
-   *     massif.httpPort} ask for listeners
+   * @param properties the properties of the first connection: {@code massif.nodes} is the size of
+   *     the cluster, {@code massif.sqlPort} and {@code massif.httpPort} ask for listeners
    */
   EmbeddedServer open(String kind, String location, Properties properties) throws SQLException;
 }

@@ -1,0 +1,19 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.massifdb</groupId><artifactId>massifdb</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <artifactId>embedded-junit</artifactId>
+  <name>MassifDB embedded-junit</name>
+  <description>A JUnit 5 extension: a clean embedded cluster for each test.</description>
+  <properties>
+    <!-- On an older JDK these classes load, and the driver says which Java the server needs. -->
+    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+  </properties>
+  <dependencies>
+    <dependency><groupId>io.massifdb</groupId><artifactId>embedded</artifactId></dependency>
+    <!-- The tests that use the extension bring their own version of JUnit. -->
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

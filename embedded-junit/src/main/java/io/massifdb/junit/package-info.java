@@ -1,0 +1,5 @@
+/** JUnit 5 tests on an embedded cluster: see {@link io.massifdb.junit.MassifTest}. */
+@NullMarked
+package io.massifdb.junit;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,8 @@
+/**
+ * A MassifDB cluster inside the application. A {@code jdbc:massif:embedded:} URL is enough to use
+ * one; {@link io.massifdb.embedded.EmbeddedDatabase} also resets it and gives its nodes faults.
+ */
+@NullMarked
+package io.massifdb.embedded;
+
+import org.jspecify.annotations.NullMarked;
