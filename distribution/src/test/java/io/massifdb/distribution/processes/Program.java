@@ -83,6 +83,11 @@ final class Program implements AutoCloseable {
     return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
   }
 
+  /** Kills the processes that it has started. */
+  void killDescendants() {
+    process.descendants().forEach(ProcessHandle::destroyForcibly);
+  }
+
   /** SIGTERM. */
   void terminate() {
     process.destroy();

@@ -135,7 +135,13 @@ public record SettingDefinition(
         false,
         "ms",
         "Longest time of a transaction, after which the session ends; 0 = none");
-    define("idle_session_timeout", Kind.INTEGER, "0", false, "ms", "Longest idle time outside a transaction, after which the session ends; 0 = none");
+    define(
+        "idle_session_timeout",
+        Kind.INTEGER,
+        "0",
+        false,
+        "ms",
+        "Longest idle time outside a transaction, after which the session ends; 0 = none");
     define(
         TransactionTokens.REPORT,
         Kind.BOOLEAN,
@@ -145,7 +151,13 @@ public record SettingDefinition(
         "Tell the token of a transaction as soon as it has one");
     fixed(TransactionTokens.TOKEN, "", false, "Token of this transaction, once it has written");
     define("lock_timeout", Kind.INTEGER, "0", false, "ms", "Longest wait for a lock; 0 = none");
-    define("idle_in_transaction_session_timeout", Kind.INTEGER, "0", false, "ms", "Longest idle time in a transaction, after which the session ends; 0 = none");
+    define(
+        "idle_in_transaction_session_timeout",
+        Kind.INTEGER,
+        "0",
+        false,
+        "ms",
+        "Longest idle time in a transaction, after which the session ends; 0 = none");
     define("check_function_bodies", Kind.BOOLEAN, "on", false, null, "No effect");
     define("synchronize_seqscans", Kind.BOOLEAN, "on", false, null, "No effect");
     define("row_security", Kind.BOOLEAN, "on", false, null, "No effect");

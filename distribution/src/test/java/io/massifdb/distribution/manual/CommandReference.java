@@ -1,0 +1,102 @@
+package io.massifdb.distribution.manual;
+
+import static io.massifdb.distribution.manual.Page.code;
+import static io.massifdb.distribution.manual.Page.plain;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.benchmarks.AdditionalLoad;
+import io.massifdb.benchmarks.Workload;
+import io.massifdb.distribution.Demo;
+import io.massifdb.server.Main;
+import io.massifdb.shell.Shell;
+import io.massifdb.simulation.Simulate;
+import io.massifdb.sqllogictest.SqlLogicTest;
+import io.massifdb.sqllogictest.fuzz.Fuzz;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** The commands of the launcher, from its help text and their picocli models. */
+final class CommandReference {
+  private CommandReference() {}
+
+  static Page page() throws IOException, InterruptedException {
+    Page page =
+        new Page("Commands")
+            .verbatim(launcherHelp())
+            .add(
+                "Unless a command says otherwise, it exits with 0 on success, 1 on failure and 2"
+                    + " on bad usage.");
+    commands().forEach((name, command) -> describe(page, "##", "massif " + name, command));
+    return page;
+  }
+
+  private static String launcherHelp() throws IOException, InterruptedException {
+    Process launcher =
+        new ProcessBuilder("bash", "../massif", "help").redirectErrorStream(true).start();
+    String help = new String(launcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(launcher.waitFor()).as(help).isZero();
+    return help;
+  }
+
+  private static Map<String, CommandLine> commands() {
+    CommandLine workload = new CommandLine(Workload.class);
+    ServiceLoader.load(AdditionalLoad.class).forEach(workload::addSubcommand);
+    Map<String, CommandLine> commands = new LinkedHashMap<>();
+    commands.put("demo", new CommandLine(Demo.class));
+    commands.put("sql", new CommandLine(Shell.class));
+    commands.putAll(new CommandLine(Main.class).getSubcommands());
+    commands.put("workload", workload);
+    commands.put("sqllogictest", new CommandLine(SqlLogicTest.class));
+    commands.put("fuzz", new CommandLine(Fuzz.class));
+    commands.put("simulate", new CommandLine(Simulate.class));
+    return commands;
+  }
+
+  private static void describe(Page page, String level, String name, CommandLine command) {
+    CommandSpec spec = command.getCommandSpec();
+    if (spec.usageMessage().hidden()) {
+      return;
+    }
+    List<List<String>> rows = new ArrayList<>();
+    for (ArgSpec argument : spec.args()) {
+      if (isShown(argument)) {
+        String meaning = plain(String.join(" ", argument.description()));
+        rows.add(
+            List.of(syntax(argument), argument.required() ? "**required** " + meaning : meaning));
+      }
+    }
+    page.add(level + " " + name)
+        .add(plain(String.join(" ", spec.usageMessage().description())))
+        .table(List.of("argument", "meaning"), rows);
+    String footer = String.join("\n", spec.usageMessage().footer());
+    if (!footer.isBlank()) {
+      page.verbatim(footer.replace("%n", "\n").replace("%%", "%"));
+    }
+    command
+        .getSubcommands()
+        .forEach((word, child) -> describe(page, "###", name + " " + word, child));
+  }
+
+  private static boolean isShown(ArgSpec argument) {
+    return !argument.hidden()
+        && !(argument instanceof OptionSpec option && (option.usageHelp() || option.versionHelp()));
+  }
+
+  private static String syntax(ArgSpec argument) {
+    String label = argument.paramLabel();
+    if (argument instanceof OptionSpec option) {
+      return code(
+          String.join(", ", option.names()) + (option.arity().max() > 0 ? " " + label : ""));
+    }
+    return code(argument.isMultiValue() ? label + "..." : label);
+  }
+}

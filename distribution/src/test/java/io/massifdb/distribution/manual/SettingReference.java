@@ -1,0 +1,53 @@
+package io.massifdb.distribution.manual;
+
+import static io.massifdb.distribution.manual.Page.code;
+import static io.massifdb.distribution.manual.Page.plain;
+
+import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlengine.settings.ShownSettings;
+import io.massifdb.sqlfrontend.system.SystemState.Setting;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The session settings, as {@code pg_settings} lists them. */
+final class SettingReference {
+  private SettingReference() {}
+
+  static Page page() {
+    SessionSettings defaults = new SessionSettings();
+    List<List<String>> effective = new ArrayList<>();
+    List<List<String>> readOnly = new ArrayList<>();
+    List<String> restricted = new ArrayList<>();
+    List<String> ignored = new ArrayList<>();
+    for (Setting setting : ShownSettings.all()) {
+      String name = code(setting.name());
+      String meaning = plain(setting.description());
+      if (setting.context().equals("internal")) {
+        readOnly.add(List.of(name, meaning));
+      } else if (meaning.equals("No effect")) {
+        ignored.add(name);
+      } else if (meaning.equals("Other behaviour is not supported")) {
+        restricted.add(name);
+      } else {
+        effective.add(List.of(name, setting.type(), code(defaults.show(setting.name())), meaning));
+      }
+    }
+    return new Page("Session settings")
+        .add(
+            """
+            `SET`, `SET LOCAL`, `RESET`, `SHOW` and `pg_settings` work as in PostgreSQL, and \
+            `ALTER ROLE` or `ALTER DATABASE` store defaults. A name with a dot, such as \
+            `app.tenant`, is the application's own. The settings of a node are options of \
+            [`massif start`](commands.md#massif-start).
+            """)
+        .table(List.of("setting", "type", "default", "meaning"), effective)
+        .add("## Read-only")
+        .table(List.of("setting", "meaning"), readOnly)
+        .add("## Restricted")
+        .add("These accept [only the values](../sql/ignored.md#refused) that describe MassifDB.")
+        .add(String.join(", ", restricted))
+        .add("## Without effect")
+        .add("These are [accepted](../sql/ignored.md) so that PostgreSQL's tools run.")
+        .add(String.join(", ", ignored));
+  }
+}
