@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -20,6 +21,8 @@ class DocumentsTest {
       Pattern.compile("`(?:[a-z][a-z0-9]*\\.)*([A-Z][a-z0-9]+[A-Za-z0-9]*)(?:[.#(][^`]*)?`");
 
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]+)(?:#[^)]*)?\\)");
+  private static final Pattern LINK_TO_HEADING = Pattern.compile("\\]\\(([^):#\\s]*)#([^)]*)\\)");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
   private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^\\s*```.*?^\\s*```");
   private static final Pattern DECLARATION =
       Pattern.compile("\\b(?:class|interface|record|enum)\\s+([A-Z][A-Za-z0-9]*)");
@@ -80,6 +83,34 @@ class DocumentsTest {
     assertThat(wrong).isEmpty();
   }
 
+  @Test
+  void linksLeadToHeadings() {
+    List<String> wrong = new ArrayList<>();
+    for (Path file : Repository.files(".md")) {
+      for (MatchResult link : LINK_TO_HEADING.matcher(prose(file)).results().toList()) {
+        Path page = link.group(1).isEmpty() ? file : file.resolveSibling(link.group(1));
+        if (!Files.isRegularFile(page) || !anchors(page).contains(link.group(2))) {
+          wrong.add(Repository.name(file) + ": " + link.group(1) + "#" + link.group(2));
+        }
+      }
+    }
+    assertThat(wrong).isEmpty();
+  }
+
+  /** As GitHub derives them from the headings. */
+  private static List<String> anchors(Path document) {
+    return HEADING
+        .matcher(prose(document))
+        .results()
+        .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
+        .map(title -> title.replaceAll("[^\\w -]", "").replace(' ', '-'))
+        .toList();
+  }
+
+  private static String prose(Path document) {
+    return CODE_BLOCK.matcher(Repository.read(document)).replaceAll("");
+  }
+
   private static Set<String> declaredTypes() {
     Set<String> known = new TreeSet<>(FOREIGN);
     for (Path file : Repository.files(".java")) {
@@ -93,14 +124,14 @@ class DocumentsTest {
   }
 
   private static Set<String> typesIn(Path document) {
-    return TYPE.matcher(CODE_BLOCK.matcher(Repository.read(document)).replaceAll(""))
+    return TYPE.matcher(prose(document))
         .results()
         .map(match -> match.group(1))
         .collect(java.util.stream.Collectors.toCollection(LinkedHashSet::new));
   }
 
   private static List<String> targets(Path document) {
-    return LINK.matcher(CODE_BLOCK.matcher(Repository.read(document)).replaceAll(""))
+    return LINK.matcher(prose(document))
         .results()
         .map((MatchResult match) -> match.group(1))
         .toList();

@@ -15,9 +15,7 @@ import io.massifdb.sqllogictest.fuzz.Fuzz;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -28,6 +26,21 @@ import picocli.CommandLine.Model.OptionSpec;
 final class CommandReference {
   private CommandReference() {}
 
+  static Page toolsPage() {
+    CommandLine workload = new CommandLine(Workload.class);
+    ServiceLoader.load(AdditionalLoad.class).forEach(workload::addSubcommand);
+    Page page =
+        new Page("Test tools")
+            .add(
+                "Load generators and checkers. The other [commands](commands.md) run and use a"
+                    + " cluster.");
+    describe(page, "##", "massif workload", workload);
+    describe(page, "##", "massif sqllogictest", new CommandLine(SqlLogicTest.class));
+    describe(page, "##", "massif fuzz", new CommandLine(Fuzz.class));
+    describe(page, "##", "massif simulate", new CommandLine(Simulate.class));
+    return page;
+  }
+
   static Page page() throws IOException, InterruptedException {
     Page page =
         new Page("Commands")
@@ -35,7 +48,12 @@ final class CommandReference {
             .add(
                 "Unless a command says otherwise, it exits with 0 on success, 1 on failure and 2"
                     + " on bad usage.");
-    commands().forEach((name, command) -> describe(page, "##", "massif " + name, command));
+    page.add("The [test tools](tools.md) have their own page.");
+    describe(page, "##", "massif demo", new CommandLine(Demo.class));
+    describe(page, "##", "massif sql", new CommandLine(Shell.class));
+    new CommandLine(Main.class)
+        .getSubcommands()
+        .forEach((word, command) -> describe(page, "##", "massif " + word, command));
     return page;
   }
 
@@ -45,20 +63,6 @@ final class CommandReference {
     String help = new String(launcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(launcher.waitFor()).as(help).isZero();
     return help;
-  }
-
-  private static Map<String, CommandLine> commands() {
-    CommandLine workload = new CommandLine(Workload.class);
-    ServiceLoader.load(AdditionalLoad.class).forEach(workload::addSubcommand);
-    Map<String, CommandLine> commands = new LinkedHashMap<>();
-    commands.put("demo", new CommandLine(Demo.class));
-    commands.put("sql", new CommandLine(Shell.class));
-    commands.putAll(new CommandLine(Main.class).getSubcommands());
-    commands.put("workload", workload);
-    commands.put("sqllogictest", new CommandLine(SqlLogicTest.class));
-    commands.put("fuzz", new CommandLine(Fuzz.class));
-    commands.put("simulate", new CommandLine(Simulate.class));
-    return commands;
   }
 
   private static void describe(Page page, String level, String name, CommandLine command) {
@@ -71,7 +75,9 @@ final class CommandReference {
       if (isShown(argument)) {
         String meaning = plain(String.join(" ", argument.description()));
         rows.add(
-            List.of(syntax(argument), argument.required() ? "**required** " + meaning : meaning));
+            List.of(
+                syntax(argument),
+                argument.required() ? ("**required** " + meaning).strip() : meaning));
       }
     }
     page.add(level + " " + name)

@@ -17,6 +17,11 @@ class ReferencePagesTest {
   }
 
   @Test
+  void testTools() throws Exception {
+    check("tools.md", CommandReference.toolsPage());
+  }
+
+  @Test
   void sessionSettings() throws Exception {
     check("settings.md", SettingReference.page());
   }
