@@ -48,6 +48,9 @@
     <argLine/>
     <!-- The build directory of each module; the profile "quick" has its own. -->
     <massif.target>target</massif.target>
+    <!-- Modules that no application depends on set this, and get no Maven artifacts in the profile "release". -->
+    <maven.deploy.skip>false</maven.deploy.skip>
+    <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
     <errorprone.options>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:ArrayRecordComponent:OFF -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</errorprone.options>
     <!-- Libraries, in alphabetical order. -->
     <assertj.version>3.27.7</assertj.version>
@@ -61,6 +64,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <jackson.version>2.18.6</jackson.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <jline.version>4.5.0</jline.version>
     <jmh.version>1.37</jmh.version>
     <jqwik.version>1.10.1</jqwik.version>
@@ -139,6 +143,7 @@
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><version>${google-java-format.version}</version></dependency>
+      <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>${japicmp.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
@@ -325,6 +330,70 @@
               <execution>
                 <id>default-testCompile</id>
                 <configuration><compilerArgs combine.self="override"><arg>-Xlint:none</arg></compilerArgs></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- For "./massif package" and its test: sources, Javadoc, and a Maven repository in distribution/target/package. -->
+      <id>release</id>
+      <activation><property><name>massif.processes</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <configuration><skipSource>${maven.deploy.skip}</skipSource></configuration>
+            <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <excludePackageNames>*.proto:*.v1:*.generated</excludePackageNames>
+              <doclint>none</doclint>
+              <quiet>true</quiet>
+              <use>false</use>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <additionalOptions><option>--no-fonts</option></additionalOptions>
+              <additionalJOptions><option>-J-XX:TieredStopAtLevel=1</option><option>-J-XX:+UseSerialGC</option></additionalJOptions>
+            </configuration>
+            <executions><execution><goals><goal>jar</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <!-- Not the deploy plugin, which leaves its metadata in the user's local repository. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>empty-package-folder</id>
+                <inherited>false</inherited>
+                <phase>prepare-package</phase>
+                <goals><goal>run</goal></goals>
+                <configuration><target><delete dir="${project.basedir}/distribution/target/package"/></target></configuration>
+              </execution>
+              <execution>
+                <id>fill-repository</id>
+                <phase>package</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <skip>${maven.deploy.skip}</skip>
+                  <target>
+                    <condition property="top" value="${project.basedir}" else="${project.basedir}/..">
+                      <equals arg1="${project.packaging}" arg2="pom"/>
+                    </condition>
+                    <property name="folder" location="${top}/distribution/target/package/repository/io/massifdb/${project.artifactId}/${project.version}"/>
+                    <copy file="${project.basedir}/pom.xml" tofile="${folder}/${project.build.finalName}.pom"/>
+                    <copy todir="${folder}">
+                      <fileset dir="${project.build.directory}" includes="${project.build.finalName}*.jar"/>
+                    </copy>
+                    <checksum algorithm="SHA-1" fileext=".sha1"><fileset dir="${folder}" includes="*.jar,*.pom"/></checksum>
+                  </target>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -5,6 +5,9 @@
   <artifactId>benchmarks</artifactId>
   <name>MassifDB benchmarks</name>
   <description>JMH benchmarks and workloads.</description>
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>server</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>jdbc-driver</artifactId></dependency>

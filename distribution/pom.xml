@@ -9,6 +9,9 @@
     <tidy.fix>false</tidy.fix>
     <!-- One place for the checked and the quick build. -->
     <massif.home>${project.basedir}/target/massif</massif.home>
+    <!-- "./massif package" leaves that folder alone. -->
+    <massif.assemble.skip>false</massif.assemble.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>server</artifactId></dependency>
@@ -21,6 +24,7 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
@@ -32,6 +36,8 @@
           <argLine>@{argLine} --enable-native-access=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UnlockExperimentalVMOptions -XX:hashCode=3 -Xss8m --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <tidy.fix>${tidy.fix}</tidy.fix>
+            <massif.version>${project.version}</massif.version>
+            <massif.localRepository>${settings.localRepository}</massif.localRepository>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -45,6 +51,7 @@
             <phase>package</phase>
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
+              <skip>${massif.assemble.skip}</skip>
               <includeScope>runtime</includeScope>
               <overWriteSnapshots>true</overWriteSnapshots>
               <outputDirectory>${massif.home}/lib</outputDirectory>
@@ -57,10 +64,24 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <!-- A jar that an earlier version needed would stay on the class path. -->
+            <id>empty-lib</id>
+            <phase>prepare-package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <skip>${massif.assemble.skip}</skip>
+              <target>
+                <delete file="${massif.home}/built"/>
+                <delete dir="${massif.home}/lib"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <id>assemble-own</id>
             <phase>package</phase>
             <goals><goal>run</goal></goals>
             <configuration>
+              <skip>${massif.assemble.skip}</skip>
               <target>
                 <copy file="${project.build.directory}/${project.build.finalName}.jar" todir="${massif.home}/lib" overwrite="true"/>
                 <copy file="${project.basedir}/../massif" todir="${massif.home}"/>
@@ -81,6 +102,37 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <!-- The archive; the parent's profile of this name makes the Maven repository. -->
+      <id>release</id>
+      <activation><property><name>massif.processes</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <version>3.7.1</version>
+            <executions>
+              <execution>
+                <id>archive</id>
+                <phase>package</phase>
+                <goals><goal>single</goal></goals>
+                <configuration>
+                  <descriptors><descriptor>src/main/assembly/archive.xml</descriptor></descriptors>
+                  <outputDirectory>${project.basedir}/target/package</outputDirectory>
+                  <finalName>massif-${project.version}</finalName>
+                  <appendAssemblyId>false</appendAssemblyId>
+                  <attach>false</attach>
+                  <tarLongFileMode>posix</tarLongFileMode>
+                  <!-- The JVM knows an outdated start-up cache by the sizes and times of the jars. -->
+                  <outputTimestamp>${maven.build.timestamp}</outputTimestamp>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- The tests named *IT start the launcher, so they run when the package is there. -->
       <id>processes</id>

@@ -5,6 +5,9 @@
   <artifactId>shell</artifactId>
   <name>MassifDB shell</name>
   <description>The SQL shell.</description>
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>jdbc-driver</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>

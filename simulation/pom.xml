@@ -5,6 +5,9 @@
   <artifactId>simulation</artifactId>
   <name>MassifDB simulation</name>
   <description>The whole cluster in one thread from a seed.</description>
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>server</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>testkit</artifactId></dependency>

@@ -5,6 +5,9 @@
   <artifactId>sqllogictest</artifactId>
   <name>MassifDB sqllogictest</name>
   <description>Runner of sqllogictest scripts over java.sql.</description>
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
   <dependencies>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>jdbc-driver</artifactId><scope>runtime</scope></dependency>

@@ -5,6 +5,9 @@
   <artifactId>testkit</artifactId>
   <name>MassifDB testkit</name>
   <description>Data-driven script runner, virtual clock, scheduler, network and disk for tests and the simulation.</description>
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>kv-api</artifactId></dependency>
   </dependencies>

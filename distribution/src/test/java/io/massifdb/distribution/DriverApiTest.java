@@ -1,0 +1,142 @@
+package io.massifdb.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import io.massifdb.jdbc.MassifDriver;
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.config.Options;
+import japicmp.model.AccessModifier;
+import japicmp.model.JApiClass;
+import japicmp.output.OutputFilter;
+import japicmp.output.stdout.StdoutOutputGenerator;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A program written for the driver of the last release still links and compiles, says japicmp. That
+ * driver is compiled from the Git history, so the check needs no stored jar and no network.
+ */
+class DriverApiTest {
+  /** The commit of the last release; a release moves it. */
+  private static final String RELEASE = "99cae5f15243486710b99fc1177232a6c8c04e53";
+
+  @TempDir private static Path directory;
+
+  private static Path sources;
+  private static Path current;
+
+  @BeforeAll
+  static void readTheRelease() throws Exception {
+    if (!git("cat-file", "-e", RELEASE)) {
+      String message =
+          "SKIPPED: the driver's API is not checked: Git is missing, or the history has no commit "
+              + RELEASE
+              + " (in a shallow clone, run git fetch --unshallow)";
+      System.out.println(message);
+      abort(message);
+    }
+    sources = directory.resolve("release.zip");
+    assertThat(git("archive", "--output=" + sources, RELEASE, "jdbc-driver/src/main/java"))
+        .as("git archive succeeds")
+        .isTrue();
+    Path built =
+        Path.of(MassifDriver.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    current = Files.isDirectory(built) ? jar(built) : built;
+  }
+
+  @Test
+  void programsOfTheLastReleaseKeepWorking() throws IOException {
+    assertThat(incompatibilities(release(UnaryOperator.identity()))).isEmpty();
+  }
+
+  /** Had the release had one more method, today's driver would have removed it. */
+  @Test
+  void aRemovedMethodIsFound() throws IOException {
+    String head = "public final class MassifDataSource implements DataSource {";
+    Path richer = release(source -> source.replace(head, head + " public void vanished() {}"));
+    assertThat(incompatibilities(richer))
+        .contains("io.massifdb.jdbc.MassifDataSource")
+        .containsPattern("REMOVED METHOD: .* vanished\\(\\)");
+  }
+
+  /** The report of japicmp on the classes with an incompatible change; empty without any. */
+  private static String incompatibilities(Path release) {
+    Options options = Options.newDefault();
+    options.setAccessModifier(AccessModifier.PROTECTED);
+    options.setOutputOnlyModifications(true);
+    JApiCmpArchive before = new JApiCmpArchive(release.toFile(), "release");
+    JApiCmpArchive after = new JApiCmpArchive(current.toFile(), "current");
+    options.getOldArchives().add(before);
+    options.getNewArchives().add(after);
+    JarArchiveComparatorOptions comparison = JarArchiveComparatorOptions.of(options);
+    // Supertypes of new classes may be in optional libraries, which this module does not have.
+    comparison.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
+    List<JApiClass> classes = new JarArchiveComparator(comparison).compare(before, after);
+    assertThat(classes)
+        .extracting(JApiClass::getFullyQualifiedName)
+        .contains(MassifDriver.class.getName());
+    new OutputFilter(options).filter(classes);
+    classes.removeIf(type -> type.isBinaryCompatible() && type.isSourceCompatible());
+    return classes.isEmpty() ? "" : new StdoutOutputGenerator(options, classes).generate();
+  }
+
+  private static Path release(UnaryOperator<String> edit) throws IOException {
+    Path folder = Files.createTempDirectory(directory, "release");
+    Path classes = folder.resolve("classes");
+    List<String> arguments =
+        new ArrayList<>(List.of("-proc:none", "-encoding", "UTF-8", "-d", classes.toString()));
+    arguments.addAll(List.of("-implicit:none", "-cp", System.getProperty("java.class.path")));
+    try (FileSystem zip = FileSystems.newFileSystem(sources);
+        Stream<Path> files = Files.walk(zip.getPath("jdbc-driver"))) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
+        Path copy = folder.resolve(file.toString());
+        Files.createDirectories(copy.getParent());
+        Files.writeString(copy, edit.apply(Files.readString(file)));
+        arguments.add(copy.toString());
+      }
+    }
+    run("javac", arguments.toArray(String[]::new));
+    return jar(classes);
+  }
+
+  private static Path jar(Path classes) throws IOException {
+    Path jar = Files.createTempDirectory(directory, "jar").resolve("driver.jar");
+    run("jar", "--create", "--file", jar.toString(), "-C", classes.toString(), ".");
+    return jar;
+  }
+
+  private static void run(String tool, String... arguments) {
+    StringWriter output = new StringWriter();
+    PrintWriter writer = new PrintWriter(output, true);
+    int status = ToolProvider.findFirst(tool).orElseThrow().run(writer, writer, arguments);
+    assertThat(status).as("%s: %s", tool, output).isZero();
+  }
+
+  private static boolean git(String... arguments) throws InterruptedException {
+    ProcessBuilder git =
+        new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList())
+            .directory(Repository.root().toFile())
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    try {
+      return git.start().waitFor() == 0;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+}
