@@ -1,12 +1,18 @@
-# An image of MassifDB over the built distribution. From the top folder of a checkout:
-#   ./massif build && docker build -t massifdb -f docker/Dockerfile distribution/target/massif
+# An image of MassifDB, built from the sources. From the top folder of a checkout:
+#   docker build -t massifdb -f docker/Dockerfile .
+FROM maven:3.9-eclipse-temurin-25 AS build
+
+WORKDIR /src
+COPY . .
+RUN MASSIF_NO_CACHE=1 bash massif build
+
 FROM eclipse-temurin:25-jre
 
 RUN groupadd --system massif \
  && useradd --system --gid massif --home-dir /var/lib/massif --create-home massif
 
-COPY lib /opt/massif/lib
-COPY massif /opt/massif/massif
+COPY --from=build /src/distribution/target/massif/lib /opt/massif/lib
+COPY --from=build /src/massif /opt/massif/massif
 RUN ln -s /opt/massif/massif /usr/local/bin/massif && chmod 755 /opt/massif/massif
 # The start-up cache fits one JVM and one path, so it is made here.
 RUN massif train

@@ -1,17 +1,21 @@
-# Three nodes, their initialisation, and a bank at work. See README.md.
-version: "3.4"
+# Three nodes, their initialisation, and a bank at work. See ../docs/operations/docker-demo.md.
+
+x-image: &image
+  image: massifdb
+  # It is built here, once, for n1. An image of that name in a registry is not ours.
+  pull_policy: never
 
 x-node: &node
-  build:
-    context: ../distribution/target/massif
-    dockerfile: ../../../docker/Dockerfile
-  image: massifdb
+  <<: *image
   restart: unless-stopped
   stop_grace_period: 30s
 
 services:
   n1:
     <<: *node
+    build:
+      context: ..
+      dockerfile: docker/Dockerfile
     hostname: n1
     # A network of this demo's own, without TLS: this is what the variable admits.
     environment: &insecure
@@ -37,16 +41,17 @@ services:
 
   # Ends with 0; done again it changes nothing.
   init:
-    image: massifdb
+    <<: *image
     depends_on: [n1, n2, n3]
     restart: on-failure
     healthcheck: {disable: true}
     command: init --rpc n1:7532
 
-  # Transfers for a day; tries to connect until the cluster serves.
+  # Makes its tables anew, then transfers for a day.
   bank:
-    image: massifdb
-    depends_on: [init]
+    <<: *image
+    depends_on:
+      init: {condition: service_completed_successfully}
     restart: on-failure
     healthcheck: {disable: true}
     environment:
