@@ -149,6 +149,20 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     }
   }
 
+  /**
+   * Saves a new cluster the election timeout: this store votes at once, and stands for election
+   * where it has the first replica. After {@link #bootstrap}, and only if it never ran before.
+   */
+  public void electFirstLeaders(List<RangeDescriptor> first) {
+    loop.firstRun();
+    for (RangeDescriptor range : first) {
+      if (range.replicas().size() > 1
+          && range.replicas().getFirst().node().equals(configuration.node())) {
+        loop.group(range.id()).ifPresent(ReplicaGroup::campaign);
+      }
+    }
+  }
+
   @Override
   public BatchResult execute(BatchRequest request) {
     if (closed) {

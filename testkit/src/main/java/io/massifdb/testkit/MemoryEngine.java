@@ -1,5 +1,6 @@
 package io.massifdb.testkit;
 
+import io.massifdb.kvapi.memory.MemoryImage;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
@@ -21,10 +22,10 @@ public final class MemoryEngine implements Engine {
   private static final int UNFLUSHED_MAX = 4096;
 
   private final ReentrantLock writing = new ReentrantLock();
-  private final Deque<Image> unflushed = new ArrayDeque<>();
-  private Image durable = Image.EMPTY;
+  private final Deque<MemoryImage> unflushed = new ArrayDeque<>();
+  private MemoryImage durable = MemoryImage.EMPTY;
   private volatile Runnable beforeCall = () -> {};
-  private volatile Image present = Image.EMPTY;
+  private volatile MemoryImage present = MemoryImage.EMPTY;
 
   @Override
   public byte @Nullable [] get(Family family, byte[] key) {
@@ -99,12 +100,7 @@ public final class MemoryEngine implements Engine {
 
   @Override
   public long approximateBytes(byte[] lower, byte[] upper) {
-    long bytes = 0;
-    EngineIterator it = iterator(Family.DATA, lower, upper);
-    for (it.seekToFirst(); it.isValid(); it.next()) {
-      bytes += it.key().length + it.value().length;
-    }
-    return bytes;
+    return present.dataBytes(lower, upper);
   }
 
   /** Batches written since the last flush. */
@@ -131,7 +127,7 @@ public final class MemoryEngine implements Engine {
   public void crash(int kept) {
     writing.lock();
     try {
-      Iterator<Image> images = unflushed.iterator();
+      Iterator<MemoryImage> images = unflushed.iterator();
       for (int i = 0; i < kept && images.hasNext(); i++) {
         durable = images.next();
       }
@@ -145,77 +141,5 @@ public final class MemoryEngine implements Engine {
   @Override
   public void close() {
     flush();
-  }
-
-  /** One immutable state of all families. */
-  private record Image(
-      @Nullable SortedTree data,
-      @Nullable SortedTree intent,
-      @Nullable SortedTree meta,
-      @Nullable SortedTree history)
-      implements Snapshot {
-    static final Image EMPTY = new Image(null, null, null, null);
-
-    Image apply(WriteBatch batch) {
-      Changes changes = new Changes(this);
-      batch.forEach(changes);
-      return new Image(
-          changes.tree(Family.DATA),
-          changes.tree(Family.INTENT),
-          changes.tree(Family.META),
-          changes.tree(Family.HISTORY));
-    }
-
-    @Nullable SortedTree tree(Family family) {
-      return switch (family) {
-        case DATA -> data;
-        case INTENT -> intent;
-        case META -> meta;
-        case HISTORY -> history;
-      };
-    }
-
-    @Override
-    public byte @Nullable [] get(Family family, byte[] key) {
-      SortedTree entry = SortedTree.find(tree(family), key);
-      return entry == null ? null : entry.value().clone();
-    }
-
-    @Override
-    public EngineIterator iterator(Family family, byte[] lower, byte[] upper) {
-      return new SortedTreeIterator(tree(family), lower.clone(), upper.clone());
-    }
-
-    @Override
-    public void close() {}
-  }
-
-  private static final class Changes implements WriteBatch.Visitor {
-    private final @Nullable SortedTree[] trees = new SortedTree[Family.values().length + 1];
-
-    Changes(Image image) {
-      for (Family family : Family.values()) {
-        trees[family.id()] = image.tree(family);
-      }
-    }
-
-    @Nullable SortedTree tree(Family family) {
-      return trees[family.id()];
-    }
-
-    @Override
-    public void put(Family family, byte[] key, byte[] value) {
-      trees[family.id()] = SortedTree.put(trees[family.id()], key, value);
-    }
-
-    @Override
-    public void delete(Family family, byte[] key) {
-      trees[family.id()] = SortedTree.remove(trees[family.id()], key);
-    }
-
-    @Override
-    public void deleteRange(Family family, byte[] from, byte[] to) {
-      trees[family.id()] = SortedTree.removeRange(trees[family.id()], from, to);
-    }
   }
 }

@@ -9,6 +9,7 @@ import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionCoordinator;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,26 +45,53 @@ public final class FirstCatalog {
         return;
       }
       activateFormat.run();
-      CatalogSnapshot first =
-          CatalogSnapshot.of(
-              0,
-              List.of(
-                  new DatabaseDescriptor(DATABASE_ID, NAME, NAME, 1),
-                  new DatabaseDescriptor(TOOLS_DATABASE_ID, TOOLS_NAME, NAME, 1)),
-              List.of(
-                  publicSchema(PUBLIC_SCHEMA_ID, DATABASE_ID),
-                  publicSchema(TOOLS_SCHEMA_ID, TOOLS_DATABASE_ID)),
-              List.of(),
-              List.of(
-                  RoleDescriptor.superuser(RoleDescriptor.BOOTSTRAP_ID, NAME)
-                      .withScramVerifier(scramVerifier),
-                  RoleDescriptor.databaseOwner()));
+      CatalogSnapshot first = first(DATABASE_ID, TOOLS_DATABASE_ID, scramVerifier);
       var _ = store.write(transaction, before -> before.version() > 0 ? before : first);
       transaction.commit();
     } finally {
       transaction.rollback();
     }
     store.refresh();
+  }
+
+  private static CatalogSnapshot first(long database, long tools, @Nullable String scramVerifier) {
+    return CatalogSnapshot.of(
+        0,
+        List.of(
+            new DatabaseDescriptor(database, NAME, NAME, 1),
+            new DatabaseDescriptor(tools, TOOLS_NAME, NAME, 1)),
+        List.of(publicSchema(PUBLIC_SCHEMA_ID, database), publicSchema(TOOLS_SCHEMA_ID, tools)),
+        List.of(),
+        List.of(
+            RoleDescriptor.superuser(RoleDescriptor.BOOTSTRAP_ID, NAME)
+                .withScramVerifier(scramVerifier),
+            RoleDescriptor.databaseOwner()));
+  }
+
+  /** Whether a catalog has no more objects than the first one. */
+  public static boolean isAllOf(CatalogSnapshot catalog) {
+    CatalogSnapshot first = first(DATABASE_ID, TOOLS_DATABASE_ID, null);
+    return catalog.relations().isEmpty()
+        && catalog.databases().size() == first.databases().size()
+        && catalog.schemas().size() == first.schemas().size()
+        && catalog.roles().size() == first.roles().size();
+  }
+
+  /**
+   * Drops everything and makes the first objects again, without a password, in one commit. No
+   * session may be open. The databases get new ids, since large objects are kept under those.
+   */
+  public static void restore(CatalogStore store, TransactionCoordinator transactions) {
+    CatalogSnapshot first = first(store.newId(), store.newId(), null);
+    Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, false);
+    CatalogCommit commit;
+    try {
+      commit = store.write(transaction, _ -> first).orElseThrow();
+      transaction.commit();
+    } finally {
+      transaction.rollback();
+    }
+    store.publish(commit, Set.of(), List.of(), () -> {});
   }
 
   private static SchemaDescriptor publicSchema(long id, long databaseId) {

@@ -96,6 +96,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private long ticks;
   private long lastStamp = LeaseTracker.NEVER;
   private volatile boolean closing;
+  private volatile boolean neverPromised;
 
   /** Prepares; {@link #start} brings it to life. Engine and log are closed by the caller, later. */
   public RaftLoop(
@@ -168,6 +169,11 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
    */
   public Optional<ReplicaGroup> open(RangeId range) {
     return opening.open(range);
+  }
+
+  /** This is the store's first run, so it has no forgotten promise to wait out before it votes. */
+  public void firstRun() {
+    neverPromised = true;
   }
 
   /** Whether a replica with that id was here and must not come back. */
@@ -358,7 +364,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
 
   /** In ticks, which no step of a clock can shorten. */
   boolean promisesOver() {
-    return ticks >= settings.electionTicks();
+    return neverPromised || ticks >= settings.electionTicks();
   }
 
   long nowNanos() {

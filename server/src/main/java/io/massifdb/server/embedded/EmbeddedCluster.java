@@ -6,7 +6,6 @@ import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
-import io.massifdb.server.security.PrivateDirectory;
 import io.massifdb.sqlengine.audit.AuditSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,25 +44,9 @@ public final class EmbeddedCluster implements AutoCloseable {
   /** As above, with the memory that the nodes share with each other and with the application. */
   public static EmbeddedCluster start(
       int count, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
-    return start(count, OptionalInt.of(sqlPort), OptionalInt.of(httpPort), true, data, memory);
-  }
-
-  /** One node that has no RPC listener, and listens for SQL and HTTP only on the ports given. */
-  static EmbeddedCluster startAlone(
-      OptionalInt sqlPort, OptionalInt httpPort, @Nullable Path data) {
-    return start(1, sqlPort, httpPort, false, data, ProcessMemory.ofThisProcess());
-  }
-
-  private static EmbeddedCluster start(
-      int count,
-      OptionalInt sqlPort,
-      OptionalInt httpPort,
-      boolean rpc,
-      @Nullable Path data,
-      ProcessMemory memory) {
     Path root = data == null ? temporaryDirectory() : data;
     Path temporary = data == null ? root : null;
-    List<String> join = rpcAddresses(count, rpc, root);
+    List<String> join = rpcAddresses(count, new ClusterFolder(root));
     List<NodeProcess> nodes = new ArrayList<>();
     try {
       for (int i = 0; i < count; i++) {
@@ -73,9 +55,9 @@ public final class EmbeddedCluster implements AutoCloseable {
                 new NodeConfiguration(
                     root.resolve("node" + (i + 1)),
                     address(sqlPort, i),
-                    rpc ? join.get(i) : "",
+                    join.get(i),
                     address(httpPort, i),
-                    rpc ? join : List.of(),
+                    join,
                     true,
                     null,
                     NodeConfiguration.RANGE_SPLIT_BYTES,
@@ -97,11 +79,8 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
   }
 
-  private static String address(OptionalInt firstPort, int node) {
-    if (firstPort.isEmpty()) {
-      return "";
-    }
-    return "127.0.0.1:" + (firstPort.getAsInt() == 0 ? 0 : firstPort.getAsInt() + node);
+  private static String address(int firstPort, int node) {
+    return "127.0.0.1:" + (firstPort == 0 ? 0 : firstPort + node);
   }
 
   private static Path temporaryDirectory() {
@@ -113,35 +92,17 @@ public final class EmbeddedCluster implements AutoCloseable {
   }
 
   /** A cluster that is started again has to find itself under the addresses of its first start. */
-  private static List<String> rpcAddresses(int count, boolean rpc, Path root) {
-    Path file = root.resolve("rpc-addresses");
+  private static List<String> rpcAddresses(int count, ClusterFolder folder) {
     try {
-      if (Files.exists(file)) {
-        protect(root);
-        List<String> known = Files.readAllLines(file);
-        if (known.size() != count) {
-          throw new IllegalArgumentException(
-              root + " holds a cluster of " + known.size() + " nodes, not of " + count);
-        }
-        return known;
+      List<String> addresses = folder.addresses();
+      if (addresses.isEmpty()) {
+        addresses = FreePorts.addresses(count);
+        folder.create(addresses);
       }
-      List<String> addresses = rpc ? FreePorts.addresses(count) : List.of("127.0.0.1:0");
-      Files.createDirectories(root);
-      Files.write(file, addresses);
-      protect(root);
+      folder.requireFit(addresses, count, true);
       return addresses;
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot use " + root + ": " + e.getMessage(), e);
-    }
-  }
-
-  /** A root that also holds the application's files is left alone; each node protects its own. */
-  private static void protect(Path root) throws IOException {
-    try (Stream<Path> entries = Files.list(root)) {
-      if (entries.allMatch(
-          entry -> String.valueOf(entry.getFileName()).matches("rpc-addresses|node\\d+"))) {
-        PrivateDirectory.prepare(root);
-      }
+      throw new UncheckedIOException("cannot use " + folder.root() + ": " + e.getMessage(), e);
     }
   }
 

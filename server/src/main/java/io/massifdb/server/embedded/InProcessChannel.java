@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.AbstractChannel;
 import io.netty.channel.ChannelConfig;
+import io.netty.channel.ChannelId;
 import io.netty.channel.ChannelMetadata;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
@@ -17,6 +18,7 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The server's end of a connection inside this process; {@link InProcessSocket} is the client's.
@@ -30,6 +32,7 @@ final class InProcessChannel extends AbstractChannel {
   /** As much as TCP buffers on loopback: PgJDBC sends a batch before it reads the answers. */
   static final int BUFFER_BYTES = 4 << 20;
 
+  private static final AtomicLong LAST_ID = new AtomicLong();
   private static final ChannelMetadata METADATA = new ChannelMetadata(false);
   private static final SocketAddress ADDRESS =
       new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -42,8 +45,49 @@ final class InProcessChannel extends AbstractChannel {
   /** The server has more to write than the pipe took. */
   private volatile boolean stalled;
 
+  /** No bytes pass, and the server does not learn that the client has closed. */
+  private volatile boolean held;
+
+  private volatile boolean clientClosed;
+
   InProcessChannel() {
-    super(null);
+    super(null, new Id(LAST_ID.incrementAndGet()));
+  }
+
+  /** Netty's own ids take long to make at first: they hold an address of the machine. */
+  private record Id(long number) implements ChannelId {
+    @Override
+    public String asShortText() {
+      return asLongText();
+    }
+
+    @Override
+    public String asLongText() {
+      return "embedded-" + number;
+    }
+
+    @Override
+    public int compareTo(ChannelId other) {
+      return asLongText().compareTo(other.asLongText());
+    }
+  }
+
+  // ---- faults
+
+  void hold(boolean hold) {
+    held = hold;
+    if (!hold) {
+      onLoop(() -> {
+        flush();
+        catchUp();
+      });
+    }
+  }
+
+  /** Breaks the connection; what the server has not taken yet is lost. */
+  void sever() {
+    closePipes();
+    onLoop(this::close);
   }
 
   // ---- the client's side
@@ -74,10 +118,8 @@ final class InProcessChannel extends AbstractChannel {
 
   void clientClose() {
     closePipes();
-    onLoop(() -> {
-      deliver(true);
-      close();
-    });
+    clientClosed = true;
+    onLoop(this::catchUp);
   }
 
   private void onLoop(Runnable step) {
@@ -96,8 +138,18 @@ final class InProcessChannel extends AbstractChannel {
 
   // ---- the event loop's side
 
+  private void catchUp() {
+    boolean last = clientClosed;
+    if (!held) {
+      deliver(last);
+      if (last) {
+        close();
+      }
+    }
+  }
+
   private void deliver(boolean all) {
-    while (open && (all || config.isAutoRead())) {
+    while (open && !held && (all || config.isAutoRead())) {
       ByteBuffer chunk = toServer.poll();
       if (chunk == null) {
         return;
@@ -113,7 +165,7 @@ final class InProcessChannel extends AbstractChannel {
 
   @Override
   protected void doWrite(ChannelOutboundBuffer pending) {
-    while (pending.current() instanceof ByteBuf bytes) {
+    while (!held && pending.current() instanceof ByteBuf bytes) {
       if (toClient.isFull()) {
         stalled = true;
         // The client may have made room before it could see the flag.

@@ -1,5 +1,7 @@
 /**
- * A node inside the application's own process, for {@code jdbc:massif:embedded:} URLs and for
+ * Nodes inside one process. {@link io.massifdb.server.embedded.EmbeddedNodes} serves {@code
+ * jdbc:massif:embedded:} URLs with a cluster that has no ports and takes faults on request; {@link
+ * io.massifdb.server.embedded.EmbeddedCluster} is one on loopback ports, for the demo and for
  * tests.
  */
 @NullMarked

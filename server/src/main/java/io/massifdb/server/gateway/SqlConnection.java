@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.pgwire.ConnectionHost;
 import io.massifdb.pgwire.FrontendDecoder;
 import io.massifdb.pgwire.MessageWriter;
@@ -84,10 +85,10 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     this.protocol = new PgConnection(this, decoder, new MessageWriter(this::send));
   }
 
-  void start(Runnable whenEnded) {
-    Thread.ofVirtual()
-        .name("session")
-        .start(() -> {
+  void start(Scheduler threads, Runnable whenEnded) {
+    threads.spawn(
+        "session",
+        () -> {
           try {
             run();
           } finally {

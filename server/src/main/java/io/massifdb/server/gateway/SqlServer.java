@@ -5,22 +5,27 @@ import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.cluster.rpc.NetworkThreads;
 import io.massifdb.cluster.rpc.PendingSockets;
 import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.login.Logins;
+import io.massifdb.server.seam.VirtualThreadScheduler;
 import io.massifdb.sqlengine.audit.AuditLog;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +47,8 @@ public final class SqlServer implements AutoCloseable {
   private final Set<SqlConnection> connections = ConcurrentHashMap.newKeySet();
   private final LoginSettings settings;
   private final AuditLog audit;
+  private final Scheduler sessions;
+  private final AtomicBoolean aborted = new AtomicBoolean();
   private volatile @Nullable SqlServices services;
   private volatile @Nullable Logins logins;
 
@@ -63,12 +70,29 @@ public final class SqlServer implements AutoCloseable {
       RandomSource random,
       LoginSettings settings,
       AuditLog audit) {
+    this(listen, trust, tls, random, settings, audit, new VirtualThreadScheduler());
+  }
+
+  /** As above, with the threads on which sessions run. */
+  public SqlServer(
+      String listen,
+      boolean trust,
+      @Nullable SslContext tls,
+      RandomSource random,
+      LoginSettings settings,
+      AuditLog audit,
+      Scheduler sessions) {
+    this.sessions = sessions;
     this.settings = settings;
     this.audit = audit;
     this.trust = trust;
     this.tls = tls;
     this.random = random;
-    this.group = NetworkThreads.start("sql");
+    // Without sockets it needs no selector.
+    this.group =
+        listen.isEmpty()
+            ? new DefaultEventLoop(new DefaultThreadFactory("massif-sql", true))
+            : NetworkThreads.start("sql");
     try {
       this.listener = listen.isEmpty() ? null : bind(listen);
     } catch (RuntimeException e) {
@@ -100,7 +124,7 @@ public final class SqlServer implements AutoCloseable {
         connections.add(connection);
         channel.pipeline().addLast(connection);
         // It writes to the channel as long as it runs, whoever has closed that.
-        connection.start(() -> connections.remove(connection));
+        connection.start(sessions, () -> connections.remove(connection));
       }
     };
   }
@@ -168,17 +192,38 @@ public final class SqlServer implements AutoCloseable {
       listener.close().awaitUninterruptibly();
     }
     connections.forEach(SqlConnection::shutDown);
-    long deadline = System.nanoTime() + GRACE.toNanos();
+    awaitNoConnection(GRACE);
+    abort();
+  }
+
+  /** Ends all connections at once, without a word to their clients. */
+  public void abort() {
+    if (!aborted.compareAndSet(false, true)) {
+      return;
+    }
+    if (listener != null) {
+      listener.close().awaitUninterruptibly();
+    }
+    connections.forEach(SqlConnection::abort);
+    group.shutdownGracefully(0, 500, TimeUnit.MILLISECONDS);
+  }
+
+  /** Ends all connections at once, waits for their sessions, and goes on accepting others. */
+  public void terminateAll(Duration limit) {
+    connections.forEach(SqlConnection::abort);
+    awaitNoConnection(limit);
+  }
+
+  private void awaitNoConnection(Duration limit) {
+    long deadline = System.nanoTime() + limit.toNanos();
     while (!connections.isEmpty() && System.nanoTime() < deadline) {
       try {
-        Thread.sleep(20);
+        Thread.sleep(1);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         break;
       }
     }
-    connections.forEach(SqlConnection::abort);
-    group.shutdownGracefully(0, 500, TimeUnit.MILLISECONDS);
   }
 
   SpinWait spinWait() {

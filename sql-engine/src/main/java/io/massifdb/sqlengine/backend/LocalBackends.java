@@ -22,6 +22,7 @@ public final class LocalBackends {
   private final int prefix;
   private final AtomicInteger last = new AtomicInteger();
   private final Map<Integer, Entry> entries = new ConcurrentHashMap<>();
+  private final ForcedConflicts forcedConflicts = new ForcedConflicts();
 
   private record Entry(Backend backend, CompletableFuture<Void> ended) {}
 
@@ -30,8 +31,13 @@ public final class LocalBackends {
   }
 
   /** Whether the session of this id would be one of that node's. */
-  static boolean isOf(NodeId node, int processId) {
+  public static boolean isOf(NodeId node, int processId) {
     return processId >= 0 && processId >> COUNTER_BITS == (node.value() & NODE_MASK);
+  }
+
+  /** The commits of these sessions that a test wants to fail. */
+  public ForcedConflicts forcedConflicts() {
+    return forcedConflicts;
   }
 
   /** An id that no open session has. */

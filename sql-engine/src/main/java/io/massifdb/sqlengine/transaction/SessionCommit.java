@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.transaction;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.sqlengine.authorization.ErrorDetails;
 import io.massifdb.sqlengine.constraint.DeferredChecks;
@@ -80,6 +81,18 @@ public final class SessionCommit {
     }
   }
 
+  private void failIfForced() {
+    if (transaction.inBlock()
+        && transaction.hasWritten()
+        && services.backends().local().forcedConflicts().take()) {
+      throw new SqlException(
+          SqlState.SERIALIZATION_FAILURE,
+          "could not serialize access due to concurrent update",
+          "The failure was forced by failNextCommits.",
+          "The transaction might succeed if retried.");
+    }
+  }
+
   private void commitAndPublish() {
     commitBegins.run();
     List<NotificationRequests.Request> requests;
@@ -87,6 +100,7 @@ public final class SessionCommit {
     try {
       temporary.beforeCommit();
       deferred.run();
+      failIfForced();
       ddl.beforeCommit();
       requests = transaction.notifications().all();
       notifications.beforeCommit(requests);

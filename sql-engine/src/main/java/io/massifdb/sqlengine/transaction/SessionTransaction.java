@@ -134,6 +134,11 @@ public final class SessionTransaction {
     return open.token().map(TransactionToken::encode).orElse("");
   }
 
+  boolean hasWritten() {
+    Transaction open = transaction;
+    return open != null && open.hasWrites();
+  }
+
   public void applyLockTimeout() {
     Transaction open = transaction;
     if (open != null) {

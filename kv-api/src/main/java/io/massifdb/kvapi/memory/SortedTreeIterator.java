@@ -1,4 +1,4 @@
-package io.massifdb.testkit;
+package io.massifdb.kvapi.memory;
 
 import io.massifdb.kvapi.seam.EngineIterator;
 import java.util.Arrays;

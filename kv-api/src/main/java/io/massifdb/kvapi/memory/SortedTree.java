@@ -1,4 +1,4 @@
-package io.massifdb.testkit;
+package io.massifdb.kvapi.memory;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -1,0 +1,100 @@
+package io.massifdb.embedded;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class UrlOptionsTest {
+  private static final String MEM = "jdbc:massif:embedded:mem:";
+
+  @Test
+  void aDatabaseOutlivesItsLastConnectionOnlyIfAsked() throws SQLException {
+    String count = "SELECT count(*) FROM pg_tables WHERE tablename = 't'";
+    assertThat(query(MEM + "kept", "CREATE TABLE t (a int)", count)).isEqualTo("1");
+    assertThat(query(MEM + "kept?keepOpen=true", count)).isEqualTo("0");
+    assertThat(query(MEM + "kept", "CREATE TABLE t (a int)", count)).isEqualTo("1");
+    assertThat(query(MEM + "kept", count)).isEqualTo("1");
+    assertThatThrownBy(() -> query(MEM + "kept?nodes=3", count))
+        .hasMessageContaining("already open with nodes=1");
+    EmbeddedDatabase.open(MEM + "kept").shutDown();
+    assertThat(query(MEM + "kept", count)).isEqualTo("0");
+  }
+
+  @Test
+  void aFolderOfThreeNodesIsInitialisedOnceAndKeepsItsData(@TempDir Path folder) throws Exception {
+    Path script = folder.resolve("init.sql");
+    String url = "jdbc:massif:embedded:file:" + folder.resolve("db");
+    String create = "\uFEFF-- a; comment\r\nCREATE TABLE t (v text);\r\n";
+    String insert = "/* ; */ INSERT INTO t VALUES ('ü;'), ($$;$$), (E'\\';')";
+    Files.writeString(script, create + "\r\nINSERT INTO missing VALUES (1);");
+    assertThatThrownBy(() -> query(url + "?nodes=3&init=" + script, "SELECT 1"))
+        .hasMessageStartingWith(script + ", line 4: ")
+        .hasFieldOrPropertyWithValue("SQLState", "42P01");
+
+    Files.writeString(script, create + insert);
+    String all = "SELECT string_agg(v, ' ' ORDER BY v) FROM t";
+    try (EmbeddedDatabase db = EmbeddedDatabase.open(url + "?init=" + script)) {
+      assertThat(db.nodes()).isEqualTo(3);
+      db.restart(3);
+      assertThat(query(url + "?node=3", all)).isEqualTo("'; ; ü;");
+    }
+    assertThat(query(url + "?init=" + script, all)).isEqualTo("'; ; ü;");
+    assertThatThrownBy(() -> query(url + "?nodes=1", all))
+        .hasMessageContaining("holds a cluster of 3 nodes, not of 1");
+    Files.move(folder.resolve("db/node2"), folder.resolve("lost"));
+    assertThatThrownBy(() -> query(url, all)).hasMessageContaining("data of node2 is missing");
+  }
+
+  @Test
+  void aMistakeIsNamed(@TempDir Path folder) throws Exception {
+    Path latin = Files.writeString(folder.resolve("latin.sql"), "SELECT 'ü'", ISO_8859_1);
+    Path open = Files.writeString(folder.resolve("open.sql"), "BEGIN; CREATE TABLE t (a int);");
+    Map.of(
+            "nodes=0",
+            "must be from 1 to 9",
+            "nodes=three",
+            "must be a whole number",
+            "nodes=3&massif.nodes=5",
+            "differ",
+            "node=3",
+            "there is no node 3",
+            "keepOpen=always",
+            "must be true or false",
+            "init=classpath:none.sql",
+            "there is no none.sql on the class path",
+            "init=" + latin,
+            "not valid UTF-8",
+            "init=" + open,
+            "ends inside a transaction")
+        .forEach((option, message) ->
+            assertThatThrownBy(() -> query(MEM + "mistake?" + option, "SELECT 1"))
+                .isInstanceOf(SQLException.class)
+                .hasMessageContaining(message));
+  }
+
+  /** Runs statements on a connection of their own, and returns the first value of the last. */
+  private static String query(String url, String... statements) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      for (String sql : statements) {
+        statement.execute(sql);
+      }
+      ResultSet rows = statement.getResultSet();
+      rows.next();
+      return rows.getString(1);
+    }
+  }
+}

@@ -1,0 +1,20 @@
+package io.massifdb.server.embedded;
+
+import io.massifdb.cluster.membership.Identity;
+import io.massifdb.kvapi.NodeDescriptor;
+import io.massifdb.server.embedded.network.InProcessNetwork;
+import io.massifdb.server.embedded.storage.NodeStorage;
+import io.massifdb.server.memory.NodeMemory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** What a member of an embedded cluster keeps from one run to the next. */
+record NodeSlot(Identity identity, NodeDescriptor self, NodeStorage storage, NodeMemory memory) {
+  EmbeddedNode open(InProcessNetwork network) {
+    try {
+      return new EmbeddedNode(identity, self, storage, network, memory);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot open " + self.id() + ": " + e.getMessage(), e);
+    }
+  }
+}

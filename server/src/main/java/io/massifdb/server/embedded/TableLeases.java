@@ -1,0 +1,77 @@
+package io.massifdb.server.embedded;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.cluster.membership.ClusterReply;
+import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.server.node.Node;
+import java.util.List;
+
+/** The leases of the ranges that hold one table, as a node finds them. */
+final class TableLeases {
+  private final Node node;
+  private final String name;
+  private final KeySpan span;
+
+  TableLeases(Node node, long table) {
+    CatalogSnapshot catalog = node.services().catalog().latest();
+    this.node = node;
+    this.name =
+        catalog
+            .table(table)
+            .filter(it -> !it.isView())
+            .orElseThrow(() -> new IllegalArgumentException("only a stored table has leases"))
+            .name();
+    this.span = KeySpan.prefix(new Key(KeyCodec.tablePrefix(table)));
+  }
+
+  NodeId firstHolder() {
+    return new Patience("find the leaseholder of " + name).retry(() -> holder(ranges().getFirst()));
+  }
+
+  /** Returns when a report shows all leases there. */
+  void moveTo(NodeId target) {
+    var _ =
+        new Patience("move the leases of " + name + " to " + target)
+            .retry(() -> {
+              List<RangeReport> elsewhere =
+                  ranges().stream().filter(range -> !target.equals(range.leaseholder())).toList();
+              elsewhere.forEach(range -> move(range, target));
+              if (!elsewhere.isEmpty()) {
+                throw new IllegalStateException("they do not stay there");
+              }
+              return target;
+            });
+  }
+
+  private void move(RangeReport range, NodeId target) {
+    NodeId holder = holder(range);
+    if (!range.replicas().contains(target) || range.learners().contains(target)) {
+      require(node.moveReplica(range.id(), holder, target));
+    }
+    require(node.moveLease(range.id(), target));
+  }
+
+  private static void require(ClusterReply reply) {
+    if (reply instanceof ClusterReply.Refused(String message)) {
+      throw new IllegalStateException(message);
+    }
+  }
+
+  private static NodeId holder(RangeReport range) {
+    NodeId holder = range.leaseholder();
+    if (holder == null) {
+      throw new IllegalStateException("range " + range.id() + " has no leaseholder");
+    }
+    return holder;
+  }
+
+  private List<RangeReport> ranges() {
+    return node.status().ranges().stream()
+        .filter(range -> new KeySpan(range.start(), range.end()).overlaps(span))
+        .toList();
+  }
+}

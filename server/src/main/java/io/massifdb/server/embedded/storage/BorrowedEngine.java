@@ -1,0 +1,103 @@
+package io.massifdb.server.embedded.storage;
+
+import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.seam.EngineIterator;
+import io.massifdb.kvapi.seam.Family;
+import io.massifdb.kvapi.seam.WriteBatch;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An engine for one run of a node. Closing leaves the engine open for the next run, and keeps the
+ * threads that are left of this one from changing it. Thread-safe.
+ */
+public final class BorrowedEngine implements Engine {
+  private final Engine engine;
+  private final ReadWriteLock life = new ReentrantReadWriteLock();
+  private boolean closed;
+
+  public BorrowedEngine(Engine engine) {
+    this.engine = engine;
+  }
+
+  private void change(Runnable change) {
+    life.readLock().lock();
+    try {
+      if (closed) {
+        throw new IllegalStateException("the store is closed");
+      }
+      change.run();
+    } finally {
+      life.readLock().unlock();
+    }
+  }
+
+  @Override
+  public byte @Nullable [] get(Family family, byte[] key) {
+    return engine.get(family, key);
+  }
+
+  @Override
+  public EngineIterator iterator(Family family, byte[] lower, byte[] upper) {
+    return engine.iterator(family, lower, upper);
+  }
+
+  @Override
+  public void write(WriteBatch batch) {
+    change(() -> engine.write(batch));
+  }
+
+  @Override
+  public byte[] buildFile(FileContent content) {
+    return engine.buildFile(content);
+  }
+
+  @Override
+  public void ingest(byte[] file) {
+    change(() -> engine.ingest(file));
+  }
+
+  @Override
+  public Snapshot snapshot() {
+    return engine.snapshot();
+  }
+
+  @Override
+  public void flush() {
+    engine.flush();
+  }
+
+  @Override
+  public void startFlush() {
+    engine.startFlush();
+  }
+
+  @Override
+  public long approximateBytes(byte[] lower, byte[] upper) {
+    return engine.approximateBytes(lower, upper);
+  }
+
+  @Override
+  public void dropFiles(byte[] lower, byte[] upper) {
+    life.readLock().lock();
+    try {
+      // It comes in the background, perhaps while the store closes.
+      if (!closed) {
+        engine.dropFiles(lower, upper);
+      }
+    } finally {
+      life.readLock().unlock();
+    }
+  }
+
+  @Override
+  public void close() {
+    life.writeLock().lock();
+    try {
+      closed = true;
+    } finally {
+      life.writeLock().unlock();
+    }
+  }
+}

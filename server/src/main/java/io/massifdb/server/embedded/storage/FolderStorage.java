@@ -1,0 +1,65 @@
+package io.massifdb.server.embedded.storage;
+
+import io.massifdb.cluster.membership.IdentityFile;
+import io.massifdb.cluster.version.StoreFormat;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Disk;
+import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.rangestore.engine.EngineFailure;
+import io.massifdb.rangestore.engine.RocksEngine;
+import io.massifdb.rangestore.engine.RocksSettings;
+import io.massifdb.rangestore.log.FileDisk;
+import io.massifdb.server.security.PrivateDirectory;
+import io.massifdb.sqlengine.audit.AuditLog;
+import io.massifdb.sqlengine.audit.AuditSettings;
+import io.massifdb.sqlengine.audit.RotatingAuditLog;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A data directory as {@code massif start} has it. */
+public final class FolderStorage implements NodeStorage {
+  private static final Logger LOG = LoggerFactory.getLogger(FolderStorage.class);
+
+  private final Path data;
+  private final Disk disk;
+  private final Engine engine;
+
+  /** Opens or creates the directory; RocksDB's lock keeps a second user out. */
+  public FolderStorage(Path data, RocksSettings settings) throws IOException {
+    this.data = data;
+    PrivateDirectory.prepare(data);
+    this.disk = new FileDisk(data.toAbsolutePath());
+    new StoreFormat(disk, data.toString()).stamp();
+    new IdentityFile(disk).upgrade();
+    this.engine = RocksEngine.open(data.resolve("engine"), settings);
+  }
+
+  @Override
+  public Disk disk() {
+    return disk;
+  }
+
+  @Override
+  public Engine engine() {
+    return engine;
+  }
+
+  @Override
+  public AuditLog openAuditLog(Clock clock) throws IOException {
+    Path directory = AuditSettings.DEFAULT.directoryFor(data).toAbsolutePath();
+    PrivateDirectory.prepare(directory);
+    return new RotatingAuditLog(new FileDisk(directory), clock, AuditSettings.DEFAULT.bytesMax());
+  }
+
+  @Override
+  public void close() {
+    try {
+      engine.close();
+    } catch (EngineFailure e) {
+      // A full disk, say: what was not flushed is in the Raft log.
+      LOG.warn("{}", e.getMessage());
+    }
+  }
+}

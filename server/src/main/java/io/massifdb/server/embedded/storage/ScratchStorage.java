@@ -1,0 +1,43 @@
+package io.massifdb.server.embedded.storage;
+
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Disk;
+import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.rangestore.engine.RocksSettings;
+import io.massifdb.sqlengine.audit.AuditLog;
+import java.util.function.Supplier;
+
+/** The storage of a {@code mem:} database: nothing of it outlasts {@link #close}. */
+public final class ScratchStorage implements NodeStorage {
+  private final ScratchDisk disk = new ScratchDisk();
+  private final SpillingEngine engine;
+
+  /**
+   * @param heapBytes the engine moves to a temporary directory before it takes more than this
+   * @param spilled asked for when it does
+   */
+  public ScratchStorage(long heapBytes, Supplier<RocksSettings> spilled) {
+    this.engine = new SpillingEngine(heapBytes, spilled);
+  }
+
+  @Override
+  public Disk disk() {
+    return disk;
+  }
+
+  @Override
+  public Engine engine() {
+    return engine;
+  }
+
+  @Override
+  public AuditLog openAuditLog(Clock clock) {
+    return AuditLog.OFF;
+  }
+
+  @Override
+  public void close() {
+    disk.close();
+    engine.close();
+  }
+}
