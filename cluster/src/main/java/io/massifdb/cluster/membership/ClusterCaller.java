@@ -27,7 +27,8 @@ final class ClusterCaller {
       return new ClusterReply.Refused(address + " does not answer");
     }
     if (answer.isCompletedExceptionally()) {
-      return new ClusterReply.Refused(address + ": " + answer.exceptionNow().getMessage());
+      String reason = String.valueOf(answer.exceptionNow().getMessage());
+      return new ClusterReply.Refused(reason.contains(address) ? reason : address + ": " + reason);
     }
     return ClusterMessageCodec.decodeReply(answer.resultNow());
   }

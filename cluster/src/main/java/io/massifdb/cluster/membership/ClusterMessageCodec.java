@@ -5,9 +5,11 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.proto.Bootstrap;
 import io.massifdb.cluster.proto.Bootstrapped;
+import io.massifdb.cluster.proto.CheckInit;
 import io.massifdb.cluster.proto.Done;
 import io.massifdb.cluster.proto.Identify;
 import io.massifdb.cluster.proto.Identity;
+import io.massifdb.cluster.proto.InitState;
 import io.massifdb.cluster.proto.Initialise;
 import io.massifdb.cluster.proto.Initialised;
 import io.massifdb.cluster.proto.Join;
@@ -53,6 +55,7 @@ public final class ClusterMessageCodec {
                   .setSqlAddress(candidate.sqlAddress())
                   .setHttpAddress(candidate.httpAddress())
                   .setVersion(candidate.version()));
+      case ClusterRequest.CheckInit _ -> message.setCheckInit(CheckInit.getDefaultInstance());
       case ClusterRequest.Status _ -> message.setStatus(Status.getDefaultInstance());
       case ClusterRequest.Versions _ -> message.setVersions(Versions.getDefaultInstance());
       case ClusterRequest.SetStanding(NodeId node, NodeStanding standing) ->
@@ -77,6 +80,7 @@ public final class ClusterMessageCodec {
                 members(message.getBootstrap().getMembersList()));
         case INITIALISE -> new ClusterRequest.Initialise(message.getInitialise().getPassword());
         case JOIN -> new ClusterRequest.Join(candidate(message.getJoin()));
+        case CHECK_INIT -> new ClusterRequest.CheckInit();
         case STATUS -> new ClusterRequest.Status();
         case VERSIONS -> new ClusterRequest.Versions();
         case SET_STANDING ->
@@ -121,6 +125,9 @@ public final class ClusterMessageCodec {
       case ClusterReply.Initialised(String clusterId, boolean already) ->
           message.setInitialised(
               Initialised.newBuilder().setClusterId(clusterId).setAlready(already));
+      case ClusterReply.InitState(boolean initialised, List<String> missing) ->
+          message.setInitState(
+              InitState.newBuilder().setInitialised(initialised).addAllMissing(missing));
       case ClusterReply.Joined joined -> message.setJoined(joined(joined));
       case ClusterReply.Done _ -> message.setDone(Done.getDefaultInstance());
       case ClusterReply.StatusReport report -> message.setStatus(status(report));
@@ -140,6 +147,10 @@ public final class ClusterMessageCodec {
         case INITIALISED ->
             new ClusterReply.Initialised(
                 message.getInitialised().getClusterId(), message.getInitialised().getAlready());
+        case INIT_STATE ->
+            new ClusterReply.InitState(
+                message.getInitState().getInitialised(),
+                List.copyOf(message.getInitState().getMissingList()));
         case JOINED -> joined(message.getJoined());
         case STATUS -> status(message.getStatus());
         case VERSIONS -> versions(message.getVersions());

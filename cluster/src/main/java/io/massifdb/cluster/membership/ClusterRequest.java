@@ -18,6 +18,9 @@ public sealed interface ClusterRequest {
    */
   record Initialise(String password) implements ClusterRequest {}
 
+  /** Asks what {@link Initialise} would have to wait for; changes nothing. */
+  record CheckInit() implements ClusterRequest {}
+
   /** A node that was not a founder asks for a number; its descriptor carries number 0. */
   record Join(NodeDescriptor candidate) implements ClusterRequest {}
 

@@ -15,8 +15,16 @@ public interface ClusterService {
    */
   Optional<NodeDescriptor> admit(NodeDescriptor candidate, Predicate<String> isFresh);
 
-  /** Waits until SQL is served and sets the superuser's password unless it is empty. Blocks. */
+  /**
+   * Writes the first catalog, with this password of the superuser, unless there is one. Blocks
+   * until SQL is served.
+   */
   void completeInitialisation(String password);
+
+  /** Whether this node has seen the first catalog. */
+  boolean isInitialised();
+
+  boolean isSuperuserPassword(String password);
 
   /** What this node has read of the registry, now or in an earlier life. */
   KnownCluster known();

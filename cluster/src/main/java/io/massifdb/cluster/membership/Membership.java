@@ -38,6 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class Membership {
   private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
   private static final Duration CALL = Duration.ofSeconds(5);
+  private static final Duration CALL_BACK = CALL.dividedBy(2);
   private static final Duration PAUSE = Duration.ofMillis(300);
   private static final int BOOTSTRAP_ATTEMPTS = 10;
   private static final Duration FORMING = Duration.ofSeconds(60);
@@ -126,6 +127,7 @@ public final class Membership {
       case ClusterRequest.Identify(String address) -> identify(address);
       case ClusterRequest.Bootstrap(var clusterId, var founders) -> bootstrap(clusterId, founders);
       case ClusterRequest.Initialise(var password) -> initialise(password);
+      case ClusterRequest.CheckInit _ -> checkInit();
       case ClusterRequest.Join(var candidate) -> admit(candidate);
       case ClusterRequest.Status _ -> service.isDone() ? service.join().status() : notRunning();
       case ClusterRequest.Versions _ -> service.isDone() ? service.join().versions() : notRunning();
@@ -139,7 +141,9 @@ public final class Membership {
   }
 
   private static ClusterReply notRunning() {
-    return new ClusterReply.Refused("the cluster is not initialised yet");
+    return new ClusterReply.Refused(
+        "the cluster is not initialised yet, or this node has not joined it: run `massif init`, or"
+            + " see the node's log");
   }
 
   private ClusterReply identify(String asker) {
@@ -217,9 +221,20 @@ public final class Membership {
     }
   }
 
+  private ClusterReply checkInit() throws InterruptedException {
+    return identity.isDone()
+        ? new ClusterReply.InitState(isInitialised(), List.of())
+        : new FounderCheck(caller, self.rpcAddress()).check(join);
+  }
+
+  private boolean isInitialised() {
+    return service.isDone() && service.join().isInitialised();
+  }
+
   private ClusterReply initialise(String password) throws InterruptedException {
-    boolean already = identity.isDone();
-    if (!already) {
+    boolean member = identity.isDone();
+    boolean done = isInitialised();
+    if (!member) {
       ClusterReply refusal = form();
       if (refusal != null) {
         return refusal;
@@ -227,8 +242,14 @@ public final class Membership {
     }
     Identity own = identity.join();
     spreadBootstrap(own);
-    // A later init must not change a password that may be in use.
-    service.join().completeInitialisation(already ? "" : password);
+    // Only the first catalog takes a password. An init that was cut short may have left none.
+    ClusterService running = service.join();
+    running.completeInitialisation(password);
+    if (!running.isInitialised()) {
+      return new ClusterReply.Refused("the node is stopping");
+    }
+    boolean already =
+        done || (password.isEmpty() ? member : !running.isSuperuserPassword(password));
     return new ClusterReply.Initialised(own.clusterId(), already);
   }
 
@@ -251,13 +272,17 @@ public final class Membership {
                 : new ClusterReply.Refused(
                     address + " belongs to cluster " + clusterId + " already");
           }
-          founders.add(numbered(node, new NodeId(founders.size() + 1)));
+          // The list may name a node twice, by a host name and by its address.
+          if (founders.stream().noneMatch(other -> other.rpcAddress().equals(node.rpcAddress()))) {
+            founders.add(numbered(node, new NodeId(founders.size() + 1)));
+          }
         }
         case ClusterReply.Refused refused -> {
           return refused;
         }
         case ClusterReply.Bootstrapped _,
             ClusterReply.Initialised _,
+            ClusterReply.InitState _,
             ClusterReply.Joined _,
             ClusterReply.Done _,
             ClusterReply.Versions _,
@@ -308,9 +333,15 @@ public final class Membership {
     }
   }
 
-  private ClusterReply admit(NodeDescriptor candidate) {
+  private ClusterReply admit(NodeDescriptor candidate) throws InterruptedException {
     if (!service.isDone()) {
       return notRunning();
+    }
+    // A member that nobody can call would hold up schema changes and never get a replica.
+    if (caller.call(
+            candidate.rpcAddress(), new ClusterRequest.Identify(self.rpcAddress()), CALL_BACK)
+        instanceof ClusterReply.Refused(String reason)) {
+      return new ClusterReply.Refused(FounderCheck.badlyAdvertised("the joining node", reason));
     }
     Identity own = identity.join();
     return service
@@ -334,11 +365,12 @@ public final class Membership {
   }
 
   private void findCluster() {
+    JoinLog log = new JoinLog(clock);
     try {
       while (!identity.isDone()) {
         for (String address : join) {
           if (!identity.isDone() && !address.equals(self.rpcAddress())) {
-            tryJoin(address);
+            log.note(address, tryJoin(address));
           }
         }
         clock.sleep(PAUSE);
@@ -348,12 +380,12 @@ public final class Membership {
     }
   }
 
-  private void tryJoin(String address) throws InterruptedException {
-    ClusterRequest identify = new ClusterRequest.Identify(self.rpcAddress());
-    if (!(caller.call(address, identify, CALL)
-            instanceof ClusterReply.Identified(var clusterId, _, var founders, boolean awaited))
+  /** Returns the last answer. */
+  private ClusterReply tryJoin(String address) throws InterruptedException {
+    ClusterReply found = caller.call(address, new ClusterRequest.Identify(self.rpcAddress()), CALL);
+    if (!(found instanceof ClusterReply.Identified(var clusterId, _, var founders, boolean awaited))
         || clusterId.isEmpty()) {
-      return;
+      return found;
     }
     ClusterReply reply = caller.call(address, new ClusterRequest.Join(self), CALL);
     if (reply instanceof ClusterReply.Joined joined) {
@@ -361,7 +393,9 @@ public final class Membership {
       become(joined.clusterId(), joined.founders(), joined.node().id());
     } else if (awaited) {
       become(clusterId, founders, null);
+      return found;
     }
+    return reply;
   }
 
   /** The transport that requests come through. */

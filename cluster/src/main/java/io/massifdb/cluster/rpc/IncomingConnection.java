@@ -29,7 +29,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   private static final int GREETING_BYTES_MAX = 1024;
 
   /** Time for a refused caller to read the reason; it also paces its attempts. */
-  private static final long REFUSED_LINGER_MILLIS = 1000;
+  static final long REFUSED_LINGER_MILLIS = 1000;
 
   private final NettyTransport transport;
   private final SocketOutput output;

@@ -84,6 +84,9 @@ public final class NettyTransport implements Transport {
                   @Override
                   protected void initChannel(SocketChannel channel) {
                     FramePipeline.install(channel, configuration.serverTls(), null);
+                    channel
+                        .pipeline()
+                        .addFirst(new TlsMismatch(configuration.serverTls() != null, handshake));
                     incoming.add(channel);
                     SocketOutput output =
                         new SocketOutput(channel, configuration.serverTls() != null);

@@ -9,11 +9,13 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslHandler;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -62,6 +64,9 @@ final class Peer {
 
   /** Connections in a row on which the greeting got no answer. */
   private int unansweredGreetings;
+
+  /** What was wrong with the last attempt to connect, where that is known. */
+  private @Nullable String diagnosis;
 
   private record Connection(io.netty.channel.Channel channel, SocketOutput output) {
     void write(Frame frame) {
@@ -155,9 +160,20 @@ final class Peer {
   private void startCall(Frame.Call frame, Pending call) {
     pending.put(frame.id(), call);
     if (!transmit(frame)) {
-      fail(frame.id(), address + " cannot be reached", false);
+      fail(frame.id(), unreachable(), false);
     }
     scheduleSweep();
+  }
+
+  private String unreachable() {
+    return address + " cannot be reached" + (diagnosis == null ? "" : ": " + diagnosis);
+  }
+
+  /** The first finding is the cause; later ones follow from it. */
+  private void diagnose(@Nullable String finding) {
+    if (diagnosis == null) {
+      diagnosis = finding;
+    }
   }
 
   /** False when the frame was dropped: nothing of it was sent. */
@@ -183,6 +199,7 @@ final class Peer {
       return;
     }
     connecting = true;
+    diagnosis = null;
     HostAndPort target = HostAndPort.parse(address);
     TransportConfiguration configuration = transport.configuration();
     new Bootstrap()
@@ -200,7 +217,13 @@ final class Peer {
               @Override
               protected void initChannel(SocketChannel channel) {
                 FramePipeline.install(channel, configuration.clientTls(), target);
-                channel.pipeline().addLast(new Answers());
+                ChannelPipeline pipeline = channel.pipeline();
+                ChannelHandlerContext tls = pipeline.context(SslHandler.class);
+                pipeline.addFirst(new FirstAnswer(tls != null, Peer.this::diagnose));
+                if (tls != null) {
+                  pipeline.addAfter(tls.name(), null, new FirstAnswer(false, Peer.this::diagnose));
+                }
+                pipeline.addLast(new Answers());
               }
             })
         .connect(target.resolve())
@@ -212,7 +235,10 @@ final class Peer {
     if (!done.isSuccess() || closed) {
       retryAtNanos = transport.clock().monotonicNanos() + RETRY.toNanos();
       waiting.clear();
-      failAll(address + " cannot be reached", false);
+      if (done.cause() != null) {
+        diagnose(ConnectionFailures.ofConnect(done.cause()));
+      }
+      failAll(unreachable(), false);
       return;
     }
     boolean encrypted = transport.configuration().clientTls() != null;
@@ -229,10 +255,13 @@ final class Peer {
     connection = null;
     retryAtNanos = transport.clock().monotonicNanos() + RETRY.toNanos();
     String message = "connection to " + address + " was lost";
-    if (unansweredGreetings > 0) {
+    if (diagnosis != null) {
+      message = "cannot connect to " + address + ": " + diagnosis;
+    } else if (unansweredGreetings > 0) {
       message +=
-          " before the greeting was answered: give --certs on both sides or on neither. Or the"
-              + " node runs format version 1, which this build does not speak";
+          " before the greeting was answered: it is no RPC port, or the node is stopping. If it"
+              + " is of an older release, give --certs on both sides or on neither; this build does"
+              + " not speak format version 1";
     }
     if (unansweredGreetings == UNANSWERED_GREETINGS_BEFORE_WARNING) {
       transport.handshake().warnOnce(message);
@@ -263,7 +292,8 @@ final class Peer {
     long now = transport.clock().monotonicNanos();
     pending.forEach((id, call) -> {
       if (call.deadlineNanos - now <= 0 || call.answer.isCancelled()) {
-        fail(id, "no answer from " + address + " in time", true);
+        String hint = unansweredGreetings > 0 ? ": it is no RPC port, or the node is stuck" : "";
+        fail(id, "no answer from " + address + " in time" + hint, true);
       }
     });
     if (!pending.isEmpty()) {
@@ -275,8 +305,9 @@ final class Peer {
   private final class Answers extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf body) {
+      Frame frame = FrameCodec.decode(body);
       unansweredGreetings = 0;
-      switch (FrameCodec.decode(body)) {
+      switch (frame) {
         case Frame.Failure(long id, String error) when id == Handshake.GREETING_ID -> {
           String message = address + " refuses the connection: " + error;
           transport.handshake().warnOnce(message);
@@ -300,6 +331,7 @@ final class Peer {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      diagnose(ConnectionFailures.ofTls(cause));
       context.close();
     }
   }

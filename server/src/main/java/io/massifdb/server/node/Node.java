@@ -1,5 +1,6 @@
 package io.massifdb.server.node;
 
+import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.cluster.allocator.Allocator;
 import io.massifdb.cluster.health.HealthMonitor;
 import io.massifdb.cluster.health.SqlProbe;
@@ -473,6 +474,17 @@ public final class Node implements ClusterService, AutoCloseable {
         return;
       }
     }
+  }
+
+  @Override
+  public boolean isInitialised() {
+    return catalog.isInitialised();
+  }
+
+  @Override
+  public boolean isSuperuserPassword(String password) {
+    String stored = catalog.latest().role("massif").map(RoleDescriptor::scramVerifier).orElse(null);
+    return password.equals(stored) || Passwords.matches(stored, "massif", password);
   }
 
   @Override

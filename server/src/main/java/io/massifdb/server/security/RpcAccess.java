@@ -59,6 +59,7 @@ public final class RpcAccess implements CallerPolicy {
     return switch (request) {
       case ClusterRequest.Identify _, ClusterRequest.Bootstrap _, ClusterRequest.Join _ -> null;
       case ClusterRequest.Initialise _ -> "init";
+      case ClusterRequest.CheckInit _ -> "check init";
       case ClusterRequest.Status _ -> "status";
       case ClusterRequest.Versions _ -> "versions";
       case ClusterRequest.SetStanding(var node, var standing) ->
