@@ -7,7 +7,7 @@ import org.apache.calcite.plan.RelOptRuleCall;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rel.rules.CoreRules;
+import org.apache.calcite.rel.rules.SubQueryRemoveRule;
 import org.apache.calcite.rex.LogicVisitor;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
@@ -19,7 +19,7 @@ import org.apache.calcite.tools.RelBuilder;
 /// has forgotten after the first whose row the others read.
 public final class ProjectSubQueryRule extends SubQueryRule {
   public ProjectSubQueryRule() {
-    super(CoreRules.PROJECT_SUB_QUERY_TO_CORRELATE.config);
+    super(SubQueryRemoveRule.Config.PROJECT);
   }
 
   @Override

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.rules.CoreRules;
+import org.apache.calcite.rel.rules.SubQueryRemoveRule;
 
 /// Logical optimisation: the phases in their order, each with its rules.
 public final class Phases {
@@ -49,8 +49,8 @@ public final class Phases {
           new RowMembershipRule(),
           new WindowSubQueryRule(),
           new ProjectSubQueryRule(),
-          new SubQueryRule(CoreRules.FILTER_SUB_QUERY_TO_CORRELATE.config),
-          new SubQueryRule(CoreRules.JOIN_SUB_QUERY_TO_CORRELATE.config));
+          new SubQueryRule(SubQueryRemoveRule.Config.FILTER),
+          new SubQueryRule(SubQueryRemoveRule.Config.JOIN));
 
   private static final Phase DECORRELATION = new Phase("decorrelation", new DecorrelateRule());
 

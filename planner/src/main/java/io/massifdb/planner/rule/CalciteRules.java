@@ -18,31 +18,34 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
-import org.apache.calcite.rel.rules.CoreRules;
+import org.apache.calcite.rel.rules.ProjectJoinRemoveRule;
+import org.apache.calcite.rel.rules.ProjectMergeRule;
 import org.apache.calcite.rel.rules.ProjectRemoveRule;
+import org.apache.calcite.rel.rules.SortUnionTransposeRule;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 
-/// Rules of Calcite, each narrowed to where it keeps PostgreSQL's meaning and gains something.
+/// Rules of Calcite, each narrowed to where it keeps PostgreSQL's meaning and gains something. They
+/// are not taken from `CoreRules`, which would load all of Calcite's rules at the first query.
 public final class CalciteRules {
   /// A limit goes down a tree of unions one match at a time, and each match costs a walk of it.
   private static final int UNION_NODES_MAX = 256;
 
   /// Drops a left join of which no column is used and that finds at most one partner.
   public static final RelOptRule PROJECT_JOIN_REMOVE =
-      narrowed(CoreRules.PROJECT_JOIN_REMOVE, Project.class, CalciteRules::ignoresRightSide);
+      narrowed(ProjectJoinRemoveRule.Config.DEFAULT, Project.class, CalciteRules::ignoresRightSide);
 
   /// Computes two projections in one step.
   public static final RelOptRule PROJECT_MERGE =
-      narrowed(CoreRules.PROJECT_MERGE, Project.class, CalciteRules::mayMerge);
+      narrowed(ProjectMergeRule.Config.DEFAULT, Project.class, CalciteRules::mayMerge);
 
   /// Drops a projection that only renames a UNION ALL, so that a sort finds the union below it.
   public static final RelOptRule PROJECT_REMOVE =
       narrowed(
-          CoreRules.PROJECT_REMOVE,
+          ProjectRemoveRule.Config.DEFAULT,
           Project.class,
           it ->
               it.getInput().stripped() instanceof Union union
@@ -52,15 +55,14 @@ public final class CalciteRules {
 
   /// Takes only the first rows of each input of a UNION ALL.
   public static final RelOptRule SORT_UNION_TRANSPOSE =
-      narrowed(CoreRules.SORT_UNION_TRANSPOSE, Sort.class, CalciteRules::limitsUnion);
+      narrowed(SortUnionTransposeRule.Config.DEFAULT, Sort.class, CalciteRules::limitsUnion);
 
   private CalciteRules() {}
 
   /// For a rule over a node and its input.
   private static <T extends RelNode> RelOptRule narrowed(
-      RelRule<?> rule, Class<T> kind, Predicate<T> applies) {
-    return rule.config
-        .withRelBuilderFactory(RewriteRule.BUILDER)
+      RelRule.Config rule, Class<T> kind, Predicate<T> applies) {
+    return rule.withRelBuilderFactory(RewriteRule.BUILDER)
         .withOperandSupplier(top ->
             top.operand(kind)
                 .predicate(applies)

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -41,6 +42,7 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
   @Override
   public EmbeddedServer open(String kind, String location, Properties properties)
       throws SQLException {
+    CompletableFuture<Void> warm = WarmUp.begin();
     List<NodeStorage> storages = new ArrayList<>();
     try {
       switch (kind) {
@@ -48,7 +50,9 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
         case "file" -> openFolder(new ClusterFolder(Path.of(location)), properties, storages);
         default -> throw new SQLException("unknown kind of embedded server: " + kind, "08001");
       }
-      return start(storages, properties);
+      EmbeddedServer server = start(storages, properties);
+      warm.join();
+      return server;
     } catch (IOException | RuntimeException e) {
       storages.forEach(NodeStorage::close);
       throw new SQLException("cannot start an embedded server: " + reason(e), "08001", e);
