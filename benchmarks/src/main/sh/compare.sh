@@ -62,7 +62,7 @@ spread_loads() {
 }
 
 warm() { # HOSTS MILLIS
-  "$massif" workload measure --url "jdbc:massif://$1/massif?massif.connectionsTogether=1" --user massif --out "$work/warm.tsv" \
+  "$massif" workload measure --url "jdbc:massif://$1/massif?massif.connectionsTogether=1&massif.discover=false" --user massif --out "$work/warm.tsv" \
     --loads read,update,bank --connections 8 --warm-up-millis "$2" --windows 1 --window-millis 1000 >/dev/null
 }
 
@@ -72,7 +72,7 @@ massif_cluster() {
   # Three young JVMs that share two cores with the client compile for minutes what they run.
   warm "${hosts%%,*}" 60000
   # As with PostgreSQL, whose clients all go to the primary; then spread over the nodes.
-  measure massif "jdbc:massif://${hosts%%,*}/massif" massif "$loads"
+  measure massif "jdbc:massif://${hosts%%,*}/massif?massif.discover=false" massif "$loads"
   warm "$hosts" 20000
   measure massif-spread "jdbc:massif://$hosts/massif?massif.connectionsTogether=1" massif "$(spread_loads)"
   massif_stop

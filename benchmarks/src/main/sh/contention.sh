@@ -14,7 +14,7 @@ seconds=${2:-12}
 
 massif_start 3
 warm_up_gateways 210
-declare -A url=([one]="jdbc:massif://${hosts%%,*}/massif" [all]="jdbc:massif://$hosts/massif")
+declare -A url=([one]="jdbc:massif://${hosts%%,*}/massif?massif.discover=false" [all]="jdbc:massif://$hosts/massif")
 for named in all one; do
   for ((pair = 0; pair < pairs; pair++)); do
     for connections in $((pair % 2 ? 8 : 32)) $((pair % 2 ? 32 : 8)); do

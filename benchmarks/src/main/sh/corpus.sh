@@ -32,7 +32,7 @@ postgres_stop "$work/pg"
 massif_start 3
 status=0
 # Through one node: each script connects anew, and the driver would go on to the next host half way.
-"$massif" sqllogictest --share "$share" --url "jdbc:massif://${hosts%%,*}/massif?user=massif" \
+"$massif" sqllogictest --share "$share" --url "jdbc:massif://${hosts%%,*}/massif?user=massif&massif.discover=false" \
   --expected-failures "$work/expected" | tee "$work/massif.txt" || status=$?
 massif_stop
 

@@ -11,7 +11,7 @@ bank() { # URL SECONDS ACCOUNTS CONNECTIONS
 # Each node is the gateway of some run, so each has to have compiled that, and waiting for locks too.
 warm_up_gateways() { # SECONDS
   for host in ${hosts//,/ }; do
-    bank "jdbc:massif://$host/massif" $(($1 / 6)) 10 32 >/dev/null
-    bank "jdbc:massif://$host/massif" $(($1 / 6)) 10000 8 >/dev/null
+    bank "jdbc:massif://$host/massif?massif.discover=false" $(($1 / 6)) 10 32 >/dev/null
+    bank "jdbc:massif://$host/massif?massif.discover=false" $(($1 / 6)) 10000 8 >/dev/null
   done
 }

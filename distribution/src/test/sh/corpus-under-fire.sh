@@ -15,7 +15,7 @@ administer() { "$massif" range "$@" --rpc "${rpc[1]}" >>"$work/fire.log" 2>&1; }
 
 run_scripts() {
   until [ -e "$work/end" ]; do
-    "$massif" sqllogictest --url "jdbc:massif://${sql[1]}/massif" --max-records 1000 "${scripts[@]}" >>"$work/slt.log" 2>&1
+    "$massif" sqllogictest --url "jdbc:massif://${sql[1]}/massif?massif.discover=false" --max-records 1000 "${scripts[@]}" >>"$work/slt.log" 2>&1
   done
 }
 

@@ -132,6 +132,8 @@ class LayerTest {
     noClasses()
         .that()
         .resideInAPackage("io.massifdb.jdbc..")
+        .and()
+        .resideOutsideOfPackage("io.massifdb.jdbc.spring")
         .should()
         .dependOnClassesThat()
         .resideOutsideOfPackages(

@@ -6,6 +6,7 @@ public record SqlState(String code) {
   public static final SqlState SUCCESSFUL_COMPLETION = new SqlState("00000");
   public static final SqlState WARNING = new SqlState("01000");
   public static final SqlState NO_DATA = new SqlState("02000");
+  public static final SqlState CONNECTION_REJECTED = new SqlState("08004");
   public static final SqlState CONNECTION_FAILURE = new SqlState("08006");
   public static final SqlState TRANSACTION_RESOLUTION_UNKNOWN = new SqlState("08007");
   public static final SqlState PROTOCOL_VIOLATION = new SqlState("08P01");

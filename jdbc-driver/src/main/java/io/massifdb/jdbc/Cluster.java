@@ -1,24 +1,32 @@
 package io.massifdb.jdbc;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.util.List;
-import java.util.Properties;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.Driver;
-import org.postgresql.PGProperty;
 import org.postgresql.core.BaseConnection;
+import org.postgresql.jdbc.PgConnection;
 
-/** Opens physical connections to whichever host of a URL answers. Thread safe. */
+/**
+ * The cluster as one logical connection sees it: opens its physical connections, at the hosts of
+ * the URL or at nodes that the {@link Topology} has discovered, and says when a better node is to
+ * be had. Used by one thread at a time; {@link #leave} may come from another.
+ */
 final class Cluster {
-  private static final Driver PGJDBC = new Driver();
+  private static final Logger LOG = Logger.getLogger("io.massifdb.jdbc");
+  private static final long MOVE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final MassifUrl url;
+  private final Dialer dialer;
   private final HostSelector selector;
   private final long staggerMillis;
-  private final @Nullable String embeddedServerId;
+  private final @Nullable Topology topology;
+  private final Topology.Seat seat = new Topology.Seat();
+  private long nextMoveNanos = System.nanoTime();
 
   Cluster(MassifUrl url, List<HostAddress> hosts) throws SQLException {
     this(url, hosts, null);
@@ -33,18 +41,30 @@ final class Cluster {
   private Cluster(MassifUrl url, List<HostAddress> hosts, @Nullable String embeddedServerId)
       throws SQLException {
     this.url = url;
-    this.embeddedServerId = embeddedServerId;
-    int together = DriverOption.CONNECTIONS_TOGETHER.number(url.properties());
+    this.dialer = new Dialer(url, embeddedServerId);
+    int given = DriverOption.CONNECTIONS_TOGETHER.number(url.properties());
+    int together = DriverOption.LOAD_BALANCE.isTrue(url.properties()) ? given : 0;
     this.selector =
-        new HostSelector(
-            hosts,
-            DriverOption.LOAD_BALANCE.isTrue(url.properties()) ? together : 0,
-            DriverOption.HOST_DOWN_SECONDS.number(url.properties()));
+        new HostSelector(hosts, together, DriverOption.HOST_DOWN_SECONDS.number(url.properties()));
     this.staggerMillis = DriverOption.CONNECT_STAGGER_MILLIS.number(url.properties());
+    Preferences preferences = Preferences.of(url, together);
+    boolean discover = DriverOption.DISCOVER.isTrue(url.properties()) && embeddedServerId == null;
+    if (!discover && !preferences.zones().isEmpty()) {
+      throw new SQLException(
+          embeddedServerId == null
+              ? "property massif.zone needs massif.discover=true"
+              : "property massif.zone is not for embedded databases, whose nodes have no zones",
+          SqlStates.INVALID_URL);
+    }
+    this.topology = discover ? Topology.of(preferences) : null;
   }
 
-  /** A connection as PgJDBC made it, and where it leads. */
-  record Physical(BaseConnection connection, HostAddress host) {
+  /**
+   * A connection as PgJDBC made it, and where it leads.
+   *
+   * @param node null when the server has not said
+   */
+  record Physical(BaseConnection connection, HostAddress host, @Nullable NodeName node) {
     boolean isOpen() {
       try {
         return !connection.isClosed();
@@ -52,10 +72,56 @@ final class Cluster {
         return false;
       }
     }
+
+    private String nodes() {
+      return Objects.requireNonNullElse(connection.getParameterStatus("massif.nodes"), "");
+    }
+
+    /** For a session that nobody needs any more. */
+    void discard() {
+      try {
+        connection.close();
+      } catch (SQLException e) {
+        // Then it is gone already.
+      }
+    }
   }
 
+  /** The first session of the logical connection. */
+  Physical open() throws SQLException {
+    Physical first;
+    try {
+      first = connect();
+    } catch (SQLException | RuntimeException e) {
+      leave();
+      throw e;
+    }
+    if (topology == null || url.properties().getProperty(DriverOption.ZONE.key, "").isEmpty()) {
+      return first;
+    }
+    if (topology.shouldWarnOfZone()) {
+      String warning =
+          "no node is known in zone " + url.properties().getProperty(DriverOption.ZONE.key);
+      // Logged as well, because pools clear the warnings of a connection unread.
+      LOG.warning(warning);
+      ((PgConnection) first.connection()).addWarning(new SQLWarning(warning, "01000"));
+    }
+    topology.awaitBetterZone(seat);
+    Physical better = better(first, false, fresh -> {});
+    if (better == null) {
+      return first;
+    }
+    first.discard();
+    return better;
+  }
+
+  /** A session at whichever node answers, the best first. */
   Physical connect() throws SQLException {
-    List<HostAddress> order = selector.order();
+    List<HostAddress> hosts = selector.order();
+    return connect(topology == null ? hosts : selector.upFirst(topology.order(seat, hosts)));
+  }
+
+  private Physical connect(List<HostAddress> order) throws SQLException {
     StaggeredConnect attempts = new StaggeredConnect(order, staggerMillis, this::connectTo);
     try {
       Physical physical = attempts.connect();
@@ -63,44 +129,111 @@ final class Cluster {
         throw noHost(order, attempts.failures);
       }
       selector.succeeded(physical.host());
+      if (topology != null) {
+        topology.arrived(seat, physical.node(), physical.nodes(), url.properties());
+      }
       return physical;
     } finally {
       attempts.failedHosts.forEach(selector::failed);
     }
   }
 
-  void failed(HostAddress host) {
-    selector.failed(host);
+  private Physical connectTo(HostAddress host) throws SQLException {
+    if (topology == null) {
+      return dialer.connect(host, false);
+    }
+    KnownNode node = topology.at(host);
+    try {
+      return url.hosts().contains(host)
+          ? dialer.connect(host, true)
+          : connectToDiscovered(topology, host, node);
+    } catch (SQLException e) {
+      if (node != null && SqlStates.meansTryNextHost(e)) {
+        topology.refused(node);
+      }
+      throw e;
+    }
   }
 
-  private Physical connectTo(HostAddress host) throws SQLException {
-    Properties properties = new Properties();
-    for (String name : url.properties().stringPropertyNames()) {
-      if (!name.startsWith(DriverOption.PREFIX)) {
-        properties.setProperty(name, url.properties().getProperty(name));
+  private Physical connectToDiscovered(Topology known, HostAddress host, @Nullable KnownNode node)
+      throws SQLException {
+    if (node != null) {
+      known.verify(node, url.properties());
+      Physical physical = dialer.connect(host, true);
+      if (node.name.equals(physical.node())) {
+        return physical;
       }
+      physical.discard();
     }
-    if (DriverOption.ASK_FATE.isTrue(url.properties())) {
-      String given = properties.getProperty("options", "");
-      properties.setProperty("options", (given + " -c " + CommitFate.REPORT + "=on").strip());
+    throw new SQLException(host + " is no longer a node of the cluster", SqlStates.CANNOT_CONNECT);
+  }
+
+  void failed(HostAddress host) {
+    selector.failed(host);
+    if (topology != null) {
+      topology.lost(host);
     }
-    if (embeddedServerId != null) {
-      PGProperty.SOCKET_FACTORY.set(properties, InProcessSocketFactory.class.getName());
-      PGProperty.SOCKET_FACTORY_ARG.set(properties, embeddedServerId);
+  }
+
+  /** Takes note of what the server has said of its nodes; only right after an answer. */
+  void heardFrom(Physical physical) {
+    if (topology != null && physical.node() != null) {
+      topology.heard(physical.node(), physical.nodes(), url.properties());
     }
-    String target =
-        "jdbc:postgresql://"
-            + host
-            + "/"
-            + URLEncoder.encode(url.database(), StandardCharsets.UTF_8);
-    Connection connection = PGJDBC.connect(target, properties);
-    if (connection == null) {
-      throw new SQLException("PgJDBC refused the URL", SqlStates.INVALID_URL);
+  }
+
+  /** Makes a new session like the one that it replaces. */
+  interface Restorer {
+    void restore(BaseConnection fresh) throws SQLException;
+  }
+
+  /**
+   * A session to replace {@code current} with; null when that should stay, or must for now.
+   *
+   * @param balance also for the sake of an even spread
+   */
+  @Nullable Physical better(Physical current, boolean balance, Restorer restorer) {
+    if (topology == null || current.node() == null || System.nanoTime() - nextMoveNanos < 0) {
+      return null;
     }
-    if (embeddedServerId != null) {
-      EmbeddedServers.opened(embeddedServerId, connection);
+    HostAddress target = topology.betterPlace(seat, balance, url.properties());
+    if (target == null && !topology.isLeaving(seat)) {
+      return null;
     }
-    return new Physical(connection.unwrap(BaseConnection.class), host);
+    Physical fresh = null;
+    try {
+      fresh = connect(target != null ? List.of(target) : otherHostsFirst(current.host()));
+      if (!topology.isLeaving(seat) && !current.node().equals(fresh.node())) {
+        restorer.restore(fresh.connection());
+        return fresh;
+      }
+    } catch (SQLException e) {
+      LOG.log(Level.FINE, "a connection stays at its node", e);
+    }
+    if (fresh != null) {
+      fresh.discard();
+    }
+    topology.seat(seat, current.node());
+    nextMoveNanos = System.nanoTime() + MOVE_PAUSE_NANOS;
+    return null;
+  }
+
+  /** The present one stays in the list: it may be a load balancer. */
+  private List<HostAddress> otherHostsFirst(HostAddress present) {
+    selector.failed(present);
+    return selector.order();
+  }
+
+  /** Whether the node of the present session has asked its clients to go. */
+  boolean isLeaving() {
+    return topology != null && topology.isLeaving(seat);
+  }
+
+  /** The logical connection has ended. */
+  void leave() {
+    if (topology != null) {
+      topology.leave(seat);
+    }
   }
 
   private SQLException noHost(List<HostAddress> order, List<SQLException> failures) {

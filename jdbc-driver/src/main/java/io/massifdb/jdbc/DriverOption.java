@@ -20,6 +20,20 @@ enum DriverOption {
       "massif.askFate",
       "true",
       "Ask another host what became of a transaction whose connection was lost in COMMIT"),
+  REPLAY(
+      "massif.replay",
+      "false",
+      "Run a transaction again after 40001 or 40P01, and go on if it reads the same as before"),
+  REPLAY_ATTEMPTS("massif.replayAttempts", "10", "How often one transaction is replayed at most"),
+  REPLAY_BYTES(
+      "massif.replayBytes",
+      "4194304",
+      "A transaction whose statements and parameters take more memory is not replayed"),
+  DISCOVER(
+      "massif.discover",
+      "true",
+      "Learn the cluster's other nodes and use them; false: only the hosts of the URL"),
+  ZONE("massif.zone", "", "Prefer the nodes of this zone; several zones by commas, the best first"),
   LOAD_BALANCE("massif.loadBalance", "true", "Use all hosts, else the first one that answers"),
   CONNECTIONS_TOGETHER(
       "massif.connectionsTogether",

@@ -8,7 +8,6 @@ import java.sql.NClob;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.SQLXML;
-import java.sql.Savepoint;
 import java.sql.Struct;
 import java.util.Map;
 
@@ -105,11 +104,6 @@ abstract class ForwardingConnection implements Connection {
   @Override
   public String nativeSQL(String name) throws SQLException {
     return physical().nativeSQL(name);
-  }
-
-  @Override
-  public void releaseSavepoint(Savepoint savepoint) throws SQLException {
-    physical().releaseSavepoint(savepoint);
   }
 
   @Override

@@ -10,11 +10,6 @@ abstract class ForwardingDatabaseMetaData implements DatabaseMetaData {
   /** Asks the metadata of the living physical connection. */
   abstract <T> T ask(Question<DatabaseMetaData, T> question) throws SQLException;
 
-  /** One metadata call. */
-  interface Question<M, T> {
-    T of(M metaData) throws SQLException;
-  }
-
   @Override
   public boolean allProceduresAreCallable() throws SQLException {
     return ask(metaData -> metaData.allProceduresAreCallable());

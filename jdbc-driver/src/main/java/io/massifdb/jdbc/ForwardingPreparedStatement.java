@@ -33,6 +33,14 @@ abstract class ForwardingPreparedStatement extends MassifStatement implements Pr
   /** Sets one parameter now and, if the statement has to be prepared again, then. */
   abstract void set(int index, Setter<PreparedStatement> setter) throws SQLException;
 
+  /** The same for an object, of which a replay needs a copy. */
+  abstract <V> void set(int index, V value, Binder<V> binder) throws SQLException;
+
+  /** Gives a statement one value. */
+  interface Binder<V> {
+    void bind(PreparedStatement statement, V value) throws SQLException;
+  }
+
   /**
    * Sets a parameter that can be read only once: the statement cannot move to another connection.
    */
@@ -40,7 +48,7 @@ abstract class ForwardingPreparedStatement extends MassifStatement implements Pr
 
   @Override
   public void setArray(int index, Array value) throws SQLException {
-    set(index, statement -> statement.setArray(index, value));
+    set(index, value, (statement, kept) -> statement.setArray(index, kept));
   }
 
   @Override
@@ -60,7 +68,7 @@ abstract class ForwardingPreparedStatement extends MassifStatement implements Pr
 
   @Override
   public void setBigDecimal(int index, BigDecimal value) throws SQLException {
-    set(index, statement -> statement.setBigDecimal(index, value));
+    set(index, value, (statement, kept) -> statement.setBigDecimal(index, kept));
   }
 
   @Override
@@ -85,7 +93,7 @@ abstract class ForwardingPreparedStatement extends MassifStatement implements Pr
 
   @Override
   public void setBlob(int index, Blob value) throws SQLException {
-    set(index, statement -> statement.setBlob(index, value));
+    set(index, value, (statement, kept) -> statement.setBlob(index, kept));
   }
 
   @Override
@@ -105,7 +113,7 @@ abstract class ForwardingPreparedStatement extends MassifStatement implements Pr
 
   @Override
   public void setBytes(int index, byte[] value) throws SQLException {
-    set(index, statement -> statement.setBytes(index, value));
+    set(index, value, (statement, kept) -> statement.setBytes(index, kept));
   }
 
   @Override
@@ -130,7 +138,7 @@ abstract class ForwardingPreparedStatement extends MassifStatement implements Pr
 
   @Override
   public void setClob(int index, Clob value) throws SQLException {
-    set(index, statement -> statement.setClob(index, value));
+    set(index, value, (statement, kept) -> statement.setClob(index, kept));
   }
 
   @Override
@@ -140,12 +148,13 @@ abstract class ForwardingPreparedStatement extends MassifStatement implements Pr
 
   @Override
   public void setDate(int index, Date value) throws SQLException {
-    set(index, statement -> statement.setDate(index, value));
+    set(index, value, (statement, kept) -> statement.setDate(index, kept));
   }
 
   @Override
   public void setDate(int index, Date value, Calendar calendar) throws SQLException {
-    set(index, statement -> statement.setDate(index, value, calendar));
+    Calendar zone = ParameterValues.copyCalendar(calendar);
+    set(index, value, (statement, kept) -> statement.setDate(index, kept, zone));
   }
 
   @Override
@@ -185,7 +194,7 @@ abstract class ForwardingPreparedStatement extends MassifStatement implements Pr
 
   @Override
   public void setNClob(int index, NClob value) throws SQLException {
-    set(index, statement -> statement.setNClob(index, value));
+    set(index, value, (statement, kept) -> statement.setNClob(index, kept));
   }
 
   @Override
@@ -195,7 +204,7 @@ abstract class ForwardingPreparedStatement extends MassifStatement implements Pr
 
   @Override
   public void setNString(int index, String text) throws SQLException {
-    set(index, statement -> statement.setNString(index, text));
+    set(index, text, (statement, kept) -> statement.setNString(index, kept));
   }
 
   @Override
@@ -210,42 +219,42 @@ abstract class ForwardingPreparedStatement extends MassifStatement implements Pr
 
   @Override
   public void setObject(int index, Object value) throws SQLException {
-    set(index, statement -> statement.setObject(index, value));
+    set(index, value, (statement, kept) -> statement.setObject(index, kept));
   }
 
   @Override
   public void setObject(int index, Object value, int length) throws SQLException {
-    set(index, statement -> statement.setObject(index, value, length));
+    set(index, value, (statement, kept) -> statement.setObject(index, kept, length));
   }
 
   @Override
   public void setObject(int index, Object value, SQLType sqlType) throws SQLException {
-    set(index, statement -> statement.setObject(index, value, sqlType));
+    set(index, value, (statement, kept) -> statement.setObject(index, kept, sqlType));
   }
 
   @Override
   public void setObject(int index, Object value, int length, int length2) throws SQLException {
-    set(index, statement -> statement.setObject(index, value, length, length2));
+    set(index, value, (statement, kept) -> statement.setObject(index, kept, length, length2));
   }
 
   @Override
   public void setObject(int index, Object value, SQLType sqlType, int length) throws SQLException {
-    set(index, statement -> statement.setObject(index, value, sqlType, length));
+    set(index, value, (statement, kept) -> statement.setObject(index, kept, sqlType, length));
   }
 
   @Override
   public void setRef(int index, Ref value) throws SQLException {
-    set(index, statement -> statement.setRef(index, value));
+    set(index, value, (statement, kept) -> statement.setRef(index, kept));
   }
 
   @Override
   public void setRowId(int index, RowId value) throws SQLException {
-    set(index, statement -> statement.setRowId(index, value));
+    set(index, value, (statement, kept) -> statement.setRowId(index, kept));
   }
 
   @Override
   public void setSQLXML(int index, SQLXML value) throws SQLException {
-    set(index, statement -> statement.setSQLXML(index, value));
+    set(index, value, (statement, kept) -> statement.setSQLXML(index, kept));
   }
 
   @Override
@@ -255,32 +264,34 @@ abstract class ForwardingPreparedStatement extends MassifStatement implements Pr
 
   @Override
   public void setString(int index, String text) throws SQLException {
-    set(index, statement -> statement.setString(index, text));
+    set(index, text, (statement, kept) -> statement.setString(index, kept));
   }
 
   @Override
   public void setTime(int index, Time value) throws SQLException {
-    set(index, statement -> statement.setTime(index, value));
+    set(index, value, (statement, kept) -> statement.setTime(index, kept));
   }
 
   @Override
   public void setTime(int index, Time value, Calendar calendar) throws SQLException {
-    set(index, statement -> statement.setTime(index, value, calendar));
+    Calendar zone = ParameterValues.copyCalendar(calendar);
+    set(index, value, (statement, kept) -> statement.setTime(index, kept, zone));
   }
 
   @Override
   public void setTimestamp(int index, Timestamp value) throws SQLException {
-    set(index, statement -> statement.setTimestamp(index, value));
+    set(index, value, (statement, kept) -> statement.setTimestamp(index, kept));
   }
 
   @Override
   public void setTimestamp(int index, Timestamp value, Calendar calendar) throws SQLException {
-    set(index, statement -> statement.setTimestamp(index, value, calendar));
+    Calendar zone = ParameterValues.copyCalendar(calendar);
+    set(index, value, (statement, kept) -> statement.setTimestamp(index, kept, zone));
   }
 
   @Override
   public void setURL(int index, URL value) throws SQLException {
-    set(index, statement -> statement.setURL(index, value));
+    set(index, value, (statement, kept) -> statement.setURL(index, kept));
   }
 
   @Override

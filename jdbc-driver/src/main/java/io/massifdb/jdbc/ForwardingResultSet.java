@@ -25,7 +25,7 @@ import java.util.Map;
 /** A result set that hands every call on. */
 @SuppressWarnings("deprecation")
 abstract class ForwardingResultSet implements ResultSet {
-  final ResultSet rows;
+  ResultSet rows;
 
   ForwardingResultSet(ResultSet rows) {
     this.rows = rows;

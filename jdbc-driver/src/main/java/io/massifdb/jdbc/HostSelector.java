@@ -1,6 +1,7 @@
 package io.massifdb.jdbc;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,10 +34,15 @@ final class HostSelector {
 
   List<HostAddress> order() {
     int start = together == 0 ? 0 : nextStart();
+    List<HostAddress> order = new ArrayList<>(hosts);
+    Collections.rotate(order, -start);
+    return upFirst(order);
+  }
+
+  List<HostAddress> upFirst(List<HostAddress> order) {
     List<HostAddress> up = new ArrayList<>();
     List<HostAddress> down = new ArrayList<>();
-    for (int i = 0; i < hosts.size(); i++) {
-      HostAddress host = hosts.get((start + i) % hosts.size());
+    for (HostAddress host : order) {
       (isDown(host) ? down : up).add(host);
     }
     up.addAll(down);
@@ -49,11 +55,6 @@ final class HostSelector {
 
   void succeeded(HostAddress host) {
     DOWN_UNTIL_NANOS.remove(host);
-  }
-
-  /** Forgets which hosts failed, for tests. */
-  static void forgetFailures() {
-    DOWN_UNTIL_NANOS.clear();
   }
 
   private boolean isDown(HostAddress host) {

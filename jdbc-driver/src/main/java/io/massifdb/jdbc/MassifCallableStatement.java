@@ -19,6 +19,11 @@ final class MassifCallableStatement extends ForwardingCallableStatement {
   }
 
   @Override
+  void addParameters(Recipe recipe) {
+    recipe.refuse("it used a CallableStatement");
+  }
+
+  @Override
   Statement reopen(Connection physical) throws SQLException {
     throw new SQLException(
         "connection was lost; a callable statement must be prepared again",

@@ -6,11 +6,15 @@ import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.SQLClientInfoException;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.postgresql.jdbc.PSQLSavepoint;
+import org.postgresql.jdbc.PgConnection;
 
 /**
  * A connection to a cluster: one physical connection at a time, exchanged when its host dies and
@@ -38,6 +42,11 @@ import java.util.concurrent.Executor;
  *     never goes on under another role.</td></tr>
  * </table>
  *
+ * <p>A connection also moves of its own accord, between transactions and without open statements:
+ * off a node that is leaving before its next statement, and for the sake of its zone or an even
+ * spread only in the calls with which pools check and take back connections, where nobody counts on
+ * {@code lastval()} or the process id.
+ *
  * <p>Used by one thread at a time, as every JDBC connection; {@code cancel}, {@code abort} and
  * {@code close} may come from another.
  */
@@ -46,11 +55,15 @@ final class MassifConnection extends ForwardingConnection {
   private final Runnable onClose;
   private final SessionState state = new SessionState();
   private final PhysicalLink link;
+  private final AtomicInteger openStatements = new AtomicInteger();
+  final Replay replay;
 
   MassifConnection(Cluster cluster, MassifUrl url, Runnable onClose) throws SQLException {
     this.url = url;
     this.onClose = onClose;
+    Replay.Settings settings = Replay.Settings.of(url.properties());
     this.link = new PhysicalLink(cluster, url, state);
+    this.replay = new Replay(link, state, settings);
   }
 
   /** Where this connection leads at the moment. */
@@ -66,6 +79,50 @@ final class MassifConnection extends ForwardingConnection {
   /** Runs a call that sends {@code traits}' statement, with the rules of this class. */
   <T> T run(StatementTraits traits, Call<T> call) throws SQLException {
     return link.run(traits, call);
+  }
+
+  void statementOpened() {
+    openStatements.incrementAndGet();
+  }
+
+  void statementClosed() {
+    openStatements.decrementAndGet();
+  }
+
+  /** The application gets an object of PgJDBC, through which it may use the session unseen. */
+  void unwrapped() {
+    state.unwrapped = true;
+  }
+
+  void addWarning(SQLWarning warning) throws SQLException {
+    physical().unwrap(PgConnection.class).addWarning(warning);
+  }
+
+  // Where pools hand a connection out or take it back
+
+  private void moveIfBetter() {
+    if (openStatements.get() == 0) {
+      link.moveIfBetter();
+    }
+  }
+
+  @Override
+  public void beginRequest() throws SQLException {
+    moveIfBetter();
+    super.beginRequest();
+  }
+
+  @Override
+  public void endRequest() throws SQLException {
+    super.endRequest();
+    moveIfBetter();
+  }
+
+  /** The only call that HikariCP makes on every return, and a busy pool never checks validity. */
+  @Override
+  public void clearWarnings() throws SQLException {
+    super.clearWarnings();
+    moveIfBetter();
   }
 
   // Transactions
@@ -88,27 +145,67 @@ final class MassifConnection extends ForwardingConnection {
 
   @Override
   public void commit() throws SQLException {
-    link.commit();
+    replay.commit();
   }
 
   @Override
   public void rollback() throws SQLException {
-    link.rollback();
+    try {
+      link.rollback();
+    } finally {
+      replay.endTransaction();
+    }
   }
 
   @Override
   public void rollback(Savepoint savepoint) throws SQLException {
-    physical().rollback(savepoint);
+    atSavepoint(
+        "ROLLBACK TO ",
+        connection -> {
+          connection.rollback(savepoint);
+          return savepoint;
+        });
+  }
+
+  @Override
+  public void releaseSavepoint(Savepoint savepoint) throws SQLException {
+    // PgJDBC forgets the name of a savepoint that is released.
+    String name = replay.isEnabled() ? nameOf(savepoint) : "";
+    try {
+      physical().releaseSavepoint(savepoint);
+    } catch (SQLException e) {
+      replay.refuse("one of its statements failed");
+      throw e;
+    }
+    replay.sent("RELEASE " + name);
+  }
+
+  private Savepoint atSavepoint(String command, Question<Connection, Savepoint> call)
+      throws SQLException {
+    try {
+      Savepoint savepoint = call.of(physical());
+      if (replay.isEnabled()) {
+        replay.sent(command + nameOf(savepoint));
+      }
+      return savepoint;
+    } catch (SQLException e) {
+      replay.refuse("one of its statements failed");
+      throw e;
+    }
+  }
+
+  private static String nameOf(Savepoint savepoint) throws SQLException {
+    return ((PSQLSavepoint) savepoint).getPGName();
   }
 
   @Override
   public Savepoint setSavepoint() throws SQLException {
-    return physical().setSavepoint();
+    return atSavepoint("SAVEPOINT ", Connection::setSavepoint);
   }
 
   @Override
   public Savepoint setSavepoint(String name) throws SQLException {
-    return physical().setSavepoint(name);
+    return atSavepoint("SAVEPOINT ", connection -> connection.setSavepoint(name));
   }
 
   // Session state that outlives the physical connection
@@ -129,6 +226,7 @@ final class MassifConnection extends ForwardingConnection {
   @Override
   public void setSchema(String schema) throws SQLException {
     physical().setSchema(schema);
+    replay.refuse("it called setSchema");
     state.variables.sent(SessionEffects.setting("search_path"));
     link.refreshVariables();
   }
@@ -155,12 +253,14 @@ final class MassifConnection extends ForwardingConnection {
   @Override
   public void setClientInfo(String name, String value) throws SQLClientInfoException {
     clientInfoTarget().setClientInfo(name, value);
+    replay.refuse("it called setClientInfo");
     state.putClientInfo(name, value);
   }
 
   @Override
   public void setClientInfo(Properties properties) throws SQLClientInfoException {
     clientInfoTarget().setClientInfo(properties);
+    replay.refuse("it called setClientInfo");
     for (String name : properties.stringPropertyNames()) {
       state.putClientInfo(name, properties.getProperty(name));
     }
@@ -186,23 +286,35 @@ final class MassifConnection extends ForwardingConnection {
 
   // Statements
 
+  private void beforeStatement() {
+    if (openStatements.get() == 0) {
+      link.moveIfNodeLeaves();
+    }
+  }
+
+  private Statement statement(Opener<Statement> opener) throws SQLException {
+    beforeStatement();
+    return new MassifStatement(this, opener);
+  }
+
   @Override
   public Statement createStatement() throws SQLException {
-    return new MassifStatement(this, Connection::createStatement);
+    return statement(Connection::createStatement);
   }
 
   @Override
   public Statement createStatement(int type, int concurrency) throws SQLException {
-    return new MassifStatement(this, c -> c.createStatement(type, concurrency));
+    return statement(c -> c.createStatement(type, concurrency));
   }
 
   @Override
   public Statement createStatement(int type, int concurrency, int holdability) throws SQLException {
-    return new MassifStatement(this, c -> c.createStatement(type, concurrency, holdability));
+    return statement(c -> c.createStatement(type, concurrency, holdability));
   }
 
   private PreparedStatement prepared(String sql, Opener<PreparedStatement> opener)
       throws SQLException {
+    beforeStatement();
     return new MassifPreparedStatement(this, opener, sql);
   }
 
@@ -298,12 +410,21 @@ final class MassifConnection extends ForwardingConnection {
    */
   @Override
   public boolean isValid(int timeoutSeconds) throws SQLException {
-    return link.isValid(timeoutSeconds);
+    boolean valid = link.isValid(timeoutSeconds);
+    if (valid) {
+      moveIfBetter();
+    }
+    return valid;
   }
 
   @Override
   public <T> T unwrap(Class<T> type) throws SQLException {
-    return type.isInstance(this) ? type.cast(this) : physical().unwrap(type);
+    if (type.isInstance(this)) {
+      return type.cast(this);
+    }
+    T inner = physical().unwrap(type);
+    unwrapped();
+    return inner;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.massifdb.jdbc;
 
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.postgresql.util.DriverInfo;
 
@@ -19,7 +20,12 @@ final class MassifDatabaseMetaData extends ForwardingDatabaseMetaData {
 
   @Override
   <T> T ask(Question<DatabaseMetaData, T> question) throws SQLException {
-    return connection.run(CATALOG_QUERY, () -> question.of(connection.physical().getMetaData()));
+    T answer =
+        connection.run(CATALOG_QUERY, () -> question.of(connection.physical().getMetaData()));
+    if (answer instanceof ResultSet) {
+      connection.replay.refuse("it read DatabaseMetaData");
+    }
+    return answer;
   }
 
   @Override

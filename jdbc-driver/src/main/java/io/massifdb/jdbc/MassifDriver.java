@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Properties;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.jdbc.PgConnection;
 
 /**
  * The driver for {@code jdbc:massif:} URLs, and for no others. Registers itself with {@link
@@ -58,7 +57,7 @@ public final class MassifDriver implements Driver {
       for (String warning : EmbeddedProperties.warnings(url.properties(), lease.atStart())) {
         // Logged as well, because pools clear the warnings of a connection unread.
         LOG.warning(warning);
-        connection.unwrap(PgConnection.class).addWarning(new SQLWarning(warning, "01000"));
+        connection.addWarning(new SQLWarning(warning, "01000"));
       }
       return connection;
     } catch (SQLException | RuntimeException e) {

@@ -9,13 +9,20 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 import java.util.TreeMap;
+import org.postgresql.jdbc.PgArray;
+import org.postgresql.util.PGobject;
 
 /** A prepared statement that prepares itself again, with its parameters, after an exchange. */
 class MassifPreparedStatement extends ForwardingPreparedStatement {
   private final String sql;
   private final StatementTraits traits;
-  private final Map<Integer, Setter<PreparedStatement>> parameters = new TreeMap<>();
+  private final Map<Integer, Parameter> parameters = new TreeMap<>();
   private boolean readOnceParameter;
+
+  /**
+   * @param bytes of the value; {@link ParameterValues#UNKNOWN} when a replay cannot set it again
+   */
+  private record Parameter(Setter<PreparedStatement> setter, long bytes) {}
 
   MassifPreparedStatement(MassifConnection connection, Opener<PreparedStatement> opener, String sql)
       throws SQLException {
@@ -31,13 +38,45 @@ class MassifPreparedStatement extends ForwardingPreparedStatement {
   @Override
   void set(int index, Setter<PreparedStatement> setter) throws SQLException {
     setter.apply(prepared());
-    parameters.put(index, setter);
+    parameters.put(index, new Parameter(setter, 0));
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // A copy is of the class of its original.
+  <V> void set(int index, V value, Binder<V> binder) throws SQLException {
+    binder.bind(prepared(), value);
+    Parameter parameter;
+    if (value == null || !connection.replay.isEnabled()) {
+      parameter = new Parameter(statement -> binder.bind(statement, value), 0);
+    } else if (value instanceof PgArray array) {
+      PGobject literal = ParameterValues.literal(array);
+      parameter =
+          new Parameter(
+              statement -> statement.setObject(index, literal), ParameterValues.bytes(literal));
+    } else {
+      long bytes = ParameterValues.bytes(value);
+      V kept = bytes == ParameterValues.UNKNOWN ? value : (V) ParameterValues.copy(value);
+      parameter = new Parameter(statement -> binder.bind(statement, kept), bytes);
+    }
+    parameters.put(index, parameter);
+  }
+
+  @Override
+  void addParameters(Recipe recipe) {
+    for (Parameter parameter : parameters.values()) {
+      if (parameter.bytes() == ParameterValues.UNKNOWN) {
+        recipe.refuse("it had a stream parameter, or one of a class that cannot be copied");
+      } else {
+        recipe.add(s -> parameter.setter().apply((PreparedStatement) s), parameter.bytes());
+      }
+    }
   }
 
   @Override
   void setOnce(int index, Setter<PreparedStatement> setter) throws SQLException {
     setter.apply(prepared());
     readOnceParameter = true;
+    parameters.put(index, new Parameter(setter, ParameterValues.UNKNOWN));
   }
 
   @Override
@@ -48,8 +87,8 @@ class MassifPreparedStatement extends ForwardingPreparedStatement {
           SqlStates.CONNECTION_LOST);
     }
     PreparedStatement fresh = (PreparedStatement) super.reopen(physical);
-    for (Setter<PreparedStatement> parameter : parameters.values()) {
-      parameter.apply(fresh);
+    for (Parameter parameter : parameters.values()) {
+      parameter.setter().apply(fresh);
     }
     return fresh;
   }
@@ -63,27 +102,28 @@ class MassifPreparedStatement extends ForwardingPreparedStatement {
 
   @Override
   public void addBatch() throws SQLException {
-    batched(traits, s -> ((PreparedStatement) s).addBatch());
+    batched(traits, 0, s -> ((PreparedStatement) s).addBatch());
   }
 
   @Override
   public boolean execute() throws SQLException {
-    return run(traits, s -> ((PreparedStatement) s).execute());
+    return run(traits, sql, s -> ((PreparedStatement) s).execute());
   }
 
   @Override
   public ResultSet executeQuery() throws SQLException {
-    return wrapRows(run(traits, s -> ((PreparedStatement) s).executeQuery()));
+    return wrapRows(
+        run(traits, sql, s -> ((PreparedStatement) s).executeQuery()), Statement::getResultSet);
   }
 
   @Override
   public int executeUpdate() throws SQLException {
-    return run(traits, s -> ((PreparedStatement) s).executeUpdate());
+    return run(traits, sql, s -> ((PreparedStatement) s).executeUpdate());
   }
 
   @Override
   public long executeLargeUpdate() throws SQLException {
-    return run(traits, s -> ((PreparedStatement) s).executeLargeUpdate());
+    return run(traits, sql, s -> ((PreparedStatement) s).executeLargeUpdate());
   }
 
   @Override

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /** The result set of PgJDBC that names our statement as its own. */
-final class MassifResultSet extends ForwardingResultSet {
+class MassifResultSet extends ForwardingResultSet {
   private final MassifStatement statement;
 
   MassifResultSet(ResultSet rows, MassifStatement statement) {
@@ -21,7 +21,12 @@ final class MassifResultSet extends ForwardingResultSet {
 
   @Override
   public <T> T unwrap(Class<T> type) throws SQLException {
-    return type.isInstance(this) ? type.cast(this) : rows.unwrap(type);
+    if (type.isInstance(this)) {
+      return type.cast(this);
+    }
+    T inner = rows.unwrap(type);
+    statement.connection.replay.refuse("it unwrapped a result set");
+    return inner;
   }
 
   @Override

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * up, and opens itself again after an exchange. Result sets do not survive one.
  */
 class MassifStatement extends ForwardingStatement {
+  private static final String CLOSE_ON_COMPLETION = "closeOnCompletion";
+
   final MassifConnection connection;
   private final Opener<? extends Statement> opener;
   private final Map<String, Setter<Statement>> settings = new LinkedHashMap<>();
@@ -22,12 +24,18 @@ class MassifStatement extends ForwardingStatement {
   private StatementTraits batchTraits = StatementTraits.EMPTY;
   private boolean batchPending;
 
+  // Only with replay
+  private @Nullable Recipe batch;
+  private @Nullable Execution<?> latest;
+  private volatile @Nullable Statement replayed;
+
   MassifStatement(MassifConnection connection, Opener<? extends Statement> opener)
       throws SQLException {
     this.connection = connection;
     this.opener = opener;
     this.openedOn = connection.physical();
     this.current = opener.open(openedOn);
+    connection.statementOpened();
   }
 
   @Override
@@ -67,11 +75,67 @@ class MassifStatement extends ForwardingStatement {
   }
 
   final <T> T run(String sql, SqlCall<T> call) throws SQLException {
-    return run(StatementTraits.of(sql), call);
+    return run(StatementTraits.of(sql), sql, call);
   }
 
-  final <T> T run(StatementTraits traits, SqlCall<T> call) throws SQLException {
-    return connection.run(traits, () -> call.on(delegate()));
+  final <T> T run(StatementTraits traits, String sql, SqlCall<T> call) throws SQLException {
+    if (!connection.replay.isEnabled()) {
+      return connection.run(traits, () -> call.on(delegate()));
+    }
+    Recipe recipe = connection.replay.newRecipe();
+    recipe.add(s -> {}, 2L * sql.length());
+    addParameters(recipe);
+    return runLogged(traits, recipe, call);
+  }
+
+  private <T> T runLogged(StatementTraits traits, Recipe recipe, SqlCall<T> call)
+      throws SQLException {
+    settings.forEach((name, setting) -> {
+      if (!name.equals(CLOSE_ON_COMPLETION)) {
+        recipe.add(setting, 0);
+      }
+    });
+    closeReplayed();
+    Execution<T> execution = new Execution<>(connection.replay, this, traits, opener, recipe, call);
+    latest = execution;
+    return connection.replay.execute(execution, () -> call.on(delegate()));
+  }
+
+  /** Adds the parameters as they are now. */
+  void addParameters(Recipe recipe) {}
+
+  /** Takes over the results of a replay if they replace those that this statement shows. */
+  @SuppressWarnings("ReferenceEquality") // this very execution
+  final boolean adopt(Execution<?> execution, Statement fresh) throws SQLException {
+    if (closed || execution != latest) {
+      return false;
+    }
+    closeReplayed();
+    replayed = fresh;
+    return true;
+  }
+
+  private void closeReplayed() throws SQLException {
+    Statement old = replayed;
+    replayed = null;
+    if (old != null) {
+      old.close();
+    }
+  }
+
+  /** The statement that has the results of the latest execution. */
+  private Statement results() {
+    Statement adopted = replayed;
+    return adopted == null ? current : adopted;
+  }
+
+  /** Asks about the results; a replay must give the same answer. */
+  private <T> T look(SqlCall<T> question) throws SQLException {
+    T answer = question.on(results());
+    if (latest != null) {
+      latest.saw(s -> answer.equals(question.on(s)), Recipe.OVERHEAD_BYTES);
+    }
+    return answer;
   }
 
   /** An execution, given the statement to run it on. */
@@ -79,13 +143,25 @@ class MassifStatement extends ForwardingStatement {
     T on(Statement statement) throws SQLException;
   }
 
-  @Nullable ResultSet wrap(@Nullable ResultSet rows) {
-    return rows == null ? null : new MassifResultSet(rows, this);
-  }
-
-  /** The same for calls that never answer null. */
-  final ResultSet wrapRows(ResultSet rows) {
-    return new MassifResultSet(rows, this);
+  /** {@code source} gets the same rows from a statement that was executed again. */
+  final ResultSet wrapRows(ResultSet rows, SqlCall<ResultSet> source) throws SQLException {
+    Execution<?> execution = latest;
+    if (execution == null || !execution.isRecording()) {
+      return new MassifResultSet(rows, this);
+    }
+    RecordedResultSet known = execution.wrapperOf(rows);
+    if (known != null) {
+      return known;
+    }
+    if (rows.getType() != ResultSet.TYPE_FORWARD_ONLY
+        || rows.getConcurrency() != ResultSet.CONCUR_READ_ONLY) {
+      connection.replay.refuse("it used a scrollable or updatable result set");
+      return new MassifResultSet(rows, this);
+    }
+    RecordedResultSet recorded =
+        new RecordedResultSet(rows, this, connection.replay, execution, source);
+    execution.saw(recorded, recorded.bytes());
+    return recorded;
   }
 
   @Override
@@ -110,7 +186,7 @@ class MassifStatement extends ForwardingStatement {
 
   @Override
   public ResultSet executeQuery(String sql) throws SQLException {
-    return wrapRows(run(sql, s -> s.executeQuery(sql)));
+    return wrapRows(run(sql, s -> s.executeQuery(sql)), Statement::getResultSet);
   }
 
   @Override
@@ -157,11 +233,18 @@ class MassifStatement extends ForwardingStatement {
 
   @Override
   public void addBatch(String sql) throws SQLException {
-    batched(StatementTraits.of(sql), s -> s.addBatch(sql));
+    batched(StatementTraits.of(sql), sql.length(), s -> s.addBatch(sql));
   }
 
-  final void batched(StatementTraits traits, Setter<Statement> addition) throws SQLException {
+  final void batched(StatementTraits traits, int textLength, Setter<Statement> addition)
+      throws SQLException {
     addition.apply(delegate());
+    if (connection.replay.isEnabled()) {
+      Recipe recipe = batch == null ? connection.replay.newRecipe() : batch;
+      addParameters(recipe);
+      recipe.add(addition, 2L * textLength);
+      batch = recipe;
+    }
     batchPending = true;
     batchTraits = batchTraits.batchedWith(traits);
   }
@@ -169,6 +252,7 @@ class MassifStatement extends ForwardingStatement {
   @Override
   public void clearBatch() throws SQLException {
     current.clearBatch();
+    batch = null;
     batchPending = false;
     batchTraits = StatementTraits.EMPTY;
   }
@@ -185,8 +269,12 @@ class MassifStatement extends ForwardingStatement {
 
   private <T> T runBatch(SqlCall<T> call) throws SQLException {
     try {
-      return run(batchTraits, call);
+      if (!connection.replay.isEnabled()) {
+        return connection.run(batchTraits, () -> call.on(delegate()));
+      }
+      return runLogged(batchTraits, batch == null ? connection.replay.newRecipe() : batch, call);
     } finally {
+      batch = null;
       batchPending = false;
       batchTraits = StatementTraits.EMPTY;
     }
@@ -241,7 +329,7 @@ class MassifStatement extends ForwardingStatement {
 
   @Override
   public void closeOnCompletion() throws SQLException {
-    change("closeOnCompletion", Statement::closeOnCompletion);
+    change(CLOSE_ON_COMPLETION, Statement::closeOnCompletion);
   }
 
   // The rest
@@ -249,32 +337,33 @@ class MassifStatement extends ForwardingStatement {
   @Override
   @SuppressWarnings("NullAway") // JDBC: null when the result is an update count
   public ResultSet getResultSet() throws SQLException {
-    return wrap(current.getResultSet());
+    ResultSet rows = results().getResultSet();
+    return rows == null ? null : wrapRows(rows, Statement::getResultSet);
   }
 
   @Override
   public ResultSet getGeneratedKeys() throws SQLException {
-    return wrapRows(current.getGeneratedKeys());
+    return wrapRows(results().getGeneratedKeys(), Statement::getGeneratedKeys);
   }
 
   @Override
   public int getUpdateCount() throws SQLException {
-    return current.getUpdateCount();
+    return look(Statement::getUpdateCount);
   }
 
   @Override
   public long getLargeUpdateCount() throws SQLException {
-    return current.getLargeUpdateCount();
+    return look(Statement::getLargeUpdateCount);
   }
 
   @Override
   public boolean getMoreResults() throws SQLException {
-    return current.getMoreResults();
+    return look(Statement::getMoreResults);
   }
 
   @Override
   public boolean getMoreResults(int whatToDo) throws SQLException {
-    return current.getMoreResults(whatToDo);
+    return look(s -> s.getMoreResults(whatToDo));
   }
 
   @Override
@@ -291,7 +380,11 @@ class MassifStatement extends ForwardingStatement {
 
   @Override
   public void close() throws SQLException {
-    closed = true;
+    if (!closed) {
+      closed = true;
+      connection.statementClosed();
+    }
+    closeReplayed();
     current.close();
   }
 
@@ -304,7 +397,12 @@ class MassifStatement extends ForwardingStatement {
 
   @Override
   public <T> T unwrap(Class<T> type) throws SQLException {
-    return type.isInstance(this) ? type.cast(this) : delegate().unwrap(type);
+    if (type.isInstance(this)) {
+      return type.cast(this);
+    }
+    T inner = delegate().unwrap(type);
+    connection.unwrapped();
+    return inner;
   }
 
   @Override

@@ -28,7 +28,7 @@ final class PhysicalLink {
     this.failover = DriverOption.FAILOVER.isTrue(url.properties());
     this.retryReads = DriverOption.RETRY_READS.isTrue(url.properties());
     this.askFate = DriverOption.ASK_FATE.isTrue(url.properties());
-    this.physical = cluster.connect();
+    this.physical = cluster.open();
   }
 
   HostAddress host() {
@@ -55,6 +55,7 @@ final class PhysicalLink {
       return null;
     }
     closed = true;
+    cluster.leave();
     return physical.connection();
   }
 
@@ -104,6 +105,37 @@ final class PhysicalLink {
     return fresh;
   }
 
+  /**
+   * Moves an idle session to a better node, if there is one and nothing is lost by the move. The
+   * caller has no open statement.
+   */
+  void moveIfBetter() {
+    Cluster.Physical current = physical;
+    if (closed
+        || !failover
+        || transactionLost
+        || !state.canBeRestored()
+        || state.unwrapped
+        || !current.isOpen()
+        || ServerTransaction.isOpen(current)) {
+      return;
+    }
+    Cluster.Physical fresh = cluster.better(current, true, state::restore);
+    if (fresh != null) {
+      physical = fresh;
+      current.discard();
+      if (closed) {
+        fresh.discard(); // Another thread has closed the old one meanwhile.
+      }
+    }
+  }
+
+  void moveIfNodeLeaves() {
+    if (!inTransaction() && cluster.isLeaving()) {
+      moveIfBetter();
+    }
+  }
+
   /** Runs a call that sends {@code traits}' statement, with the rules of this class. */
   <T> T run(StatementTraits traits, Call<T> call) throws SQLException {
     if (transactionLost && traits.rollsBack()) {
@@ -142,6 +174,7 @@ final class PhysicalLink {
       throw e;
     }
     state.unrestorable |= traits.leavesSessionState();
+    cluster.heardFrom(physical);
     refreshVariables();
     return result;
   }
@@ -271,6 +304,7 @@ final class PhysicalLink {
     }
     Cluster.Physical current = physical;
     if (current.isOpen() && current.connection().isValid(timeoutSeconds)) {
+      cluster.heardFrom(current);
       return true;
     }
     if (!lossReported && ServerTransaction.isOpen(current)) {

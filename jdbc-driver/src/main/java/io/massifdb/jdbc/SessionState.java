@@ -26,6 +26,9 @@ final class SessionState {
   /** Something in the server's session cannot be made again: temporary tables, locks, LISTEN. */
   boolean unrestorable;
 
+  /** The application holds an object of PgJDBC, and may use the session unseen. */
+  boolean unwrapped;
+
   boolean canBeRestored() {
     return !unrestorable && variables.areKnown();
   }

@@ -26,6 +26,11 @@ final class SqlStates {
         && !state.equals(COMMIT_OUTCOME_UNKNOWN);
   }
 
+  /** The transaction lost against another, and may succeed when it is run again. */
+  static boolean meansConflict(SQLException e) {
+    return SERIALIZATION_FAILURE.equals(e.getSQLState()) || DEADLOCK.equals(e.getSQLState());
+  }
+
   /** Another host may accept the connection that this one refused. */
   static boolean meansTryNextHost(SQLException e) {
     return meansConnectionLost(e) || TOO_MANY_CONNECTIONS.equals(e.getSQLState());

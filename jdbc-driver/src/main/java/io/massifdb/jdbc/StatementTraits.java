@@ -36,7 +36,8 @@ record StatementTraits(
   private static final Pattern SESSION_STATE =
       Pattern.compile(
           "\\bpg_advisory_lock|\\bpg_try_advisory_lock|\\bwith\\s+hold\\b"
-              + "|\\b(temp|temporary|unlogged)\\s+(table|view|sequence)\\b|\\binto\\s+temp",
+              + "|\\b(temp|temporary|unlogged)\\s+(table|view|sequence)\\b|\\binto\\s+temp"
+              + "|\\b(table|view|sequence|into|exists)\\s+\"?pg_temp\\b",
           FLAGS);
   private static final Pattern COMMITS =
       Pattern.compile("\\b(commit|end|prepare\\s+transaction|call|do)\\b", FLAGS);

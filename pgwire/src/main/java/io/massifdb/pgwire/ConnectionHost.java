@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.pgwire.auth.Authenticator;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a connection needs of its server before there is a session. A port; the server implements
@@ -15,6 +16,18 @@ public interface ConnectionHost {
 
   /** Whether any user is let in without a password. */
   boolean trusts();
+
+  /**
+   * The answer to a client that has only come to ask who listens here; null for all others.
+   *
+   * @param parameters of the start-up message
+   */
+  default @Nullable SqlException identify(Map<String, String> parameters) {
+    return null;
+  }
+
+  /** The client is about to be told that it may send the next query. */
+  default void beforeReady(MessageWriter writer) {}
 
   /** Checks passwords; asked for only when the server does not trust. */
   Authenticator authenticator();

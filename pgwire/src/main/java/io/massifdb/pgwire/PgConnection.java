@@ -179,6 +179,11 @@ public final class PgConnection {
       throw new SqlException(
           SqlState.INVALID_AUTHORIZATION_SPECIFICATION, "this server requires TLS");
     }
+    SqlException identity = host.identify(parameters);
+    if (identity != null) {
+      writer.error("FATAL", identity); // No login has failed.
+      return Next.CLOSE;
+    }
     if (minor > 0 || !unknown.isEmpty()) {
       writer.negotiateProtocolVersion(unknown);
     }
@@ -218,6 +223,7 @@ public final class PgConnection {
     opened.startupNotices().forEach(writer::ignored);
     writer.backendKeyData(opened.processId(), opened.secretKey());
     state = State.READY;
+    host.beforeReady(writer);
     writer.readyForQuery(opened.transactionStatus());
     resting = true;
     return Next.CONTINUE;
@@ -305,6 +311,7 @@ public final class PgConnection {
     if (open.transactionStatus() == 'I') {
       open.deliverNotifications();
     }
+    host.beforeReady(writer);
     writer.readyForQuery(open.transactionStatus());
     writer.flush();
     resting = true;

@@ -199,7 +199,8 @@ public final class NodeProcess implements AutoCloseable {
       member.start();
       membership.serve(member);
       member.awaitReady();
-      sql.serve(member.services());
+      member.directory().serve(configuration.advertised().zone());
+      sql.serve(member.services(), member.directory());
       NodeDescriptor numbered = numbered(identity.self());
       HttpLogin login = new HttpLogin(Objects.requireNonNull(sql.logins())::checkPassword, audit);
       console.show(new Console.View(numbered, identity.clusterId(), member::status, login));
@@ -356,6 +357,7 @@ public final class NodeProcess implements AutoCloseable {
 
   private void stop() {
     console.watch(() -> Optional.of("the node is shutting down"));
+    sql.drain();
     sql.close();
     console.close();
     if (node != null) {

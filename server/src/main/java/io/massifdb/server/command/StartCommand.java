@@ -37,6 +37,12 @@ public final class StartCommand implements Callable<Integer> {
 
   @Mixin private AddressOptions addresses = new AddressOptions();
 
+  @Option(
+      names = "--zone",
+      paramLabel = "NAME",
+      description = "where the node stands, for drivers that prefer a zone; replicas ignore it")
+  private String zone = "";
+
   @Option(names = "--insecure", description = "no TLS, any user without password; loopback only")
   private boolean insecure;
 
@@ -159,7 +165,7 @@ public final class StartCommand implements Callable<Integer> {
           memory.budget(MemoryPlan.NODE_PERCENT).forOneNode(),
           new LoginSettings(maxConnections, loginTimeout),
           new AuditSettings(auditDirectory, auditBytes),
-          resolved.advertised());
+          resolved.advertised().inZone(zone));
     } catch (IllegalArgumentException e) {
       throw usage(String.valueOf(e.getMessage()));
     }

@@ -99,7 +99,8 @@ final class EmbeddedNode {
           new SqlServer(
               self.sqlAddress(), true, null, random, LoginSettings.DEFAULT, audit, scheduler);
       opened.push(sql::abort);
-      sql.serve(node.services());
+      node.directory().serve("");
+      sql.serve(node.services(), node.directory());
       if (!self.httpAddress().isEmpty()) {
         openConsole(self, metrics, audit);
       }

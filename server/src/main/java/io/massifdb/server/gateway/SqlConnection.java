@@ -66,12 +66,13 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   private int inboxBytes;
   private boolean disconnected;
   private boolean shuttingDown;
-  private boolean working;
+  private volatile boolean working;
   private boolean notified;
   private @Nullable SqlException idleFor;
   private int waits;
   private volatile @Nullable Session session;
   private @Nullable SessionAudit audit;
+  private volatile @Nullable Discovery discovery;
 
   /** Gives back the place that the session holds under the connection limits. */
   private Runnable releaseSlot = () -> {};
@@ -350,6 +351,12 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     }
   }
 
+  /** Whether its client follows the list of nodes, and is at work. */
+  boolean mayLeaveByItself() {
+    Discovery following = discovery;
+    return following != null && (working || following.isBusy());
+  }
+
   void abort() {
     Session open = session;
     if (open != null && working) {
@@ -368,6 +375,21 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   @Override
   public boolean trusts() {
     return server.trusts();
+  }
+
+  @Override
+  public @Nullable SqlException identify(Map<String, String> parameters) {
+    return Discovery.asksIdentity(parameters)
+        ? Discovery.identity(started(server.directory()))
+        : null;
+  }
+
+  @Override
+  public void beforeReady(MessageWriter writer) {
+    Discovery following = discovery;
+    if (following != null) {
+      following.report(writer, protocol.isIdle());
+    }
   }
 
   @Override
@@ -412,6 +434,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
         new Session(
             services(), writer, backends.newProcessId(), secretKey, parameters, authentication);
     session = opened;
+    discovery = Discovery.of(parameters, started(server.directory()), services().clock());
     audit = opened.auditTo(server.audit(), client.getAddress().getHostAddress());
     opened.fixSettings(
         Map.of(

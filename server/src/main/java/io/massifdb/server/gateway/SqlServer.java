@@ -1,5 +1,6 @@
 package io.massifdb.server.gateway;
 
+import io.massifdb.cluster.membership.NodeDirectory;
 import io.massifdb.cluster.rpc.FileLimit;
 import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.cluster.rpc.NetworkThreads;
@@ -37,6 +38,8 @@ import org.jspecify.annotations.Nullable;
     "FutureReturnValueIgnored") // Netty's futures end in listeners or in channel closing
 public final class SqlServer implements AutoCloseable {
   private static final Duration GRACE = Duration.ofSeconds(3);
+  private static final Duration DRAIN = Duration.ofSeconds(2);
+  private static final Duration DRAIN_PAUSE = Duration.ofMillis(10);
 
   private final AtomicReference<@Nullable SpinWait> lastBusy = new AtomicReference<>();
   private final boolean trust;
@@ -51,6 +54,7 @@ public final class SqlServer implements AutoCloseable {
   private final AtomicBoolean aborted = new AtomicBoolean();
   private volatile @Nullable SqlServices services;
   private volatile @Nullable Logins logins;
+  private volatile @Nullable NodeDirectory directory;
 
   /**
    * Binds the port.
@@ -143,11 +147,12 @@ public final class SqlServer implements AutoCloseable {
   }
 
   /** Clients are served from now on. */
-  public void serve(SqlServices running) {
+  public void serve(SqlServices running, NodeDirectory nodes) {
     Logins gate = new Logins(running.catalog(), running.clock(), random, settings, audit);
     if (!trust) {
       gate.prepare();
     }
+    directory = nodes;
     services = running;
     logins = gate;
   }
@@ -155,6 +160,33 @@ public final class SqlServer implements AutoCloseable {
   /** Null until clients are served. */
   public @Nullable Logins logins() {
     return logins;
+  }
+
+  @Nullable NodeDirectory directory() {
+    return directory;
+  }
+
+  /**
+   * Asks the clients that follow the list of nodes to go, and gives those at work a moment to end
+   * their transactions and move. Before {@link #close}.
+   */
+  public void drain() {
+    NodeDirectory nodes = directory;
+    SqlServices running = services;
+    if (nodes == null || running == null) {
+      return;
+    }
+    nodes.drain();
+    long deadline = running.clock().monotonicNanos() + DRAIN.toNanos();
+    try {
+      while (connections.stream().anyMatch(SqlConnection::mayLeaveByItself)
+          && nodes.othersServe()
+          && running.clock().monotonicNanos() - deadline < 0) {
+        running.clock().sleep(DRAIN_PAUSE);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   LoginSettings settings() {

@@ -4,6 +4,7 @@ import io.massifdb.cluster.membership.ClusterMessageCodec;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeAddresses;
+import io.massifdb.cluster.membership.NodeDirectory;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -51,9 +52,10 @@ final class ClusterStatus {
     this.isStalled = isStalled;
   }
 
-  /** Serves channel STATUS: this node's replicas. */
-  Transport.Handler handler() {
-    return (_, _, reply) -> reply.ok(ClusterMessageCodec.encode(local()));
+  /** Serves channel STATUS: this node's replicas, or its presence to a call with a payload. */
+  Transport.Handler handler(NodeDirectory directory) {
+    return (_, payload, reply) ->
+        reply.ok(payload.length == 0 ? ClusterMessageCodec.encode(local()) : directory.answer());
   }
 
   private StatusReport local() {

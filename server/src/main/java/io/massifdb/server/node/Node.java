@@ -12,6 +12,7 @@ import io.massifdb.cluster.membership.InitialRanges;
 import io.massifdb.cluster.membership.KnownCluster;
 import io.massifdb.cluster.membership.KnownClusterFile;
 import io.massifdb.cluster.membership.NodeAddresses;
+import io.massifdb.cluster.membership.NodeDirectory;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.rangecall.RangeCallServer;
 import io.massifdb.cluster.rangecall.TransportRangeClient;
@@ -100,6 +101,7 @@ public final class Node implements ClusterService, AutoCloseable {
   private final CatalogStore catalog;
   private final NodeRegistry registry;
   private final ClusterStatus status;
+  private final NodeDirectory directory;
   private final ClusterVersion version;
   private final SnapshotClient snapshots;
   private final DroppedData dropped;
@@ -230,6 +232,14 @@ public final class Node implements ClusterService, AutoCloseable {
             store::replicas,
             registry::standings,
             () -> store.stall().isPresent());
+    this.directory =
+        new NodeDirectory(
+            identity.clusterId(),
+            transport,
+            seams.clock(),
+            addresses,
+            registry::standings,
+            () -> store.stall().isPresent());
     this.version =
         new ClusterVersion(
             self.id(),
@@ -273,7 +283,7 @@ public final class Node implements ClusterService, AutoCloseable {
     transport.register(Channel.WAITS, deadlockServer.handler(systemLeader));
     transport.register(Channel.PROTECTED_SNAPSHOTS, snapshotServer.handler(systemLeader));
     transport.register(Channel.TRANSACTION_STATUS, liveTransactions.handler());
-    transport.register(Channel.STATUS, status.handler());
+    transport.register(Channel.STATUS, status.handler(directory));
     transport.register(Channel.BACKENDS, backends.handler());
     transport.register(Channel.FLOW, services.flows().handler());
     transport.register(Channel.CATALOG, this::serveCatalog);
@@ -427,6 +437,10 @@ public final class Node implements ClusterService, AutoCloseable {
   @Override
   public ClusterReply.Versions versions() {
     return new ClusterReply.Versions(version.active(), version.published());
+  }
+
+  public NodeDirectory directory() {
+    return directory;
   }
 
   public Admission admission() {

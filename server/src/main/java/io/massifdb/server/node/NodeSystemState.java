@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeStates;
+import io.massifdb.cluster.membership.Presence;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -71,7 +72,7 @@ final class NodeSystemState implements SystemState {
                 member.sqlAddress(),
                 member.rpcAddress(),
                 member.httpAddress(),
-                "",
+                zone(member.id()),
                 member.version(),
                 state(member.id(), report),
                 -1,
@@ -79,10 +80,17 @@ final class NodeSystemState implements SystemState {
         .toList();
   }
 
-  private static String state(NodeId node, StatusReport report) {
-    String state = NodeStates.of(node, report);
+  private String zone(NodeId member) {
+    Presence presence = node.directory().presence(member);
+    return presence == null ? "" : presence.zone();
+  }
+
+  private String state(NodeId member, StatusReport report) {
+    String state = NodeStates.of(member, report);
+    Presence presence = node.directory().presence(member);
+    boolean draining = presence != null && presence.state() == Presence.State.DRAINING;
     return switch (state) {
-      case NodeStates.LIVE -> "up";
+      case NodeStates.LIVE -> draining ? "draining" : "up";
       case NodeStates.UNREACHABLE -> "down";
       default -> state;
     };

@@ -74,7 +74,8 @@ final class SecureNodes implements AutoCloseable {
   }
 
   Connection connect() throws SQLException {
-    return DriverManager.getConnection("jdbc:massif://" + first().sqlAddress(), "massif", PASSWORD);
+    return DriverManager.getConnection(
+        "jdbc:massif://" + first().sqlAddress() + "?massif.discover=false", "massif", PASSWORD);
   }
 
   @Override

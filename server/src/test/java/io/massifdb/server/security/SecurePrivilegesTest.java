@@ -115,7 +115,7 @@ class SecurePrivilegesTest {
   private static Connection newUser(String name) throws SQLException {
     run(admin, "CREATE USER " + name + " PASSWORD 'p'");
     return DriverManager.getConnection(
-        "jdbc:massif://" + nodes.first().sqlAddress() + "/massif", name, "p");
+        "jdbc:massif://" + nodes.first().sqlAddress() + "/massif?massif.discover=false", name, "p");
   }
 
   private static void denied(Connection connection, String sql) {

@@ -1,10 +1,8 @@
-package io.massifdb.jdbc;
+package io.massifdb.server.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.massifdb.testkit.ThrowawayPostgres;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.math.BigDecimal;
@@ -19,7 +17,6 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.sql.Types;
 import java.time.LocalDate;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -28,22 +25,21 @@ import org.postgresql.PGStatement;
 
 /** What applications do with JDBC, through our delegates. */
 class DelegatesTest {
-  private static Optional<ThrowawayPostgres> postgres = Optional.empty();
+  private static final String URL = "jdbc:massif:embedded:mem:delegates";
+  private static Connection keepsItOpen;
 
   @BeforeAll
-  static void start() {
-    postgres = ThrowawayPostgres.start();
-    assumeTrue(postgres.isPresent(), "PostgreSQL 15 is not installed");
+  static void start() throws SQLException {
+    keepsItOpen = connect();
   }
 
   @AfterAll
-  static void stop() {
-    postgres.ifPresent(ThrowawayPostgres::close);
+  static void stop() throws SQLException {
+    keepsItOpen.close();
   }
 
   private static Connection connect() throws SQLException {
-    return DriverManager.getConnection(
-        "jdbc:massif://127.0.0.1:" + postgres.orElseThrow().port() + "/massif");
+    return DriverManager.getConnection(URL);
   }
 
   @Test

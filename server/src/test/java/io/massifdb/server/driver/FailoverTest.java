@@ -1,12 +1,17 @@
-package io.massifdb.jdbc;
+package io.massifdb.server.driver;
 
+import static io.massifdb.server.driver.Nodes.ask;
+import static io.massifdb.server.driver.Nodes.nodeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import io.massifdb.testkit.ThrowawayPostgres;
+import io.massifdb.jdbc.MassifDataSource;
+import io.massifdb.jdbc.TransactionRunner;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -14,80 +19,58 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.postgresql.PGConnection;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Two servers; sessions are terminated and one server is killed under the driver. */
+/** A URL of two hosts, without discovery; sessions break and one host dies under the driver. */
 class FailoverTest {
-  private static List<ThrowawayPostgres> servers = List.of();
+  private static Nodes nodes;
+  private List<Relay> hosts;
 
   @BeforeAll
-  static void start() throws SQLException {
-    servers =
-        Stream.of(ThrowawayPostgres.start(), ThrowawayPostgres.start())
-            .flatMap(Optional::stream)
-            .toList();
-    assumeTrue(servers.size() == 2, "PostgreSQL 15 is not installed");
-    for (ThrowawayPostgres server : servers) {
-      try (Connection c = DriverManager.getConnection(single(server));
-          Statement s = c.createStatement()) {
-        s.execute("create table t (a int primary key, b text)");
-        s.execute("insert into t select i, 'row ' || i from generate_series(1, 10) i");
-      }
+  static void start(@TempDir Path directory) throws Exception {
+    nodes = new Nodes(directory, 2);
+    try (Connection c = DriverManager.getConnection(nodes.pinned(1));
+        Statement s = c.createStatement()) {
+      s.execute("create table t (a int primary key, b text)");
+      s.execute("insert into t select i, 'row ' || i from generate_series(1, 10) i");
     }
   }
 
   @BeforeEach
-  void everyHostCountsAsUp() {
-    HostSelector.forgetFailures();
+  void everyHostCountsAsUp() throws IOException {
+    hosts = List.of(nodes.relayTo(1), nodes.relayTo(2));
   }
 
   @AfterAll
-  static void stop() {
-    servers.forEach(ThrowawayPostgres::close);
+  static void stop() throws IOException {
+    nodes.close();
   }
 
-  private static String single(ThrowawayPostgres server) {
-    return "jdbc:massif://127.0.0.1:" + server.port() + "/massif";
+  private String both() {
+    return "jdbc:massif://" + hosts.get(0).address() + "," + hosts.get(1).address() + "/massif";
   }
 
-  private static String both() {
-    return "jdbc:massif://127.0.0.1:"
-        + servers.get(0).port()
-        + ",127.0.0.1:"
-        + servers.get(1).port()
-        + "/massif";
+  private Connection connect() throws SQLException {
+    return connect("");
   }
 
-  private static Connection connect() throws SQLException {
-    return DriverManager.getConnection(both() + "?massif.connectionsTogether=1");
+  private Connection connect(String properties) throws SQLException {
+    return DriverManager.getConnection(
+        both() + "?massif.connectionsTogether=1&massif.discover=false" + properties);
   }
 
-  private static HostAddress host(Connection c) throws SQLException {
-    return c.unwrap(MassifConnection.class).host();
-  }
-
-  /** Ends the session of {@code c} in the server, as the death of the server would. */
-  private static void terminate(Connection c) throws SQLException {
-    int pid = c.unwrap(PGConnection.class).getBackendPID();
-    try (Connection killer = DriverManager.getConnection("jdbc:massif://" + host(c) + "/massif");
-        Statement s = killer.createStatement();
-        ResultSet rows = s.executeQuery("select pg_terminate_backend(" + pid + ", 5000)")) {
-      rows.next();
-    }
-  }
-
-  private static String ask(Connection c, String sql) throws SQLException {
-    try (Statement s = c.createStatement();
-        ResultSet rows = s.executeQuery(sql)) {
-      assertThat(rows.next()).isTrue();
-      return rows.getString(1);
+  /** Ends every session without a word, as the death of its node would. */
+  private void terminate() {
+    try {
+      hosts.get(0).leadTo(nodes.listening(1));
+      hosts.get(1).leadTo(nodes.listening(2));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -100,10 +83,10 @@ class FailoverTest {
       try (Statement s = c.createStatement()) {
         s.execute("SET extra_float_digits = 2");
       }
-      HostAddress before = host(c);
-      terminate(c);
+      int before = nodeOf(c);
+      terminate();
       assertThat(ask(c, "select a from public.t where a = 7")).isEqualTo("7");
-      assertThat(host(c)).isNotEqualTo(before);
+      assertThat(nodeOf(c)).isNotEqualTo(before);
       assertThat(ask(c, "show search_path")).isEqualTo("pg_catalog");
       assertThat(ask(c, "show extra_float_digits")).isEqualTo("2");
       assertThat(c.getTransactionIsolation()).isEqualTo(Connection.TRANSACTION_SERIALIZABLE);
@@ -121,7 +104,7 @@ class FailoverTest {
           assertThat(rows.next()).isTrue();
         }
       }
-      terminate(c);
+      terminate();
       try (ResultSet rows = s.executeQuery()) {
         assertThat(rows.next()).isTrue();
         assertThat(rows.getString(1)).isEqualTo("row 3");
@@ -135,7 +118,7 @@ class FailoverTest {
   void anAutocommitWriteInFlightIsNeverRepeated() throws SQLException {
     try (Connection c = connect();
         Statement s = c.createStatement()) {
-      terminate(c);
+      terminate();
       assertThatThrownBy(() -> s.executeUpdate("update t set b = b || '!' where a = 5"))
           .isInstanceOf(SQLException.class)
           .satisfies(e -> assertThat(((SQLException) e).getSQLState()).isEqualTo("08007"));
@@ -148,7 +131,7 @@ class FailoverTest {
     try (Connection c = connect();
         Statement s = c.createStatement()) {
       c.setAutoCommit(false);
-      terminate(c);
+      terminate();
       assertThat(s.executeUpdate("update t set b = b where a = 5")).isEqualTo(1);
       c.commit();
     }
@@ -160,7 +143,7 @@ class FailoverTest {
         Statement s = c.createStatement()) {
       c.setAutoCommit(false);
       s.executeUpdate("update t set b = 'lost' where a = 6");
-      terminate(c);
+      terminate();
       for (int i = 0; i < 2; i++) {
         assertThatThrownBy(() -> s.executeUpdate("update t set b = 'more' where a = 7"))
             .satisfies(e -> assertThat(((SQLException) e).getSQLState()).isEqualTo("08006"));
@@ -174,12 +157,50 @@ class FailoverTest {
   }
 
   @Test
-  void aCommitInFlightIsUnknown() throws SQLException {
+  void theFateOfACommitInFlightIsAsked() throws SQLException {
     try (Connection c = connect();
         Statement s = c.createStatement()) {
       c.setAutoCommit(false);
+      s.executeUpdate("update t set b = 'lost' where a = 8");
+      terminate();
+      assertThatThrownBy(c::commit)
+          .satisfies(e -> assertThat(((SQLException) e).getSQLState()).isEqualTo("08006"));
+      assertThat(ask(c, "select b from t where a = 8")).isEqualTo("row 8");
+    }
+  }
+
+  @Test
+  void aReplayRepeatsNothingFromBeforeALostCommit() throws SQLException {
+    try (Connection c = connect("&massif.replay=true");
+        Connection rival = DriverManager.getConnection(nodes.pinned(1))) {
+      c.setAutoCommit(false);
+      Nodes.run(c, "update t set b = 'lost' where a = 1");
+      terminate();
+      assertThatThrownBy(c::commit).isInstanceOf(SQLException.class);
+      ask(c, "select b is null from t where a = 2");
+      Nodes.run(rival, "update t set b = b || '*' where a = 2");
+      Nodes.run(c, "update t set b = b || '+' where a = 2");
+      c.commit();
+      assertThat(ask(c, "select string_agg(b, ',' order by a) from t where a <= 2"))
+          .isEqualTo("row 1,row 2*+");
+    }
+  }
+
+  @Test
+  void aSilentHostIsNotWaitedFor() throws Exception {
+    hosts.get(0).leadTo(Relay.SILENCE);
+    try (Connection c = connect("&massif.loadBalance=false&sslmode=disable")) {
+      assertThat(nodeOf(c)).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void aCommitInFlightIsUnknownIfNobodyIsAsked() throws SQLException {
+    try (Connection c = connect("&massif.askFate=false");
+        Statement s = c.createStatement()) {
+      c.setAutoCommit(false);
       s.executeUpdate("update t set b = b where a = 6");
-      terminate(c);
+      terminate();
       assertThatThrownBy(c::commit)
           .satisfies(e -> assertThat(((SQLException) e).getSQLState()).isEqualTo("08007"));
       assertThat(ask(c, "select count(*) from t")).isEqualTo("10");
@@ -191,7 +212,7 @@ class FailoverTest {
     try (Connection c = connect();
         Statement s = c.createStatement()) {
       s.execute("create temp table own (a int)");
-      terminate(c);
+      terminate();
       assertThatThrownBy(() -> ask(c, "select 1"))
           .satisfies(e -> assertThat(((SQLException) e).getSQLState()).isEqualTo("08006"));
       assertThat(c.isValid(1)).isFalse();
@@ -201,7 +222,7 @@ class FailoverTest {
   @Test
   void metadataMovesAndNamesOurUrl() throws SQLException {
     try (Connection c = connect()) {
-      terminate(c);
+      terminate();
       try (ResultSet rows = c.getMetaData().getTables(null, "public", "t", null)) {
         assertThat(rows.next()).isTrue();
       }
@@ -212,20 +233,16 @@ class FailoverTest {
   }
 
   @Test
-  void aPoolSurvivesTheDeathOfAServer() throws SQLException {
+  void aPoolSurvivesTheDeathOfAHost() throws Exception {
     HikariConfig config = new HikariConfig();
-    config.setJdbcUrl(both());
+    config.setJdbcUrl(both() + "?massif.connectionsTogether=1&massif.discover=false");
     config.setMaximumPoolSize(4);
     config.setMinimumIdle(4);
     config.setConnectionTimeout(10_000);
     try (HikariDataSource pool = new HikariDataSource(config)) {
       spread(pool);
-      servers.get(0).kill();
-      try {
-        spread(pool);
-      } finally {
-        servers.get(0).restart();
-      }
+      hosts.get(0).close();
+      spread(pool);
     }
   }
 
@@ -244,13 +261,13 @@ class FailoverTest {
   void connectionsAreSpreadOverTheHosts() throws SQLException {
     try (Connection a = connect();
         Connection b = connect()) {
-      assertThat(host(a)).isNotEqualTo(host(b));
+      assertThat(nodeOf(a)).isNotEqualTo(nodeOf(b));
     }
   }
 
   @Test
   void aConflictIsRunAgain() throws SQLException {
-    MassifDataSource source = new MassifDataSource(single(servers.get(1)));
+    MassifDataSource source = new MassifDataSource(nodes.pinned(2));
     AtomicInteger attempts = new AtomicInteger();
     int rows =
         TransactionRunner.run(
@@ -284,7 +301,7 @@ class FailoverTest {
       assertThatThrownBy(() -> s.execute("selec 1"))
           .isInstanceOf(org.postgresql.util.PSQLException.class)
           .satisfies(e -> assertThat(((SQLException) e).getSQLState()).isEqualTo("42601"));
-      assertThatThrownBy(() -> DriverManager.getConnection(single(servers.get(1)) + "_missing"))
+      assertThatThrownBy(() -> DriverManager.getConnection(both() + "_missing"))
           .satisfies(e -> assertThat(((SQLException) e).getSQLState()).isEqualTo("3D000"));
     }
   }

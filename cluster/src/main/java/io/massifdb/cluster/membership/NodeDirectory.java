@@ -1,0 +1,205 @@
+package io.massifdb.cluster.membership;
+
+import io.massifdb.kvapi.NodeDescriptor;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Transport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The nodes as clients need them: SQL address, state and zone. The other nodes are asked only while
+ * somebody reads the list, at most twice a second, and a reader gets the last answers without
+ * waiting. Thread-safe.
+ */
+public final class NodeDirectory {
+  private static final Duration INTERVAL = Duration.ofMillis(500);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  /** Answers that are older say too little about the present. */
+  private static final Duration OUTDATED = Duration.ofSeconds(3);
+
+  /** How long a node that is silent may hold up the first reader after a pause. */
+  private static final Duration PATIENCE = Duration.ofMillis(100);
+
+  private static final long NEVER = Long.MIN_VALUE;
+
+  private final String clusterId;
+  private final Transport transport;
+  private final Clock clock;
+  private final NodeAddresses addresses;
+  private final Supplier<Map<NodeId, NodeStanding>> standings;
+  private final BooleanSupplier isStalled;
+  private final Map<NodeId, Presence> heard = new ConcurrentHashMap<>();
+  private final Set<NodeId> silent = ConcurrentHashMap.newKeySet();
+  private final AtomicLong askedNanos = new AtomicLong(NEVER);
+  private final ReentrantLock rendering = new ReentrantLock();
+  private volatile Presence own = new Presence(Presence.State.UNAVAILABLE, "");
+  private volatile String text = "";
+
+  public NodeDirectory(
+      String clusterId,
+      Transport transport,
+      Clock clock,
+      NodeAddresses addresses,
+      Supplier<Map<NodeId, NodeStanding>> standings,
+      BooleanSupplier isStalled) {
+    this.clusterId = clusterId;
+    this.transport = transport;
+    this.clock = clock;
+    this.addresses = addresses;
+    this.standings = standings;
+    this.isStalled = isStalled;
+  }
+
+  /** This node takes SQL clients from now on. */
+  public void serve(String zone) {
+    own = new Presence(Presence.State.SERVING, zone);
+    render();
+  }
+
+  /** This node is shutting down. */
+  public void drain() {
+    own = new Presence(Presence.State.DRAINING, own.zone());
+    render();
+  }
+
+  /** The answer to a call on channel STATUS that has a payload. */
+  public byte[] answer() {
+    return PresenceCodec.encode(own());
+  }
+
+  private Presence own() {
+    return isStalled.getAsBoolean() ? new Presence(Presence.State.UNAVAILABLE, own.zone()) : own;
+  }
+
+  /** {@code CLUSTER/NODE}: the ids of the cluster and of this node. */
+  public String identity() {
+    return clusterId + "/" + transport.self().value();
+  }
+
+  /** {@code ID,ADDRESS,STATE,ZONE} of each node, separated by semicolons. */
+  public String text() {
+    refresh();
+    return text;
+  }
+
+  /** Whether clients of this node have somewhere else to go. */
+  public boolean othersServe() {
+    refresh();
+    return heard.entrySet().stream()
+        .anyMatch(
+            it -> it.getValue().state() == Presence.State.SERVING && !silent.contains(it.getKey()));
+  }
+
+  /** What the node said last; null when it has not answered yet. */
+  public @Nullable Presence presence(NodeId node) {
+    refresh();
+    return node.equals(transport.self()) ? own() : heard.get(node);
+  }
+
+  private void refresh() {
+    long last = askedNanos.get();
+    long now = clock.monotonicNanos();
+    long age = last == NEVER ? Long.MAX_VALUE : now - last;
+    if (age < INTERVAL.toNanos() || !askedNanos.compareAndSet(last, now)) {
+      return;
+    }
+    CompletableFuture<?> all = askAll();
+    if (age > OUTDATED.toNanos()) {
+      try {
+        var _ = clock.await(all, PATIENCE);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    render();
+  }
+
+  private CompletableFuture<?> askAll() {
+    List<CompletableFuture<?>> calls = new ArrayList<>();
+    for (NodeDescriptor member : members(standings.get())) {
+      NodeId node = member.id();
+      if (!node.equals(transport.self())) {
+        calls.add(
+            transport
+                .call(node, Transport.Channel.STATUS, new byte[1], TIMEOUT)
+                .thenApply(PresenceCodec::decode)
+                .whenComplete((presence, _) -> answered(node, presence)));
+      }
+    }
+    return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new));
+  }
+
+  private void answered(NodeId node, @Nullable Presence presence) {
+    if (presence == null) {
+      silent.add(node);
+    } else {
+      heard.put(node, presence);
+      silent.remove(node);
+    }
+    render();
+  }
+
+  private List<NodeDescriptor> members(Map<NodeId, NodeStanding> known) {
+    return addresses.all().stream()
+        .filter(member -> known.get(member.id()) != NodeStanding.RETIRED)
+        .toList();
+  }
+
+  private void render() {
+    rendering.lock();
+    try {
+      Map<NodeId, NodeStanding> known = standings.get();
+      List<NodeDescriptor> members = members(known);
+      boolean cutOff = isCutOff(members, known);
+      StringJoiner all = new StringJoiner(";");
+      for (NodeDescriptor member : members) {
+        NodeId node = member.id();
+        boolean self = node.equals(transport.self());
+        Presence presence = self ? own() : heard.get(node);
+        if (presence == null && silent.contains(node)) {
+          presence = new Presence(Presence.State.UNAVAILABLE, "");
+        }
+        // Left out: a node that cannot identify itself to a client, and one that is being asked.
+        // A node that is cut off would take the others for dead, so it names itself alone.
+        if (presence == null || presence.state() == Presence.State.UNKNOWN || (cutOff && !self)) {
+          continue;
+        }
+        String state = cutOff || silent.contains(node) ? "down" : state(presence, known.get(node));
+        all.add(node.value() + "," + member.sqlAddress() + "," + state + "," + presence.zone());
+      }
+      text = all.toString();
+    } finally {
+      rendering.unlock();
+    }
+  }
+
+  private boolean isCutOff(List<NodeDescriptor> members, Map<NodeId, NodeStanding> known) {
+    List<NodeId> staying =
+        members.stream()
+            .map(NodeDescriptor::id)
+            .filter(node -> known.get(node) != NodeStanding.DECOMMISSIONING)
+            .toList();
+    return 2 * staying.stream().filter(silent::contains).count() > staying.size();
+  }
+
+  private static String state(Presence presence, @Nullable NodeStanding standing) {
+    return switch (presence.state()) {
+      case UNKNOWN, UNAVAILABLE -> "down";
+      case DRAINING -> "draining";
+      case SERVING -> standing == NodeStanding.DECOMMISSIONING ? "decommissioning" : "up";
+    };
+  }
+}

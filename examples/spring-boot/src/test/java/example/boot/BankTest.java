@@ -1,0 +1,56 @@
+package example.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.embedded.EmbeddedDatabase;
+import java.sql.SQLException;
+import java.util.UUID;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.test.context.SpringBootTest;
+
+@SpringBootTest
+class BankTest {
+  @Autowired private Bank bank;
+  private EmbeddedDatabase db;
+  private UUID ann;
+  private UUID bob;
+
+  @BeforeEach
+  void open(@Value("${spring.datasource.url}") String url) throws SQLException {
+    db = EmbeddedDatabase.open(url); // joins the cluster that the pool has started
+    ann = bank.open("Ann", 100);
+    bob = bank.open("Bob", 100);
+  }
+
+  @AfterEach
+  void heal() {
+    db.heal();
+    db.close();
+  }
+
+  @Test
+  void flywayHasMigrated(@Autowired Flyway flyway) {
+    assertThat(flyway.info().applied()).hasSize(2);
+  }
+
+  @Test
+  void theDriverReplaysATransferAfterAConflict() {
+    db.failNextCommits(2);
+    bank.transfer(ann, bob, 10);
+    assertThat(bank.balance(ann)).isEqualTo(90);
+    assertThat(bank.balance(bob)).isEqualTo(110);
+  }
+
+  @Test
+  void transfersGoOnWithoutOneNode() {
+    db.kill(1);
+    bank.transfer(ann, bob, 10);
+    assertThat(bank.balance(ann)).isEqualTo(90);
+    assertThat(bank.balance(bob)).isEqualTo(110);
+  }
+}

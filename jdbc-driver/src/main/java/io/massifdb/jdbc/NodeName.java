@@ -1,0 +1,21 @@
+package io.massifdb.jdbc;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Which node of which cluster a server says it is. */
+record NodeName(String cluster, int id) {
+  private static final Pattern FORM = Pattern.compile("([^/]+)/(\\d{1,9})");
+
+  /** Null for a server that does not say. */
+  static @Nullable NodeName parse(@Nullable String text) {
+    Matcher parts = FORM.matcher(text == null ? "" : text);
+    return parts.matches() ? new NodeName(parts.group(1), Integer.parseInt(parts.group(2))) : null;
+  }
+
+  @Override
+  public String toString() {
+    return cluster + "/" + id;
+  }
+}

@@ -1,0 +1,74 @@
+package io.massifdb.server.gateway;
+
+import io.massifdb.cluster.membership.NodeDirectory;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.pgwire.MessageWriter;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells one client of the cluster's nodes, if its start-up options ask for it. The list travels as
+ * a ParameterStatus behind answers that the client gets anyway, so a driver needs no connection and
+ * no thread of its own to follow it.
+ */
+final class Discovery {
+  private static final String IDENTIFY = "massif.identify=on";
+  private static final String REPORT = "massif.report_nodes=on";
+
+  /** HikariCP checks a connection before use only when it has rested for half a second. */
+  private static final long BUSY_NANOS = Duration.ofMillis(600).toNanos();
+
+  private final NodeDirectory directory;
+  private final Clock clock;
+  private @Nullable String told;
+  private volatile long answeredNanos;
+  private volatile boolean inTransaction;
+
+  private Discovery(NodeDirectory directory, Clock clock) {
+    this.directory = directory;
+    this.clock = clock;
+    this.answeredNanos = clock.monotonicNanos();
+  }
+
+  /** Null for a client that does not ask. */
+  static @Nullable Discovery of(
+      Map<String, String> parameters, NodeDirectory directory, Clock clock) {
+    return asks(parameters, REPORT) ? new Discovery(directory, clock) : null;
+  }
+
+  /** The client wants to know who listens here before it trusts the address with a password. */
+  static boolean asksIdentity(Map<String, String> parameters) {
+    return asks(parameters, IDENTIFY);
+  }
+
+  /** An error is the only message with a text that clients accept before they have logged in. */
+  static SqlException identity(NodeDirectory directory) {
+    return new SqlException(SqlState.CONNECTION_REJECTED, "this is node " + directory.identity());
+  }
+
+  private static boolean asks(Map<String, String> parameters, String option) {
+    return parameters.getOrDefault("options", "").contains(option);
+  }
+
+  /** Whether the client will likely be back in a moment, hear of a drain, and go by itself. */
+  boolean isBusy() {
+    return inTransaction || clock.monotonicNanos() - answeredNanos < BUSY_NANOS;
+  }
+
+  /** Writes what the client has not been told yet; from the session's thread. */
+  void report(MessageWriter writer, boolean idle) {
+    answeredNanos = clock.monotonicNanos();
+    inTransaction = !idle;
+    String nodes = directory.text();
+    if (told == null) {
+      writer.parameterStatus("massif.node", directory.identity());
+    }
+    if (!nodes.equals(told)) {
+      writer.parameterStatus("massif.nodes", nodes);
+      told = nodes;
+    }
+  }
+}

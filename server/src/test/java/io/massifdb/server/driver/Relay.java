@@ -1,0 +1,103 @@
+package io.massifdb.server.driver;
+
+import io.massifdb.cluster.rpc.HostAndPort;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** A port of the loopback address that forwards to another, as a tunnel or load balancer does. */
+final class Relay implements AutoCloseable {
+  /** Connections are accepted and never answered. */
+  static final String SILENCE = "silence";
+
+  /** Connections are closed at once. */
+  static final String NOWHERE = "nowhere";
+
+  private final ServerSocket listener;
+  private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+  private final ByteArrayOutputStream received = new ByteArrayOutputStream();
+  private volatile String target;
+
+  Relay(String target) throws IOException {
+    this.target = target;
+    listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    Thread.ofVirtual().start(this::accept);
+  }
+
+  String address() {
+    return "127.0.0.1:" + listener.getLocalPort();
+  }
+
+  /** Breaks the open connections without a word, and sends new ones elsewhere. */
+  void leadTo(String next) throws IOException {
+    target = next;
+    for (Socket socket : sockets) {
+      socket.close();
+    }
+    received.reset();
+  }
+
+  /** What clients have sent since the last {@link #leadTo}. */
+  String received() {
+    return received.toString(StandardCharsets.ISO_8859_1);
+  }
+
+  private void accept() {
+    while (!listener.isClosed()) {
+      try {
+        Socket client = listener.accept();
+        sockets.add(client);
+        Thread.ofVirtual().start(() -> serve(client, target));
+      } catch (IOException _) {
+        // Closed.
+      }
+    }
+  }
+
+  private void serve(Socket client, String to) {
+    try (client) {
+      if (to.equals(SILENCE)) {
+        client.getInputStream().transferTo(received);
+      } else if (!to.equals(NOWHERE)) {
+        try (Socket server =
+            new Socket(InetAddress.getLoopbackAddress(), HostAndPort.parse(to).port())) {
+          Thread.ofVirtual().start(() -> pump(server, client, false));
+          pump(client, server, true);
+        }
+      }
+    } catch (IOException _) {
+      // The client sees its connection end.
+    }
+  }
+
+  private void pump(Socket from, Socket to, boolean record) {
+    try (to) {
+      to.setTcpNoDelay(true);
+      InputStream in = from.getInputStream();
+      byte[] buffer = new byte[8192];
+      for (int count = in.read(buffer); count > 0; count = in.read(buffer)) {
+        if (from.isClosed()) {
+          return; // A read that was under way can outlast the close.
+        }
+        if (record) {
+          received.write(buffer, 0, count);
+        }
+        to.getOutputStream().write(buffer, 0, count);
+      }
+    } catch (IOException _) {
+      // The other side sees its connection end.
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    listener.close();
+    leadTo(NOWHERE);
+  }
+}

@@ -1,0 +1,84 @@
+package io.massifdb.server.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.cluster.rpc.HostAndPort;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import javax.net.ssl.HostnameVerifier;
+import javax.net.ssl.SSLSession;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Discovered nodes pass the TLS checks of the URL, or are not used. */
+@Timeout(120)
+public class SecureDiscoveryTest {
+  private static final AtomicInteger REFUSED = new AtomicInteger();
+
+  /** As if the certificates named the URL's host, and not the advertised one. */
+  public static final class OnlyLocalhost implements HostnameVerifier {
+    @Override
+    public boolean verify(String host, SSLSession session) {
+      if (!host.equals("localhost")) {
+        REFUSED.incrementAndGet();
+      }
+      return host.equals("localhost");
+    }
+  }
+
+  @Test
+  void theUrlsChecksApplyToEveryNode(@TempDir Path directory) throws Exception {
+    try (SecureNodes nodes = new SecureNodes(directory, TestAuthority.NODE, TestAuthority.NODE)) {
+      String rest =
+          ":%d/massif?massif.connectionsTogether=1&sslmode=verify-full&sslrootcert=%s"
+              .formatted(
+                  HostAndPort.parse(nodes.first().sqlAddress()).port(),
+                  directory.resolve("ca.crt"));
+      try (Connection a = connect("127.0.0.1" + rest);
+          Connection b = connect("127.0.0.1" + rest)) {
+        while (nodeOf(a) == nodeOf(b)) {
+          Thread.sleep(20);
+        }
+      }
+      String strict = "localhost" + rest + "&sslhostnameverifier=" + OnlyLocalhost.class.getName();
+      try (Connection a = connect(strict);
+          Connection b = connect(strict)) {
+        while (nodeOf(a) == 1 && REFUSED.get() < 2) {
+          Thread.sleep(20);
+        }
+        assertThat(nodeOf(a)).isEqualTo(nodeOf(b)).isEqualTo(1);
+      }
+    }
+    try (Stream<Path> files = Files.list(directory.resolve("node1/audit"))) {
+      StringBuilder audit = new StringBuilder();
+      for (Path file : files.toList()) {
+        audit.append(Files.readString(file));
+      }
+      assertThat(audit).contains("login").doesNotContain("massif-probe");
+    }
+  }
+
+  private static Connection connect(String address) throws SQLException {
+    return DriverManager.getConnection("jdbc:massif://" + address, "massif", SecureNodes.PASSWORD);
+  }
+
+  /** After the check with which a pool lets a connection move. */
+  private static int nodeOf(Connection connection) throws SQLException {
+    assertThat(connection.isValid(10)).isTrue();
+    try (Statement statement = connection.createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT node_id FROM massif_internal.massif_nodes WHERE is_current")) {
+      assertThat(row.next()).isTrue();
+      return row.getInt(1);
+    }
+  }
+}
