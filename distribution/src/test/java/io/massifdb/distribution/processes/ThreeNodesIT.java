@@ -11,11 +11,14 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -28,12 +31,28 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * One cluster under clients, load, kill -9, bad input and a restart. {@code -Dmassif.bank.seconds}
- * shortens the load.
+ * One cluster under clients, load, kill -9, bad input and a restart. {@code -Dmassif.long} runs the
+ * whole sqllogictest sample and a longer load, {@code -Dmassif.bank.seconds} a load of any length.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ThreeNodesIT {
-  private static final int BANK_SECONDS = Integer.getInteger("massif.bank.seconds", 60);
+  private static final boolean IS_LONG = Boolean.getBoolean("massif.long");
+  private static final int BANK_SECONDS =
+      Integer.getInteger("massif.bank.seconds", IS_LONG ? 60 : 30);
+
+  /** Of the sample, a script of each family, and one whose tables have 1,000 rows. */
+  private static final List<String> SCRIPT_FAMILIES =
+      List.of(
+          "corpus:evidence/*.test",
+          "corpus:index/between/10/slt_good_0.test",
+          "corpus:index/commute/1000/slt_good_0.test",
+          "corpus:index/delete/1000/slt_good_0.test",
+          "corpus:index/in/10/slt_good_0.test",
+          "corpus:index/orderby/100/slt_good_0.test",
+          "corpus:index/orderby_nosort/10/slt_good_0.test",
+          "corpus:index/random/10/slt_good_0.test",
+          "corpus:index/view/10/slt_good_1.test",
+          "corpus:random/*/slt_good_0.test");
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private static Path directory;
@@ -158,12 +177,12 @@ class ThreeNodesIT {
             "--seconds",
             "" + BANK_SECONDS);
     try (Program load = new Program(directory, Map.of(), command)) {
-      long lastKill = System.nanoTime() + Duration.ofSeconds(BANK_SECONDS - 8).toNanos();
+      long lastKill = System.nanoTime() + Duration.ofSeconds(BANK_SECONDS - 7).toNanos();
       int kills = 0;
       while (System.nanoTime() < lastKill) {
         int node = kills++ % 3 + 1;
         // The schedule of the faults: so long with three nodes, so long with two.
-        Thread.sleep(Duration.ofSeconds(5));
+        Thread.sleep(Duration.ofSeconds(IS_LONG ? 5 : 3));
         cluster.kill(node);
         Thread.sleep(Duration.ofSeconds(3));
         cluster.start(List.of(node));
@@ -263,8 +282,29 @@ class ThreeNodesIT {
   @Order(9)
   void theSqllogictestSamplePasses() throws Exception {
     String report = Path.of("target/sqllogictest.txt").toAbsolutePath().toString();
+    if (IS_LONG) {
+      sqllogictest(List.of("--sample", "--report", report));
+      return;
+    }
+    sqllogictest(List.of("corpus:select*.test"));
+    Path lists = Path.of("../sqllogictest/src/main/resources/io/massifdb/sqllogictest");
+    Path expected =
+        Files.writeString(
+            directory.resolve("expected.txt"),
+            Files.readString(lists.resolve("sample-postgresql-15-failures.txt"))
+                + Files.readString(lists.resolve("sample-differences.txt")));
+    List<String> arguments = new ArrayList<>(SCRIPT_FAMILIES);
+    arguments.addAll(
+        List.of("--max-records=2000", "--expected-failures=" + expected, "--report=" + report));
+    sqllogictest(arguments);
+  }
+
+  private static void sqllogictest(List<String> arguments) throws Exception {
+    Stream<String> command = Stream.of("sqllogictest", "--url", url);
     printLastLine(
-        cluster.massif("sqllogictest", "--url", url, "--sample", "--report", report).succeeded());
+        cluster
+            .massif(Stream.concat(command, arguments.stream()).toArray(String[]::new))
+            .succeeded());
   }
 
   @Test
