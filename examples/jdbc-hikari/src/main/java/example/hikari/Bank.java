@@ -19,10 +19,11 @@ public final class Bank {
   public void createAccounts() throws SQLException {
     try (Connection connection = pool.getConnection();
         Statement statement = connection.createStatement()) {
+      statement.execute("CREATE SCHEMA IF NOT EXISTS bank");
       statement.execute(
-          "CREATE TABLE IF NOT EXISTS balances"
+          "CREATE TABLE IF NOT EXISTS bank.balances"
               + " (id int PRIMARY KEY, amount bigint NOT NULL CHECK (amount >= 0))");
-      statement.execute("INSERT INTO balances VALUES (1, 1000), (2, 1000) ON CONFLICT DO NOTHING");
+      statement.execute("INSERT INTO bank.balances VALUES (1, 1000), (2, 1000) ON CONFLICT DO NOTHING");
     }
   }
 
@@ -38,7 +39,7 @@ public final class Bank {
 
   static void add(Connection connection, int account, long amount) throws SQLException {
     try (PreparedStatement update =
-        connection.prepareStatement("UPDATE balances SET amount = amount + ? WHERE id = ?")) {
+        connection.prepareStatement("UPDATE bank.balances SET amount = amount + ? WHERE id = ?")) {
       update.setLong(1, amount);
       update.setInt(2, account);
       if (update.executeUpdate() == 0) {
@@ -50,7 +51,7 @@ public final class Bank {
   public long balance(int account) throws SQLException {
     try (Connection connection = pool.getConnection();
         PreparedStatement query =
-            connection.prepareStatement("SELECT amount FROM balances WHERE id = ?")) {
+            connection.prepareStatement("SELECT amount FROM bank.balances WHERE id = ?")) {
       query.setInt(1, account);
       try (ResultSet row = query.executeQuery()) {
         if (!row.next()) {

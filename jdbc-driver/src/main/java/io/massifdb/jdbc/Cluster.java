@@ -203,7 +203,7 @@ final class Cluster {
     Physical fresh = null;
     try {
       fresh = connect(target != null ? List.of(target) : otherHostsFirst(current.host()));
-      if (!topology.isLeaving(seat) && !current.node().equals(fresh.node())) {
+      if (!topology.isLeaving(seat) && current.node().isPeerOf(fresh.node())) {
         restorer.restore(fresh.connection());
         return fresh;
       }

@@ -14,6 +14,11 @@ record NodeName(String cluster, int id) {
     return parts.matches() ? new NodeName(parts.group(1), Integer.parseInt(parts.group(2))) : null;
   }
 
+  /** Whether that is another node of the same cluster. */
+  boolean isPeerOf(@Nullable NodeName other) {
+    return other != null && other.cluster.equals(cluster) && other.id != id;
+  }
+
   @Override
   public String toString() {
     return cluster + "/" + id;

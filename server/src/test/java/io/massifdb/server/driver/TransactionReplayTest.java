@@ -15,6 +15,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
+import java.util.Collections;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -268,6 +274,37 @@ class TransactionReplayTest {
     assertThat(c.unwrap(PGConnection.class)).isNotNull();
     c.commit();
     refusedAtRival("unwrapped");
+  }
+
+  @Test
+  void noUpdateIsLostOrDoubledUnderContention() throws Exception {
+    AtomicInteger committed = new AtomicInteger();
+    Callable<Void> client =
+        () -> {
+          try (Connection own = connect("")) {
+            for (int i = 0; i < 25; i++) {
+              try {
+                // Even rounds read the value and cannot be replayed once it has changed.
+                String read = ask(own, "SELECT v FROM t WHERE k = " + (i % 2 == 0 ? 1 : 5));
+                run(own, "UPDATE t SET v = v + 1 WHERE k = 2");
+                run(own, "UPDATE t SET v = " + (i % 2 == 0 ? read : "v") + " + 1 WHERE k = 1");
+                own.commit();
+                committed.incrementAndGet();
+              } catch (SQLException e) {
+                assertThat(e.getSQLState()).isEqualTo("40001");
+                own.rollback();
+              }
+            }
+          }
+          return null;
+        };
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      for (Future<Void> done : threads.invokeAll(Collections.nCopies(4, client))) {
+        done.get();
+      }
+    }
+    assertThat(committed).hasPositiveValue();
+    assertThat(values()).isEqualTo(committed + " " + committed + " 0 0 0");
   }
 
   @Test
