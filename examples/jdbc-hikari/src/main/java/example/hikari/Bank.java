@@ -23,7 +23,8 @@ public final class Bank {
       statement.execute(
           "CREATE TABLE IF NOT EXISTS bank.balances"
               + " (id int PRIMARY KEY, amount bigint NOT NULL CHECK (amount >= 0))");
-      statement.execute("INSERT INTO bank.balances VALUES (1, 1000), (2, 1000) ON CONFLICT DO NOTHING");
+      statement.execute(
+          "INSERT INTO bank.balances VALUES (1, 1000), (2, 1000) ON CONFLICT DO NOTHING");
     }
   }
 

@@ -22,11 +22,10 @@ class DialerTest {
   void aPoolerThatRefusesOptionsIsAskedAgainWithoutThem() throws Exception {
     try (ServerSocket pooler = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       FutureTask<List<String>> startups =
-          new FutureTask<>(
-              () ->
-                  List.of(
-                      refuse(pooler, "08P01", "unsupported startup parameter: options"),
-                      refuse(pooler, "3D000", "the second answer")));
+          new FutureTask<>(() ->
+              List.of(
+                  refuse(pooler, "08P01", "unsupported startup parameter: options"),
+                  refuse(pooler, "3D000", "the second answer")));
       Thread.ofVirtual().start(startups);
       String url =
           "jdbc:massif://127.0.0.1:%d/x?sslmode=disable&massif.askFate=false"
