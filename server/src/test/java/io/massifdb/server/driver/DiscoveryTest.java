@@ -113,7 +113,7 @@ class DiscoveryTest {
         HikariDataSource zoned = pool(url(first, "massif.zone=z1,z3"), 2)) {
       eventually(() -> assertThat(spread(spread)).isEqualTo(Map.of(1, 2, 2, 2, 3, 2)));
       eventually(() -> assertThat(spread(plain)).hasSize(1));
-      assertThat(spread(zoned)).isEqualTo(Map.of(1, 2));
+      eventually(() -> assertThat(spread(zoned)).isEqualTo(Map.of(1, 2)));
 
       nodes.kill(1, first);
       try {
