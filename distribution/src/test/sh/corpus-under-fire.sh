@@ -49,7 +49,9 @@ start_node 4
 for i in "${nodes[@]}"; do wait_ready "$i"; done
 run_scripts &
 load=$!
-while kill -0 "$load" 2>/dev/null && [ "$kills" -lt "${FIRE_KILLS:-3}" ]; do
+# A round may find its tables gone, so up to three more follow until each kind of change has happened.
+wanted=${FIRE_KILLS:-3}
+while kill -0 "$load" 2>/dev/null && ((kills < wanted || (splits * moves * transfers == 0 && kills < wanted + 3))); do
   sleep 2
   ask "SELECT count(*) FROM tab4" >/dev/null || continue
   victim=$((4 - kills % 3))

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ class InstallIT {
     if (!Boolean.getBoolean("maven.javadoc.skip")) {
       hasSourcesAndJavadoc(CHECKOUT);
     }
-    buildsTheExamples(CHECKOUT);
+    buildsTheExamples(CHECKOUT, _ -> true);
   }
 
   /** What is committed is enough, and one command builds it. */
@@ -64,7 +65,9 @@ class InstallIT {
         .containsExactly(archive(clone).toString(), repository(clone).toString());
     runsTheDemo(install(clone));
     hasSourcesAndJavadoc(clone);
-    buildsTheExamples(clone);
+    // This one needs all three artifacts, and takes the least time.
+    buildsTheExamples(
+        clone, example -> example.endsWith("jdbc-hikari") || Boolean.getBoolean("massif.long"));
   }
 
   private Installation install(Path checkout) throws Exception {
@@ -147,9 +150,9 @@ class InstallIT {
     }
   }
 
-  private void buildsTheExamples(Path checkout) throws Exception {
+  private void buildsTheExamples(Path checkout, Predicate<Path> chosen) throws Exception {
     try (Examples examples = new Examples(directory)) {
-      examples.verify(checkout.resolve("examples"), repository(checkout), VERSION);
+      examples.verify(checkout.resolve("examples"), chosen, repository(checkout), VERSION);
     }
   }
 
