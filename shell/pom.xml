@@ -15,6 +15,7 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <!-- Annotations in PgJDBC's classes; javac wants to see them, nobody at run time. -->
     <dependency><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>server</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -1,29 +1,43 @@
 package io.massifdb.shell;
 
-import java.io.BufferedReader;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.massifdb.shell.connection.ConnectionTarget;
+import io.massifdb.shell.connection.Session;
+import io.massifdb.shell.input.TextEncoding;
+import io.massifdb.shell.input.Variables;
+import io.massifdb.shell.output.Output;
+import io.massifdb.shell.output.Progress;
+import io.massifdb.shell.output.Settings;
+import io.massifdb.shell.output.Sink;
+import io.massifdb.shell.script.Context;
+import io.massifdb.shell.script.HelpText;
+import io.massifdb.shell.script.Interpreter;
+import io.massifdb.shell.system.ControllingTerminal;
+import io.massifdb.shell.system.Host;
+import io.massifdb.shell.system.ProcessText;
+import io.massifdb.shell.system.Prompter;
+import io.massifdb.shell.system.ShellException;
+import io.massifdb.shell.terminal.Console;
+import io.massifdb.shell.terminal.TerminalScreen;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.jline.terminal.Terminal;
-import org.jline.terminal.TerminalBuilder;
+import java.util.logging.LogManager;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
  * The command {@code sql}: an interactive shell on a terminal, else a runner of scripts.
@@ -34,133 +48,89 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "sql",
-    mixinStandardHelpOptions = false,
     sortOptions = false,
-    description = "The SQL shell: psql's backslash commands; try \\? inside.",
+    abbreviateSynopsis = true,
+    description = "The SQL shell: psql's options and backslash commands; try \\? inside.",
     footer = {
       "",
-      "Without -e and -f statements are read from standard input.",
-      "The password is taken from MASSIF_PASSWORD or PGPASSWORD."
+      "Without -c, -e and -f statements are read from standard input.",
+      "The password comes from MASSIF_PASSWORD, PGPASSWORD, ~/.pgpass or a prompt.",
+      "Exit code 0: all went well; 1: an error or no connection; 2: bad usage."
     })
 public final class Shell implements Callable<Integer> {
-  private static final int DEFAULT_PORT = 7432;
+  @Mixin private final ConnectionOptions connection = new ConnectionOptions();
+  @Mixin private final InputOptions input = new InputOptions();
+  @Mixin private final OutputOptions format = new OutputOptions();
 
   @Option(
-      names = "--url",
-      paramLabel = "URL",
-      description = "A jdbc:massif: URL instead of -h -p -d.")
-  private @Nullable String url;
+      names = {"-V", "--version"},
+      description = "Show the version and end.")
+  private boolean version;
 
   @Option(
-      names = {"-h", "--host"},
-      paramLabel = "HOST",
-      description = "Host, or several with commas (default localhost).")
-  private String host = "localhost";
-
-  @Option(
-      names = {"-p", "--port"},
-      paramLabel = "PORT",
-      description = "Port (default 7432).")
-  private int port = DEFAULT_PORT;
-
-  @Option(
-      names = {"-U", "--user"},
-      paramLabel = "USER",
-      description = "User (default massif).")
-  private @Nullable String user;
-
-  @Option(
-      names = {"-d", "--database"},
-      paramLabel = "DB",
-      description = "Database (default massif).")
-  private @Nullable String database;
-
-  @Option(
-      names = {"-e", "-c", "--execute"},
-      paramLabel = "SQL",
-      description = "Run this and end; may be given again.")
-  private List<String> statements = new ArrayList<>();
-
-  @Option(
-      names = {"-f", "--file"},
-      paramLabel = "FILE",
-      description = "Run this file and end; - is standard input; may be given again.")
-  private List<String> files = new ArrayList<>();
-
-  @Option(
-      names = "--format",
-      paramLabel = "FORMAT",
-      description =
-          "table, csv, tsv, json, jsonl, vertical, markdown, html or unaligned (default table).")
-  private @Nullable String format;
-
-  @Option(
-      names = {"-v", "--set"},
-      paramLabel = "NAME=VALUE",
-      description = "Set a variable, for instance ON_ERROR_STOP=1.")
-  private Map<String, String> variables = new LinkedHashMap<>();
-
-  @Option(
-      names = {"-A", "--no-align"},
-      description = "Unaligned output.")
-  private boolean unaligned;
-
-  @Option(
-      names = {"-t", "--tuples-only"},
-      description = "Rows only.")
-  private boolean tuplesOnly;
-
-  @Option(
-      names = {"-q", "--quiet"},
-      description = "No command tags and no banner.")
-  private boolean quiet;
-
-  @Option(names = "--help", usageHelp = true, description = "Show this text.")
-  @SuppressWarnings("UnusedVariable") // picocli acts on it
-  private boolean help;
-
-  @Parameters(arity = "0..1", paramLabel = "DB", description = "Database, as -d.")
-  private @Nullable String databaseArgument;
+      names = {"-?", "--help"},
+      arity = "0..1",
+      paramLabel = "TOPIC",
+      description = "Show this text, or with commands or variables those.")
+  private @Nullable String help;
 
   private final InputStream in;
-  private final PrintWriter out;
+  private final OutputStream out;
   private final PrintWriter errors;
-  private final boolean mayBeInteractive;
+  private final Host host;
+  private final boolean mayUseTerminal;
+  private boolean usesEnvironment;
+  private List<OptionSpec> order = List.of();
 
-  /** A shell on the streams of this process. */
+  /** A shell on the streams of this process, for a program that names the server itself. */
   public Shell() {
-    this(System.in, System.out, System.err, true);
+    this(System.in, System.out, System.err, ProcessText.environment(), true);
+    usesEnvironment = false;
   }
 
-  /** A shell that is never interactive, on given streams. */
-  Shell(InputStream in, OutputStream out, OutputStream errors) {
-    this(in, out, errors, false);
-  }
-
-  private Shell(InputStream in, OutputStream out, OutputStream errors, boolean mayBeInteractive) {
+  /** A shell on given streams; it connects as libpq's variables in {@code environment} say. */
+  Shell(
+      InputStream in,
+      OutputStream out,
+      OutputStream errors,
+      Map<String, String> environment,
+      boolean mayUseTerminal) {
     this.in = in;
-    this.out = new PrintWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8), false);
-    this.errors = new PrintWriter(new OutputStreamWriter(errors, StandardCharsets.UTF_8), true);
-    this.mayBeInteractive = mayBeInteractive;
+    this.out = out;
+    this.errors = new PrintWriter(new OutputStreamWriter(errors, UTF_8), true);
+    this.host = new Host(environment);
+    this.mayUseTerminal = mayUseTerminal;
+    this.usesEnvironment = true;
   }
 
   /** Runs the command and ends the process with its exit code. */
   public static void main(String... arguments) {
-    System.exit(run(List.of(arguments)));
+    // The driver's warnings repeat what the shell says better, in the middle of the user's typing.
+    LogManager.getLogManager().reset();
+    // Unlike System.out, this stream tells when the disk is full or the pipe is closed.
+    OutputStream out = new FileOutputStream(FileDescriptor.out);
+    System.exit(
+        new Shell(System.in, out, System.err, ProcessText.environment(), true)
+            .execute(List.of(arguments)));
   }
 
-  /** Runs the command on the streams of this process and returns its exit code. */
+  /** Runs the command for a program that names the server itself, and returns the exit code. */
   public static int run(List<String> arguments) {
     return new Shell().execute(arguments);
   }
 
   int execute(List<String> arguments) {
-    CommandLine line = new CommandLine(this);
-    line.setOut(out);
-    line.setErr(errors);
-    int exitCode = line.execute(arguments.toArray(new String[0]));
-    out.flush();
-    return exitCode;
+    try {
+      order =
+          new CommandLine(this)
+              .setExpandAtFiles(false)
+              .setOverwrittenOptionsAllowed(true)
+              .parseArgs(ProcessText.arguments(arguments).toArray(new String[0]))
+              .matchedOptions();
+    } catch (CommandLine.ParameterException | ShellException e) {
+      return fail(e.getMessage() + "\nSee massif sql --help.", CommandLine.ExitCode.USAGE);
+    }
+    return call();
   }
 
   /**
@@ -171,30 +141,64 @@ public final class Shell implements Callable<Integer> {
    * @return the exit code
    */
   public int interactive(String toUrl, String banner) {
-    url = toUrl;
-    return connectAndRun(banner);
+    connection.url = toUrl;
+    return start(banner);
   }
 
   @Override
   public Integer call() {
-    return connectAndRun(null);
+    if (help == null && !version) {
+      return start(null);
+    }
+    String text =
+        switch (help) {
+          case null -> "massif sql " + Version.TEXT + "\n";
+          case "", "options" ->
+              new CommandLine(new Shell()).getUsageMessage(CommandLine.Help.Ansi.OFF);
+          case "commands" -> HelpText.COMMANDS + "\n";
+          case "variables" -> HelpText.VARIABLES + "\n";
+          default -> null;
+        };
+    if (text == null) {
+      return fail("--help takes options, commands or variables", CommandLine.ExitCode.USAGE);
+    }
+    new PrintWriter(new OutputStreamWriter(out, UTF_8)).append(text).flush();
+    return CommandLine.ExitCode.OK;
   }
 
-  private int connectAndRun(@Nullable String banner) {
-    ConnectionTarget target;
-    Settings settings = new Settings();
+  /** What the options come to. */
+  private record Setup(
+      ConnectionTarget target, Variables variables, Settings settings, TextEncoding encoding) {}
+
+  private int start(@Nullable String banner) {
+    boolean interactive = !input.namesInput() && mayUseTerminal && isTerminal();
+    Setup setup;
     try {
-      target = target();
-      apply(settings);
+      if (interactive && input.singleTransaction) {
+        throw new ShellException("-1 is for scripts: use it with -c, -f or redirected input");
+      }
+      ConnectionTarget target =
+          ConnectionTarget.of(connection.keywords(host), host, usesEnvironment);
+      String encoding = input.encoding == null ? target.value("client_encoding") : input.encoding;
+      setup =
+          new Setup(
+              target,
+              input.variables(),
+              format.settings(),
+              encoding == null ? TextEncoding.DEFAULT : TextEncoding.of(encoding, false));
     } catch (ShellException e) {
-      errors.println("massif sql: " + e.getMessage());
-      return CommandLine.ExitCode.USAGE;
+      return fail(e.getMessage(), CommandLine.ExitCode.USAGE);
     }
-    boolean scripted = !statements.isEmpty() || !files.isEmpty();
-    if (scripted || !mayBeInteractive || !isTerminal()) {
-      return runScripts(target, settings);
+    try {
+      return interactive ? runInteractive(setup, banner) : runScripts(setup);
+    } catch (ShellException | IOException | UncheckedIOException e) {
+      return fail(e.getMessage(), CommandLine.ExitCode.SOFTWARE);
     }
-    return runInteractive(target, settings, banner);
+  }
+
+  private int fail(@Nullable String message, int exitCode) {
+    errors.println("massif sql: " + message);
+    return exitCode;
   }
 
   @SuppressWarnings("SystemConsoleNull") // depends on the provider of the console
@@ -203,144 +207,72 @@ public final class Shell implements Callable<Integer> {
     return console != null && console.isTerminal();
   }
 
-  private ConnectionTarget target() throws ShellException {
-    String password = System.getenv("MASSIF_PASSWORD");
-    if (password == null) {
-      password = System.getenv("PGPASSWORD");
-    }
-    String name = database == null ? databaseArgument : database;
-    if (url != null) {
-      ConnectionTarget target = ConnectionTarget.ofUrl(url, user, password);
-      return name == null ? target : target.changed(name, null, null, null);
-    }
-    return ConnectionTarget.ofHost(
-        host, port, name == null ? ConnectionTarget.DEFAULT_NAME : name, user, password);
+  private Session connect(Setup setup, Prompter prompter, Output output) throws ShellException {
+    return new Session(
+        setup.target(),
+        host,
+        connection.neverAsk ? Prompter.NOBODY : prompter,
+        connection.askFirst,
+        output::error);
   }
 
-  private void apply(Settings settings) throws ShellException {
-    if (format != null) {
-      settings.format = ResultFormat.of(format);
-    } else if (unaligned) {
-      settings.format = ResultFormat.UNALIGNED;
-    }
-    settings.tuplesOnly = tuplesOnly;
-    settings.quiet = quiet;
-    settings.variables.putAll(variables);
-  }
-
-  private int runScripts(ConnectionTarget target, Settings settings) {
-    try (Output output = new Output(out, errors);
-        Session session = Session.open(target)) {
-      QueryRunner runner = new QueryRunner(session, settings, output, () -> {});
-      Interpreter interpreter = new Interpreter(session, settings, output, runner);
-      runAll(interpreter, settings, output);
+  private int runScripts(Setup setup) throws ShellException {
+    Prompter prompter = mayUseTerminal ? new ControllingTerminal() : Prompter.NOBODY;
+    Context context = new Context(host, setup.variables(), prompter, in, setup.encoding());
+    Progress progress =
+        new Progress(mayUseTerminal && ControllingTerminal.showsErrors() ? errors : null);
+    Sink user = new Sink("standard output", out, context::charset);
+    try (Output output = new Output(user, errors, setup.settings(), progress, null);
+        Session session = connect(setup, prompter, output)) {
+      format.openFiles(output, context);
+      Interpreter interpreter = new Interpreter(session, context, output);
+      // Without it, a statement would run on and commit after Ctrl-C has ended the shell.
+      Thread cancel = new Thread(interpreter::interrupt);
+      Runtime.getRuntime().addShutdownHook(cancel);
+      try {
+        input.run(interpreter, order);
+      } finally {
+        removeHook(cancel);
+      }
       return interpreter.hasFailed() ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.OK;
-    } catch (SQLException e) {
-      errors.println("massif sql: " + connectError(e, target));
-      return CommandLine.ExitCode.SOFTWARE;
-    } catch (IOException e) {
-      errors.println("massif sql: " + e.getMessage());
-      return CommandLine.ExitCode.SOFTWARE;
     }
   }
 
-  private void runAll(Interpreter interpreter, Settings settings, Output output)
-      throws IOException {
-    for (String statement : statements) {
-      if (goesOn(interpreter, settings)) {
-        interpreter.runAll(
-            new LineSource.OfReader(new BufferedReader(new StringReader(statement)), ""));
-      }
-    }
-    for (String file : files) {
-      if (goesOn(interpreter, settings)) {
-        runFile(file, interpreter, output);
-      }
-    }
-    if (statements.isEmpty() && files.isEmpty()) {
-      interpreter.runAll(new LineSource.OfReader(standardInput(), ""));
-    }
-  }
-
-  private static boolean goesOn(Interpreter interpreter, Settings settings) {
-    boolean stopped = interpreter.hasFailed() && settings.isOn(Settings.ON_ERROR_STOP);
-    return !interpreter.hasQuit() && !stopped;
-  }
-
-  private void runFile(String file, Interpreter interpreter, Output output) throws IOException {
-    if (file.equals("-")) {
-      interpreter.runAll(new LineSource.OfReader(standardInput(), ""));
-    } else if (!Files.isReadable(Path.of(file))) {
-      output.error(file + ": No such file or directory");
-      interpreter.markFailed();
-    } else {
-      interpreter.include(Path.of(file));
-    }
-  }
-
-  private BufferedReader standardInput() {
-    return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-  }
-
-  private int runInteractive(ConnectionTarget target, Settings settings, @Nullable String banner) {
-    try (Terminal terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
-      PrintWriter writer = terminal.writer();
-      SchemaNames names = new SchemaNames();
-      try (Output output = new Output(writer, writer);
-          Session session = openAskingForPassword(terminal, target)) {
-        names.refresh(session.target());
-        QueryRunner runner =
-            new QueryRunner(session, settings, output, () -> names.refresh(session.target()));
-        Interpreter interpreter = new Interpreter(session, settings, output, runner);
-        if (!settings.quiet) {
-          greet(session, banner, output);
-        }
-        new Console(terminal, session, interpreter, names).run(runner);
-        return CommandLine.ExitCode.OK;
-      }
-    } catch (SQLException e) {
-      errors.println("massif sql: " + connectError(e, target));
-    } catch (IOException e) {
-      errors.println("massif sql: " + e.getMessage());
-    }
-    return CommandLine.ExitCode.SOFTWARE;
-  }
-
-  private static Session openAskingForPassword(Terminal terminal, ConnectionTarget target)
-      throws SQLException {
+  private static void removeHook(Thread hook) {
     try {
-      return Session.open(target);
-    } catch (SQLException e) {
-      String message = String.valueOf(e.getMessage());
-      if (target.password() != null || !message.contains("password")) {
-        throw e;
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException e) {
+      // It is running.
+    }
+  }
+
+  private int runInteractive(Setup setup, @Nullable String banner)
+      throws ShellException, IOException {
+    try (TerminalScreen screen = new TerminalScreen(host);
+        Output output =
+            new Output(
+                screen.sink(),
+                screen.writer(),
+                setup.settings(),
+                new Progress(screen.writer()),
+                screen);
+        Session session = connect(setup, screen, output)) {
+      Context context = new Context(host, setup.variables(), screen, in, setup.encoding());
+      format.openFiles(output, context);
+      if (!setup.variables().isOn(Variables.QUIET)) {
+        output.message(
+            banner != null
+                ? banner
+                : "massif sql "
+                    + Version.TEXT
+                    + " (server speaks PostgreSQL "
+                    + session.serverVersion()
+                    + ")\nType help for help, \\q to quit.");
+        output.message("");
       }
-      String name = target.user() == null ? ConnectionTarget.DEFAULT_NAME : target.user();
-      return Session.open(target.withPassword(Console.askPassword(terminal, name)));
+      new Console(screen, session, new Interpreter(session, context, output), context, !input.plain)
+          .run();
+      return CommandLine.ExitCode.OK;
     }
-  }
-
-  private static void greet(Session session, @Nullable String banner, Output output)
-      throws SQLException {
-    if (banner == null) {
-      String version = session.connection().getMetaData().getDatabaseProductVersion();
-      output.message("massif sql (server speaks PostgreSQL " + version + ")");
-      output.message("Type \\? for help, \\q to quit.");
-    } else {
-      output.message(banner);
-    }
-    output.message("");
-  }
-
-  private static String connectError(SQLException e, ConnectionTarget target) {
-    Throwable root = e;
-    while (root.getCause() != null) {
-      root = root.getCause();
-    }
-    boolean noServer = root instanceof java.net.ConnectException;
-    return "cannot connect to "
-        + target.url()
-        + ": "
-        + (noServer ? root.getMessage() + "; is a server running there?" : e.getMessage());
   }
 }

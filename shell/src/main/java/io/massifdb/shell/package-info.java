@@ -1,13 +1,12 @@
 /**
- * The SQL shell: psql's backslash language over our JDBC driver.
+ * The SQL shell: psql's options and backslash language over our JDBC driver.
  *
  * <p>{@link io.massifdb.shell.Shell} is the command and the API for programs that start a shell
- * themselves. Lines go to the {@link io.massifdb.shell.Interpreter}, which cuts them into
- * statements with the {@link io.massifdb.shell.SqlLexer}; statements go to the {@link
- * io.massifdb.shell.QueryRunner}, backslash commands to {@link io.massifdb.shell.MetaCommands};
- * what comes back is a {@link io.massifdb.shell.ResultTable}, printed by a {@link
- * io.massifdb.shell.ResultFormat}. {@link io.massifdb.shell.Console} is the only part that knows
- * the terminal.
+ * themselves; the packages below are its internals. Bytes become lines in {@code input}, or are
+ * typed in {@code terminal}. The interpreter in {@code script} cuts them into statements and
+ * commands, which reach the server through {@code connection}, {@code copy} and {@code describe}.
+ * What comes back is printed by {@code output}. Files, programs and the environment are reached
+ * through {@code system}.
  */
 @NullMarked
 package io.massifdb.shell;

@@ -1,191 +1,264 @@
 package io.massifdb.shell;
 
+import static io.massifdb.shell.TestServer.environment;
+import static io.massifdb.shell.TestServer.run;
+import static io.massifdb.shell.TestServer.script;
+import static io.massifdb.shell.TestServer.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.massifdb.testkit.ThrowawayPostgres;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The whole shell against PostgreSQL, and beside psql. */
+/** Options, scripts and backslash commands. */
 class ShellTest {
-  private static final String RESET =
-      "drop view if exists va; drop table if exists b, a, c; drop sequence if exists sq";
-  private static Optional<ThrowawayPostgres> postgres = Optional.empty();
-
   @TempDir private Path folder;
 
-  private record Run(int exitCode, String out, String errors) {}
-
-  @BeforeAll
-  static void start() {
-    postgres = ThrowawayPostgres.start();
-    assumeTrue(postgres.isPresent(), "PostgreSQL 15 is not installed");
-  }
-
-  @AfterAll
-  static void stop() {
-    postgres.ifPresent(ThrowawayPostgres::close);
-  }
-
-  private static String port() {
-    return Integer.toString(postgres.orElseThrow().port());
-  }
-
-  private static Run runWithInput(String input, String... arguments) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    Shell shell =
-        new Shell(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), out, errors);
-    List<String> all = new ArrayList<>(List.of("-h", "127.0.0.1", "-p", port()));
-    all.addAll(Arrays.asList(arguments));
-    int exitCode = shell.execute(all);
-    return new Run(
-        exitCode, out.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8));
-  }
-
-  private static Run run(String... arguments) {
-    return runWithInput("", arguments);
-  }
-
-  private Run psql(Path script) throws IOException, InterruptedException {
-    Path out = folder.resolve("psql.out");
-    Path errors = folder.resolve("psql.err");
-    Process process =
-        new ProcessBuilder(
-                "psql",
-                "-X",
-                "-h",
-                "127.0.0.1",
-                "-p",
-                port(),
-                "-U",
-                "massif",
-                "-f",
-                script.toString(),
-                "massif")
-            .directory(folder.toFile())
-            .redirectOutput(out.toFile())
-            .redirectError(errors.toFile())
-            .start();
-    int exitCode = process.waitFor();
-    return new Run(exitCode, Files.readString(out), Files.readString(errors).replace("psql:", ""));
-  }
-
-  @Test
-  void looksLikePsql() throws IOException, InterruptedException {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/psql")), "psql is not installed");
-    Path script = folder.resolve("like-psql.sql");
-    try (InputStream resource = ShellTest.class.getResourceAsStream("like-psql.sql")) {
-      String text = new String(resource.readAllBytes(), StandardCharsets.UTF_8);
-      Path copy = folder.resolve("copy.csv");
-      Files.writeString(script, text.replace("shell-copy.csv", copy.toString()));
-    }
-    run("-e", RESET);
-    Run theirs = psql(script);
-    run("-e", RESET);
-    Run ours = run("-f", script.toString());
-    assertThat(ours.out()).isEqualTo(theirs.out());
-    assertThat(ours.errors()).isEqualTo(theirs.errors());
-    assertThat(ours.exitCode()).isEqualTo(1); // Some statements of the script are wrong.
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--nonsense",
+        "-2",
+        "-1.5",
+        "-Z",
+        "-AZ",
+        "--format nonsense",
+        "-p x",
+        "-p 70000",
+        "a b c",
+        "-P nonsense",
+        "-v ON_ERROR_STOP=maybe",
+        "-v FETCH_COUNT=10",
+        "--encoding nonsense",
+        "-h /tmp",
+        "-d nonsense=1",
+        "--url mysql://x",
+        "--help=x"
+      })
+  void badUsageIsRefused(String options) {
+    TestServer.Run run = run((options + " -e select").split(" "));
+    assertThat(run.exitCode()).isEqualTo(2);
+    assertThat(run.errors()).startsWith("massif sql: ");
   }
 
   @Test
   void exitCodes() {
     assertThat(run("-e", "select 1").exitCode()).isZero();
+    assertThat(run("--help").out()).contains("--single-transaction");
     assertThat(run("-e", "selec 1", "-e", "select 2").exitCode()).isEqualTo(1);
-    assertThat(run("--format", "nonsense", "-e", "select 1").exitCode()).isEqualTo(2);
-    assertThat(run("--nonsense").exitCode()).isEqualTo(2);
     assertThat(run("-f", folder.resolve("missing.sql").toString()).exitCode()).isEqualTo(1);
-    Run unreachable = run("--url", "jdbc:massif://127.0.0.1:1/massif", "-e", "select 1");
-    assertThat(unreachable.exitCode()).isEqualTo(1);
-    assertThat(unreachable.errors())
-        .startsWith("massif sql: cannot connect to jdbc:massif://127.0.0.1:1/massif: ")
-        .contains("is a server running there?");
+    assertThat(script("select 'select 1/0' \\gexec").exitCode()).isEqualTo(1);
   }
 
   @Test
-  void standardInputHasNoBannerAndRunsWithoutLastSemicolon() {
-    Run run = runWithInput("select 1 as a;\nselect 2 as b", "-t", "-A");
-    assertThat(run.out()).isEqualTo("1\n2\n");
+  void inputRunsInTheOrderOfItsOptions() {
+    TestServer.Run run =
+        script("select 2", "-At", "-c", "select 1", "-f", "-", "-e", "select 3", "-c", "select 4");
+    assertThat(run.out()).isEqualTo("1\n2\n3\n4\n");
     assertThat(run.errors()).isEmpty();
-    assertThat(run.exitCode()).isZero();
   }
 
   @Test
-  void onErrorStopStopsAtTheFirstError() {
-    Run run = runWithInput("select 1/0;\nselect 2;\n", "-v", "ON_ERROR_STOP=1", "--format", "csv");
-    assertThat(run.out()).isEmpty();
-    assertThat(run.errors()).contains("ERROR:  division by zero");
+  void aSingleTransactionIsAllOrNothing() {
+    sql("create table single (i int)");
+    for (String mistake :
+        List.of(
+            "select 1/0;",
+            "\\i missing.sql",
+            "\\nonsense",
+            "select 'open;",
+            "\\if true",
+            "\\c massif",
+            "select '\0';")) {
+      TestServer.Run run = script("insert into single values (1);\n" + mistake + "\n", "-1");
+      assertThat(run.exitCode()).as(mistake).isEqualTo(1);
+      assertThat(run.errors())
+          .as(mistake)
+          .contains("<stdin>:2: ", "the transaction was rolled back");
+    }
+    assertThat(run("-c", "insert into single values (1); select 1/0").exitCode()).isEqualTo(1);
+    assertThat(script("commit;\ninsert into single values (1);\nselect 1/0;", "-1").errors())
+        .contains("the rest runs in a new one");
+    assertThat(script("insert into single values (1);", "-v", "AUTOCOMMIT=off").errors())
+        .contains("not committed");
+    assertThat(sql("select count(*) from single")).isEqualTo("0");
+
+    assertThat(script("insert into single values (1);", "--single-transaction").exitCode())
+        .isZero();
+    script(
+        "insert into single values (2);\nselect 1/0;\ninsert into single values (3);",
+        "-1",
+        "-v",
+        "ON_ERROR_ROLLBACK=on");
+    assertThat(sql("select sum(i) from single")).isEqualTo("6");
+  }
+
+  @Test
+  void onErrorStopStopsAtTheNextError() {
+    TestServer.Run run =
+        script("selec;\n\\set ON_ERROR_STOP\nselect 1;\nselect 1/0;\nselect 2;\n", "-At");
+    assertThat(run.out()).isEqualTo("1\n");
+    assertThat(run.errors()).contains("<stdin>:4: ERROR:  division by zero");
     assertThat(run.exitCode()).isEqualTo(1);
   }
 
   @Test
   void formats() {
-    String sql = "select 1 as n, 'a\"b' as t, null as z";
-    assertThat(run("--format", "json", "-e", sql).out())
+    String query = "select 1 as n, 'a\"b' as t, null as z";
+    assertThat(run("--format", "json", "-e", query).out())
         .isEqualTo("[\n  {\"n\": 1, \"t\": \"a\\\"b\", \"z\": null}\n]\n");
-    assertThat(run("--format", "jsonl", "-e", sql).out())
+    assertThat(run("--format", "jsonl", "-e", query).out())
         .isEqualTo("{\"n\": 1, \"t\": \"a\\\"b\", \"z\": null}\n");
-    assertThat(run("--format", "tsv", "-e", sql).out()).isEqualTo("n\tt\tz\n1\ta\"b\t\n");
-    assertThat(run("--format", "markdown", "-e", sql).out())
+    assertThat(run("--format", "tsv", "-e", query).out()).isEqualTo("n\tt\tz\n1\ta\"b\t\n");
+    assertThat(run("--format", "markdown", "-e", query).out())
         .isEqualTo("| n | t | z |\n| ---: | --- | --- |\n| 1 | a\"b |  |\n");
-    assertThat(run("--format", "vertical", "-e", sql).out())
+    assertThat(run("--format", "vertical", "-e", query).out())
         .isEqualTo("-[ RECORD 1 ]\nn | 1\nt | a\"b\nz | \n\n");
+    assertThat(run("-Atz0", "-e", query).out()).isEqualTo("1\0a\"b\0\0");
+    assertThat(script(query + " \\g (format=csv tuples_only)").out()).isEqualTo("1,\"a\"\"b\",\n");
   }
 
   @Test
-  void outputToFilesIncludesAndVariables() throws IOException {
-    Path included = folder.resolve("included.sql");
-    Files.writeString(included, "select :'greeting' as g;\nselec;\n");
-    Path target = folder.resolve("out.txt");
-    Run run =
-        runWithInput(
-            "\\i " + included + "\n\\o " + target + "\nselect 3;\n\\o\n\\echo done\n",
+  void filesProgramsAndVariables() throws IOException {
+    Files.writeString(folder.resolve("included.sql"), "select :'greeting' as g;\nselec;\n");
+    TestServer.Run run =
+        script(
+            """
+            \\cd :folder
+            \\i included.sql
+            \\o out.txt
+            select 3;
+            \\o
+            select 'a' \\g | tr a b > piped.txt
+            \\setenv WORD 'it''s'
+            \\echo `echo $WORD` :{?folder} :{?other} '\\101'
+            """,
             "-v",
             "greeting=hel'lo",
-            "-A",
-            "-t");
-    assertThat(run.out()).isEqualTo("hel'lo\ndone\n");
-    assertThat(run.errors()).startsWith(included + ":2: ERROR:  syntax error");
-    assertThat(Files.readString(target)).isEqualTo("3\n");
+            "-v",
+            "folder=" + folder,
+            "-At",
+            "-L",
+            folder.resolve("log").toString());
+    assertThat(run.out()).isEqualTo("hel'lo\nit's TRUE FALSE A\n");
+    assertThat(run.errors()).startsWith("included.sql:2: ERROR:  syntax error");
+    assertThat(folder.resolve("out.txt")).hasContent("3");
+    assertThat(folder.resolve("piped.txt")).hasContent("b");
+    assertThat(Files.readString(folder.resolve("log"))).contains("select 3;", "hel'lo");
   }
 
   @Test
-  void connectsElsewhereAndStaysWhenRefused() {
-    Run run =
-        runWithInput(
-            "\\c postgres\nselect current_database();\n\\c no_such_db\nselect 1;\n\\conninfo\n",
-            "-A",
-            "-t");
+  void outputThatIsLostIsAnError() {
+    assumeTrue(Files.exists(Path.of("/dev/full")));
+    for (String command :
+        List.of(
+            "select 1 \\g /dev/full", "\\copy (select generate_series(1, 50000)) to /dev/full")) {
+      TestServer.Run run = run("-At", "-e", command, "-e", "select 2");
+      assertThat(run.errors()).contains("cannot write to /dev/full");
+      assertThat(run.out()).isEqualTo("2\n");
+      assertThat(run.exitCode()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void aScriptEndsWhereItCannotConnectElsewhere() {
+    sql("create database elsewhere");
+    TestServer.Run run =
+        script("\\c elsewhere\nselect current_database();\n\\c no_such_db\nselect 1;\n", "-At");
     assertThat(run.out())
         .isEqualTo(
-            """
-            You are now connected to database "postgres" as user "massif".
-            postgres
-            1
-            You are connected to database "postgres" as user "massif" at "127.0.0.1:%s".
-            """
-                .formatted(port()));
-    assertThat(run.errors()).contains("database \"no_such_db\" does not exist");
+            "You are now connected to database \"elsewhere\" as user \"massif\".\nelsewhere\n");
+    assertThat(run.errors())
+        .contains("database \"no_such_db\" does not exist", "the rest of the input was not run");
   }
 
   @Test
-  void planShowsBars() {
-    Run run = run("-e", "\\plan select count(*) from generate_series(1, 10000)");
-    assertThat(run.out()).contains("#################### 100% Aggregate");
+  void describesObjectsAndTheCluster() {
+    sql(
+        "create table described (id int primary key, name text); create view shown as select 1 as"
+            + " one");
+    assertThat(sql("\\d described;")).contains("id|integer", "name|text");
+    assertThat(sql("\\sv shown")).contains("CREATE OR REPLACE VIEW shown");
+    assertThat(sql("\\dx")).contains("plpgsql|1.0|pg_catalog");
+    assertThat(sql("\\dx+")).startsWith("plpgsql|");
+    assertThat(sql("\\nodes")).contains(":" + TestServer.port());
+    assertThat(sql("\\plan select count(*) from generate_series(1, 10000)")).contains("100%");
+    assertThat(run("-l").out()).contains("List of databases", "massif");
+  }
+
+  @Test
+  void libpqsVariablesAndConnectionStrings() throws IOException {
+    sql("create user visitor; create database visited");
+    String who =
+        "select current_user, current_database(), current_setting('application_name'),"
+            + " current_setting('search_path'), current_setting('timezone')";
+    Map<String, String> environment =
+        environment(
+            "PGUSER",
+            "visitor",
+            "PGDATABASE",
+            "visited",
+            "PGAPPNAME",
+            "app",
+            "PGCONNECT_TIMEOUT",
+            "20",
+            "PGOPTIONS",
+            "-c search_path=x -c timezone=Asia/Tokyo",
+            "PGSSLMODE",
+            "disable");
+    assertThat(run(environment, new byte[0], "-Atc", who).out())
+        .isEqualTo("visitor|visited|app|x|Asia/Tokyo\n");
+    assertThat(run(environment, new byte[0], "-Atc", who, "massif", "massif").out())
+        .startsWith("massif|massif|");
+    assertThat(
+            run(
+                    "-Atc",
+                    who,
+                    "postgresql://visitor@127.0.0.1:"
+                        + TestServer.port()
+                        + "/visited?application_name=a%20b")
+                .out())
+        .startsWith("visitor|visited|a b|");
+    assertThat(run("-Atc", who, "-d", "dbname=visited application_name='a b'").out())
+        .startsWith("massif|visited|a b|");
+    Path services =
+        Files.writeString(folder.resolve("services"), "[other]\nuser=x\n[mine]\nuser=visitor\n");
+    assertThat(
+            run(
+                    environment("PGSERVICE", "mine", "PGSERVICEFILE", services.toString()),
+                    new byte[0],
+                    "-Atc",
+                    who)
+                .out())
+        .startsWith("visitor|massif|");
+    assertThat(run(environment("PGSSLCRL", "x"), new byte[0], "-l").errors())
+        .contains("PGSSLCRL is not supported");
+  }
+
+  @Test
+  void connectionErrorsNameTheirCause() throws IOException {
+    int closedPort;
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      closedPort = socket.getLocalPort();
+    }
+    TestServer.Run refused =
+        run("--url", "jdbc:massif://127.0.0.1:" + closedPort + "/massif?password=secret", "-l");
+    assertThat(refused.exitCode()).isEqualTo(1);
+    assertThat(refused.errors())
+        .startsWith("massif sql: cannot connect to jdbc:massif://127.0.0.1:")
+        .contains("is a server running there?")
+        .doesNotContain("secret");
+    assertThat(run("-h", TestServer.httpAddress(), "-l").errors())
+        .contains("not its RPC or HTTP port");
+    assertThat(run("-d", "sslmode=require", "-l").errors()).contains("the server has no TLS");
   }
 }

@@ -95,3 +95,19 @@ create user du_user connection limit 5 valid until 'infinity' in role du_group;
 create user du_none createdb connection limit 0;
 \du du_*
 drop role du_user, du_none, du_group;
+\dx
+select 1 as a, 2 as b \g (format=csv csv_fieldsep=;)
+\echo `echo program` :{?v} :{?unset} '\x41\102'
+\if false
+\echo `echo not run` \\ select 'not sent';
+\endif
+listen here;
+unlisten here;
+create temp table tagged as select 1 as one with no data;
+merge into tagged using (values (1)) s (one) on false when not matched then insert values (1);
+prepare p as delete from tagged;
+execute p;
+deallocate all;
+\set VERBOSITY terse
+select missing;
+\echo :ERROR :SQLSTATE :LAST_ERROR_MESSAGE

@@ -1,0 +1,121 @@
+package io.massifdb.shell;
+
+import io.massifdb.shell.connection.ConnectionString;
+import io.massifdb.shell.system.Host;
+import io.massifdb.shell.system.ShellException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options that say where to connect and as whom. */
+final class ConnectionOptions {
+  @Option(
+      names = "--url",
+      paramLabel = "URL",
+      description = "A jdbc:massif: or postgresql:// URL instead of -h and -p.")
+  @Nullable String url;
+
+  @Option(
+      names = {"-h", "--host"},
+      paramLabel = "HOST",
+      description = "Host, or several with commas (default PGHOST, else localhost).")
+  private @Nullable String host;
+
+  @Option(
+      names = {"-p", "--port"},
+      paramLabel = "PORT",
+      description = "SQL port (default PGPORT, else 7432).")
+  private @Nullable String port;
+
+  @Option(
+      names = {"-U", "--user", "--username"},
+      paramLabel = "USER",
+      description = "User (default PGUSER, else massif).")
+  private @Nullable String user;
+
+  @Option(
+      names = {"-d", "--database", "--dbname"},
+      paramLabel = "DB",
+      description = "Database, URL or keyword=value pairs (default PGDATABASE, else massif).")
+  private @Nullable String database;
+
+  @Option(
+      names = "--certs",
+      paramLabel = "DIR",
+      description = "Use TLS, and verify the server with the ca.crt in this folder.")
+  private @Nullable String certificates;
+
+  @Option(
+      names = {"-w", "--no-password"},
+      description = "Never ask for a password.")
+  boolean neverAsk;
+
+  @Option(
+      names = {"-W", "--password"},
+      description = "Ask for the password before connecting.")
+  boolean askFirst;
+
+  @Parameters(index = "0", arity = "0..1", paramLabel = "DB", description = "Database, as -d.")
+  private @Nullable String databaseArgument;
+
+  @Parameters(index = "1", arity = "0..1", paramLabel = "USER", description = "User, as -U.")
+  private @Nullable String userArgument;
+
+  /** What the options say, by libpq's keywords. */
+  Map<String, String> keywords(Host system) throws ShellException {
+    if (neverAsk && askFirst) {
+      throw new ShellException("-w and -W exclude each other");
+    }
+    if (url != null && (host != null || port != null)) {
+      throw new ShellException("--url names host and port; leave out -h and -p");
+    }
+    Map<String, String> keywords = new HashMap<>();
+    put(keywords, "host", host);
+    put(keywords, "port", port);
+    put(keywords, "user", user);
+    put(keywords, "dbname", database);
+    for (String argument :
+        Stream.of(databaseArgument, userArgument).filter(Objects::nonNull).toList()) {
+      // picocli takes -2 for a number.
+      if (argument.startsWith("-")) {
+        throw new ShellException("unknown option " + argument + "; see massif sql --help");
+      }
+      if (keywords.putIfAbsent("dbname", argument) != null
+          && keywords.putIfAbsent("user", argument) != null) {
+        throw new ShellException("too many arguments: database and user are named already");
+      }
+    }
+    if (certificates != null) {
+      Path authority = system.path(certificates + "/ca.crt");
+      if (!Files.isReadable(authority)) {
+        throw new ShellException("--certs: cannot read " + authority);
+      }
+      keywords.put("sslmode", "verify-full");
+      keywords.put("sslrootcert", authority.toString());
+    }
+    String name = keywords.remove("dbname");
+    if (url != null) {
+      if (!ConnectionString.isOne(url)) {
+        throw new ShellException("not a jdbc:massif: or postgresql:// URL: " + url);
+      }
+      keywords.putAll(ConnectionString.parse(url));
+    }
+    if (name != null) {
+      keywords.putAll(
+          ConnectionString.isOne(name) ? ConnectionString.parse(name) : Map.of("dbname", name));
+    }
+    return keywords;
+  }
+
+  private static void put(Map<String, String> keywords, String keyword, @Nullable String value) {
+    if (value != null && !value.isEmpty()) {
+      keywords.put(keyword, value);
+    }
+  }
+}
