@@ -2,11 +2,22 @@ package io.massifdb.server;
 
 import io.massifdb.server.command.DebugCommand;
 import io.massifdb.server.command.InitCommand;
+import io.massifdb.server.command.Invocation;
 import io.massifdb.server.command.NodeCommand;
 import io.massifdb.server.command.RangeCommand;
 import io.massifdb.server.command.StartCommand;
+import io.massifdb.server.command.cert.CertCommand;
+import io.massifdb.server.command.config.Spelling;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The commands that run or administer nodes. Exit codes: 0 fine, 1 failed, 2 bad usage. */
 @Command(
@@ -15,12 +26,21 @@ import picocli.CommandLine.Command;
     subcommands = {
       StartCommand.class,
       InitCommand.class,
+      CertCommand.class,
       NodeCommand.class,
       RangeCommand.class,
       DebugCommand.class
     })
-public final class Main {
-  private Main() {}
+public final class Main implements Invocation {
+  private final Map<String, String> environment;
+
+  private Main() {
+    this(System.getenv());
+  }
+
+  private Main(Map<String, String> environment) {
+    this.environment = environment;
+  }
 
   /** Ends the process with the command's exit code. */
   public static void main(String[] arguments) {
@@ -28,15 +48,50 @@ public final class Main {
   }
 
   static int run(String... arguments) {
-    return new CommandLine(new Main())
+    return commandLine(System.getenv()).execute(arguments);
+  }
+
+  /** The commands, reading these variables. */
+  public static CommandLine commandLine(Map<String, String> environment) {
+    return new CommandLine(new Main(environment))
+        .setParameterExceptionHandler((mistake, _) -> explain(mistake))
         .setExecutionExceptionHandler((failure, commandLine, _) -> {
           commandLine.getErr().println("massif: " + reason(failure));
           return 1;
-        })
-        .execute(arguments);
+        });
+  }
+
+  @Override
+  public Map<String, String> environment() {
+    return environment;
+  }
+
+  /** A page of options would push the mistake off the screen. */
+  private static int explain(ParameterException mistake) {
+    CommandLine command = mistake.getCommandLine();
+    PrintWriter err = command.getErr();
+    err.println("massif: " + mistake.getMessage());
+    if (mistake instanceof UnmatchedArgumentException unknown && unknown.isUnknownOption()) {
+      List<String> names =
+          command.getCommandSpec().options().stream().map(OptionSpec::longestName).toList();
+      Spelling.suggestion(unknown.getUnmatched().getFirst().replaceFirst("=.*", ""), names)
+          .ifPresent(name -> err.println("Did you mean " + name + "?"));
+    }
+    if (command.getSubcommands().isEmpty()) {
+      err.println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
+    } else {
+      command.usage(err);
+    }
+    return CommandLine.ExitCode.USAGE;
   }
 
   private static String reason(Throwable failure) {
+    if (failure instanceof CompletionException && failure.getCause() != null) {
+      return reason(failure.getCause());
+    }
+    if (failure instanceof IOException file) {
+      return FileFailures.reason(file);
+    }
     String message = failure.getMessage();
     return message == null ? failure.toString() : message;
   }

@@ -3,18 +3,20 @@ package io.massifdb.cluster.membership;
 import io.massifdb.kvapi.seam.Clock;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs why a node cannot join through an address: once for each reason that lasts. */
+/** Logs why a node cannot join through an address: each reason once, if the failure lasts. */
 final class JoinLog {
   private static final Logger LOG = LoggerFactory.getLogger(JoinLog.class);
 
   /** Nodes that are started together miss each other at first. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  private record Failure(String reason, long sinceNanos, boolean logged) {}
+  private record Failure(long sinceNanos, Set<String> logged) {}
 
   private final Clock clock;
   private final Map<String, Failure> failures = new HashMap<>();
@@ -29,13 +31,9 @@ final class JoinLog {
       return;
     }
     long now = clock.monotonicNanos();
-    Failure last = failures.get(address);
-    if (last == null) {
-      failures.put(address, new Failure(reason, now, false));
-    } else if (now - last.sinceNanos >= PATIENCE.toNanos()
-        && !(last.logged && last.reason.equals(reason))) {
+    Failure failure = failures.computeIfAbsent(address, _ -> new Failure(now, new HashSet<>()));
+    if (now - failure.sinceNanos >= PATIENCE.toNanos() && failure.logged.add(reason)) {
       LOG.warn("cannot join yet: {}", reason);
-      failures.put(address, new Failure(reason, now, true));
     }
   }
 }

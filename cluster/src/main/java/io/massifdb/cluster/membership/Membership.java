@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -103,6 +104,20 @@ public final class Membership {
   /** The node runs: requests that need it are served from now on. */
   public void serve(ClusterService running) {
     service.complete(running);
+    Identity own = identity.join();
+    List<String> members =
+        Stream.concat(own.founders().stream(), running.known().members().stream())
+            .map(NodeDescriptor::rpcAddress)
+            .toList();
+    join.stream()
+        .filter(address -> !members.contains(address) && !address.equals(self.rpcAddress()))
+        .forEach(this::greet);
+  }
+
+  /** A member never joins again. If the address is of another cluster, the greeting logs that. */
+  private void greet(String address) {
+    byte[] identify = ClusterMessageCodec.encode(new ClusterRequest.Identify(self.rpcAddress()));
+    var _ = transport.call(address, Channel.CLUSTER, identify, CALL);
   }
 
   /** The node cannot start: whoever waits for it gets the reason. */
@@ -367,10 +382,13 @@ public final class Membership {
   private void findCluster() {
     JoinLog log = new JoinLog(clock);
     try {
-      while (!identity.isDone()) {
+      while (!identity.isDone() && !transport.isClosed()) {
         for (String address : join) {
           if (!identity.isDone() && !address.equals(self.rpcAddress())) {
-            log.note(address, tryJoin(address));
+            ClusterReply reply = tryJoin(address);
+            if (!identity.isDone() && !transport.isClosed()) {
+              log.note(address, reply);
+            }
           }
         }
         clock.sleep(PAUSE);

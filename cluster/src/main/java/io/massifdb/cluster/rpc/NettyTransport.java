@@ -104,6 +104,10 @@ public final class NettyTransport implements Transport {
     }
   }
 
+  public boolean isClosed() {
+    return closed;
+  }
+
   /** The port that is listened on. */
   public int port() {
     if (listener == null) {

@@ -310,6 +310,7 @@ final class Peer {
       switch (frame) {
         case Frame.Failure(long id, String error) when id == Handshake.GREETING_ID -> {
           String message = address + " refuses the connection: " + error;
+          diagnose(error);
           transport.handshake().warnOnce(message);
           failAll(message, true);
         }

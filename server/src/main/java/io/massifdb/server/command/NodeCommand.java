@@ -9,6 +9,7 @@ import io.massifdb.cluster.membership.NodeStates;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.server.command.config.DurationConverter;
 import io.massifdb.server.seam.SystemClock;
 import java.time.Duration;
 import java.util.List;
@@ -89,8 +90,9 @@ public final class NodeCommand {
       @Option(names = "--no-wait", description = "Only begin.") boolean noWait,
       @Option(
               names = "--timeout",
-              paramLabel = "PT10M",
-              description = "Give up waiting after so long; it goes on all the same.")
+              paramLabel = "DURATION",
+              converter = DurationConverter.class,
+              description = "Give up waiting after so long, as 10m; it goes on all the same.")
           Duration timeout,
       @Mixin AdminConnection connection)
       throws InterruptedException {

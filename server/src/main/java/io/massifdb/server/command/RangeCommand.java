@@ -4,6 +4,7 @@ import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterRequest;
 import io.massifdb.kvapi.NodeId;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,10 +20,11 @@ public final class RangeCommand {
   /** Prints the ranges, one a line, in key order; learners with an asterisk. */
   @Command(name = "list", description = "List the ranges.", mixinStandardHelpOptions = true)
   int list(@Mixin AdminConnection connection) throws InterruptedException {
+    List<RangeReport> ranges = NodeCommand.report(connection).ranges();
     System.out.printf(
         "%-7s %-11s %-12s %12s %10s  %s%n",
         "range", "leaseholder", "replicas", "bytes", "applied", "start");
-    for (RangeReport range : NodeCommand.report(connection).ranges()) {
+    for (RangeReport range : ranges) {
       NodeId leaseholder = range.leaseholder();
       System.out.printf(
           "%-7d %-11s %-12s %12d %10d  %s%n",

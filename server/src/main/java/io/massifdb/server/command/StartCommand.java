@@ -5,18 +5,26 @@ import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.Certificates;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
+import io.massifdb.server.command.config.DurationConverter;
+import io.massifdb.server.command.config.OptionFiller;
+import io.massifdb.server.command.config.Settings;
+import io.massifdb.server.command.config.SizeConverter;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.MemoryOptions;
 import io.massifdb.server.memory.MemoryPlan;
 import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.sqlengine.audit.AuditSettings;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,15 +33,31 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Runs one node until SIGTERM; prints {@code ready} when SQL is served. */
-@Command(name = "start", description = "Run one node.", mixinStandardHelpOptions = true)
+@Command(
+    name = "start",
+    description = {
+      "Run one node. With --data alone it is a database of its own, on loopback and without TLS.",
+      "An option such as --gc-ttl can also be the variable MASSIF_GC_TTL or a key of the --config"
+          + " file. The command line wins over the environment, and that over the file."
+    },
+    mixinStandardHelpOptions = true)
 public final class StartCommand implements Callable<Integer> {
   /** The budget is logged at every level of the log. Held here because loggers are weakly kept. */
   private static final Logger MEMORY_LOG = Logger.getLogger(NodeMemory.class.getName());
 
   @Spec private @Nullable CommandSpec spec;
 
-  @Option(names = "--data", required = true, description = "directory of the node's data")
-  private Path data = Path.of("");
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "file with a line KEY = VALUE for each option, as gc-ttl = 4h")
+  private @Nullable Path config;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "directory of the node's data; required")
+  private @Nullable Path data;
 
   @Mixin private AddressOptions addresses = new AddressOptions();
 
@@ -43,29 +67,29 @@ public final class StartCommand implements Callable<Integer> {
       description = "where the node stands, for drivers that prefer a zone; replicas ignore it")
   private String zone = "";
 
-  @Option(names = "--insecure", description = "no TLS, any user without password; loopback only")
-  private boolean insecure;
-
-  @Option(names = "--certs", description = "directory with ca.crt, node.crt, node.key")
-  private @Nullable Path certs;
+  @Mixin private SecurityOptions security = new SecurityOptions();
 
   @Option(
       names = "--range-split-bytes",
+      paramLabel = "SIZE",
+      converter = SizeConverter.class,
       description = "split ranges above this size (default 64 MiB)")
   private long rangeSplitBytes = NodeConfiguration.RANGE_SPLIT_BYTES;
 
   @Option(
       names = "--gc-ttl",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
       description =
-          "how long old versions can be read, as PT4H, PT30M, PT10S (default PT4H); the same on all"
-              + " nodes")
+          "how long old versions can be read, as 4h, 30m, 10s (default 4h); the same on all nodes")
   private Duration gcTtl = NodeConfiguration.GC_TTL;
 
   @Option(
       names = "--dead-after",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
       description =
-          "a node that is silent for so long is replaced, as PT5M, PT30S (default PT5M); the same"
-              + " on all nodes")
+          "a node that is silent for so long is replaced (default 5m); the same on all nodes")
   private Duration deadAfter = NodeConfiguration.DEAD_AFTER;
 
   @Option(
@@ -94,92 +118,176 @@ public final class StartCommand implements Callable<Integer> {
 
   @Option(
       names = "--login-timeout",
-      description = "close an SQL socket that has not logged in by then (default PT30S)")
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      description = "close an SQL socket that has not logged in by then (default 30s)")
   private Duration loginTimeout = LoginSettings.DEFAULT.timeout();
 
   @Option(
       names = "--audit-dir",
+      paramLabel = "DIR",
       description = "directory of this node's audit log (default: audit in the data directory)")
   private @Nullable Path auditDirectory;
 
   @Option(
       names = "--audit-bytes",
+      paramLabel = "SIZE",
+      converter = SizeConverter.class,
       description = "size of all audit files together; 0 turns the log off (default 256 MiB)")
   private long auditBytes = AuditSettings.DEFAULT.bytesMax();
 
   @Mixin private MemoryOptions memory = new MemoryOptions();
 
+  private final OptionFiller filler = new OptionFiller();
+
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() {
     MEMORY_LOG.setLevel(Level.INFO);
-    NodeConfiguration configuration = configuration();
-    CountDownLatch stopped = new CountDownLatch(1);
-    NodeProcess node = NodeProcess.start(configuration);
-    Runtime.getRuntime()
-        .addShutdownHook(
-            new Thread(
-                () -> {
-                  node.close();
-                  stopped.countDown();
-                },
-                "shutdown"));
-    var _ =
-        node.ready()
-            .thenRun(() -> {
-              System.out.println(
-                  "ready node=%s sql=%s http=%s"
-                      .formatted(node.nodeId().value(), node.sqlAddress(), node.httpAddress()));
-              System.out.flush();
-            });
-    node.awaitFailure();
-    return 1;
+    StartedNode node = start();
+    Runtime.getRuntime().addShutdownHook(new Thread(node::close, "shutdown"));
+    initialiseIfAlone(node.process());
+    throw new IllegalStateException("the node cannot go on: " + node.process().awaitFailure());
   }
 
-  private NodeConfiguration configuration() {
-    Path certificates = certs;
-    if (insecure == (certificates != null)) {
-      throw usage("exactly one of --insecure and --certs DIR is needed");
+  /** Returns once the node listens. */
+  StartedNode start() {
+    NodeConfiguration configuration = configuration();
+    boolean fresh = !DataDirectory.isMember(configuration.data());
+    StartedNode started = StartedNode.start(configuration);
+    NodeProcess node = started.process();
+    if (configuration.trust() && !security.saysInsecure()) {
+      say("no --certs: every user of this machine can connect as a superuser, without a password");
     }
+    if (fresh && !isAlone()) {
+      Certificates certificates = configuration.certificates();
+      say(
+          "waiting for a cluster; to found a new one, run: massif init --rpc "
+              + node.rpcAddress()
+              + (certificates == null ? "" : " --certs " + certificates.directory()));
+    }
+    PrintWriter out = commandLine().getOut();
+    var _ =
+        node.ready()
+            .thenAccept(id ->
+                out.println(
+                    "ready node=%s sql=%s http=%s"
+                        .formatted(id.value(), node.sqlAddress(), node.httpAddress())));
+    return started;
+  }
+
+  /** Blocks until a node that needs no {@code init} is a cluster. */
+  void initialiseIfAlone(NodeProcess node) {
+    if (isAlone()) {
+      node.initialise(environment().getOrDefault("MASSIF_PASSWORD", ""));
+    }
+  }
+
+  /** A secure node needs init for its password; --insecure with --rpc is the first of several. */
+  private boolean isAlone() {
+    return !addresses.joins()
+        && !security.hasCertificates()
+        && !(security.saysInsecure() && addresses.namesRpc());
+  }
+
+  /** From the command line, the environment and the file. A mistake in them is a usage error. */
+  NodeConfiguration configuration() {
     try {
-      AddressOptions.Resolved resolved = addresses.resolve();
-      if (insecure && System.getenv("MASSIF_INSECURE_LISTEN") == null) {
-        resolved
-            .firstBeyondLoopback()
-            .ifPresent(address -> {
-              throw usage("--insecure listens on loopback only, not on " + address);
-            });
-      }
-      return new NodeConfiguration(
-          data,
-          resolved.sql().toString(),
-          resolved.rpc().toString(),
-          resolved.http().toString(),
-          resolved.join().stream().map(HostAndPort::toString).toList(),
-          insecure,
-          certificates == null ? null : new Certificates(certificates),
-          rangeSplitBytes,
-          gcTtl,
-          deadAfter,
-          new LeaseSettings(leaseMode(), leaseDrift),
-          acceptsClock,
-          memory.budget(MemoryPlan.NODE_PERCENT).forOneNode(),
-          new LoginSettings(maxConnections, loginTimeout),
-          new AuditSettings(auditDirectory, auditBytes),
-          resolved.advertised().inZone(zone));
-    } catch (IllegalArgumentException e) {
-      throw usage(String.valueOf(e.getMessage()));
+      CommandSpec command = commandLine().getCommandSpec();
+      Settings settings = Settings.load(config, environment());
+      settings.requireOnly(OptionFiller.keys(command));
+      settings.misspelledVariables(OptionFiller.keys(command)).forEach(this::warn);
+      filler.fill(command, settings);
+      return resolve();
+    } catch (IllegalArgumentException | ParameterException e) {
+      throw new ParameterException(
+          commandLine(), filler.withOrigins(String.valueOf(e.getMessage())), e);
     }
+  }
+
+  private NodeConfiguration resolve() {
+    if (data == null || data.toString().isEmpty()) {
+      throw new IllegalArgumentException("--data DIR is required: where the node keeps its data");
+    }
+    Path directory = data.toAbsolutePath();
+    AddressOptions.Resolved resolved = addresses.resolve();
+    Certificates certificates = security.resolve(resolved, directory, environment(), this::warn);
+    require(rangeSplitBytes > 0, "--range-split-bytes must be positive");
+    require(gcTtl.isPositive(), "--gc-ttl must be positive");
+    require(deadAfter.isPositive(), "--dead-after must be positive");
+    return new NodeConfiguration(
+        directory,
+        resolved.sql().toString(),
+        resolved.rpc().toString(),
+        resolved.http().toString(),
+        resolved.join().stream().map(HostAndPort::toString).toList(),
+        certificates == null,
+        certificates,
+        rangeSplitBytes,
+        gcTtl,
+        deadAfter,
+        leases(),
+        acceptsClock,
+        memory.budget(MemoryPlan.NODE_PERCENT).forOneNode(),
+        logins(),
+        checked(
+            "--audit-bytes",
+            () ->
+                new AuditSettings(
+                    auditDirectory == null ? null : auditDirectory.toAbsolutePath(), auditBytes)),
+        resolved.advertised().inZone(zone));
+  }
+
+  private LeaseSettings leases() {
+    LeaseSettings.Mode mode = leaseMode();
+    return checked("--lease-drift", () -> new LeaseSettings(mode, leaseDrift));
+  }
+
+  private LoginSettings logins() {
+    var _ =
+        checked(
+            "--max-connections",
+            () -> new LoginSettings(maxConnections, LoginSettings.DEFAULT.timeout()));
+    return checked("--login-timeout", () -> new LoginSettings(maxConnections, loginTimeout));
   }
 
   private LeaseSettings.Mode leaseMode() {
     return switch (leaseMode) {
       case "clock" -> LeaseSettings.Mode.CLOCK;
       case "read-index" -> LeaseSettings.Mode.READ_INDEX;
-      default -> throw usage("--lease-mode is clock or read-index, not " + leaseMode);
+      default ->
+          throw new IllegalArgumentException(
+              "--lease-mode is clock or read-index, not " + leaseMode);
     };
   }
 
-  private ParameterException usage(String message) {
-    return new ParameterException(java.util.Objects.requireNonNull(spec).commandLine(), message);
+  /** Names the option in the complaint of the settings that it goes into. */
+  private static <T> T checked(String option, Supplier<T> settings) {
+    try {
+      return settings.get();
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(option + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalArgumentException(message);
+    }
+  }
+
+  private void warn(String message) {
+    say("warning: " + message);
+  }
+
+  private void say(String message) {
+    commandLine().getErr().println(message);
+  }
+
+  private Map<String, String> environment() {
+    return Invocation.environmentOf(commandLine().getCommandSpec());
+  }
+
+  private CommandLine commandLine() {
+    return Objects.requireNonNull(spec).commandLine();
   }
 }

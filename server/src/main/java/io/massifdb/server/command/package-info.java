@@ -1,5 +1,6 @@
 /**
- * The subcommands of {@code massif} that run or administer nodes: start, init, node, range, debug.
+ * The subcommands of {@code massif} that run or administer nodes: start, init, cert, node, range,
+ * debug.
  */
 @NullMarked
 package io.massifdb.server.command;

@@ -84,7 +84,7 @@ public final class CertificateRoles {
   }
 
   /** The most specific one, or empty. */
-  private static String commonName(X509Certificate certificate) {
+  static String commonName(X509Certificate certificate) {
     try {
       LdapName subject = new LdapName(certificate.getSubjectX500Principal().getName());
       for (Rdn part : subject.getRdns().reversed()) {

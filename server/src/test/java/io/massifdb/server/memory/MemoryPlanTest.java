@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.server.command.StartCommand;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +53,16 @@ class MemoryPlanTest {
         .isEqualTo(new ProcessMemory(1664 * MIB, 2 * GIB));
     assertThat(launched(plan(16 * GIB, null, "8g")))
         .isEqualTo(new ProcessMemory(2688 * MIB, 8 * GIB));
+  }
+
+  @Test
+  void theLauncherReadsTheEnvironmentAndTheFileInTheSameOrder(@TempDir Path folder)
+      throws IOException {
+    String file = Files.writeString(folder.resolve("conf"), "memory = 4GiB\ncache = 2g").toString();
+    Map<String, String> eight = Map.of("MASSIF_CONFIG", file, "MASSIF_MEMORY", "8g");
+    assertThat(HeapOption.of(64 * GIB, "start", "--config", file)).isEqualTo("-Xmx1664m");
+    assertThat(HeapOption.of(64 * GIB, eight, "start")).isEqualTo("-Xmx5504m");
+    assertThat(HeapOption.of(64 * GIB, eight, "start", "--memory=4g")).isEqualTo("-Xmx1664m");
   }
 
   @Test

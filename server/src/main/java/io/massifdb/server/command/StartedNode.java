@@ -1,0 +1,28 @@
+package io.massifdb.server.command;
+
+import io.massifdb.server.NodeConfiguration;
+import io.massifdb.server.NodeProcess;
+
+/** A node that listens, with the lock on its directory. */
+record StartedNode(NodeProcess process, DataDirectory directory) implements AutoCloseable {
+  static StartedNode start(NodeConfiguration configuration) {
+    DataDirectory directory = DataDirectory.lock(configuration.data());
+    try {
+      if (configuration.audit().bytesMax() > 0) {
+        DataDirectory.requireWritable(
+            "audit directory", configuration.audit().directoryFor(configuration.data()));
+      }
+      directory.markSingleNode(configuration.trust() && configuration.join().isEmpty());
+      return new StartedNode(NodeProcess.start(configuration), directory);
+    } catch (RuntimeException e) {
+      directory.close();
+      throw e;
+    }
+  }
+
+  @Override
+  public void close() {
+    process.close();
+    directory.close();
+  }
+}

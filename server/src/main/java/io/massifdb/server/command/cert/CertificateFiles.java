@@ -1,0 +1,86 @@
+package io.massifdb.server.command.cert;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.massifdb.server.FileFailures;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.PrivateKey;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.Objects;
+
+/** Writes certificates and keys as PEM. A file appears whole, and a key is never open to others. */
+final class CertificateFiles {
+  private final boolean overwrite;
+
+  CertificateFiles(boolean overwrite) {
+    this.overwrite = overwrite;
+  }
+
+  /** Asked for all files before the first is written. */
+  void requireFree(Path... files) {
+    for (Path file : files) {
+      if (!overwrite && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+        throw new IllegalStateException(
+            file + " exists already, and nothing was changed; --overwrite replaces it");
+      }
+    }
+  }
+
+  void write(Path file, PrivateKey key) {
+    write(file, "PRIVATE KEY", key.getEncoded(), "rw-------");
+  }
+
+  void write(Path file, X509Certificate certificate) throws CertificateEncodingException {
+    write(file, "CERTIFICATE", certificate.getEncoded(), "rw-r--r--");
+  }
+
+  private void write(Path file, String label, byte[] der, String mode) {
+    String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
+    String text = "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(label, body, label);
+    write(file, text.getBytes(US_ASCII), mode);
+  }
+
+  /** Copies a file of certificates. */
+  void copy(Path from, Path to) throws IOException {
+    write(to, Files.readAllBytes(from), "rw-r--r--");
+  }
+
+  private void write(Path file, byte[] content, String mode) {
+    Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
+    boolean posix = directory.getFileSystem().supportedFileAttributeViews().contains("posix");
+    try {
+      if (posix) {
+        Files.createDirectories(
+            directory,
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      } else {
+        Files.createDirectories(directory);
+      }
+      // A temporary file is its owner's alone from the start.
+      Path temporary = Files.createTempFile(directory, ".new", "");
+      try {
+        Files.write(temporary, content);
+        if (posix) {
+          Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString(mode));
+        }
+        if (overwrite) {
+          Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        } else {
+          Files.move(temporary, file);
+        }
+      } finally {
+        Files.deleteIfExists(temporary);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + file + ": " + FileFailures.reason(e), e);
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package io.massifdb.server.command.config;
+
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.massifdb.server.FileFailures;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads lines of {@code key = value}, as in {@code postgresql.conf}. {@link java.util.Properties}
+ * would lose line numbers, repeated keys and backslashes.
+ */
+final class ConfigFile {
+  private static final int BYTES_MAX = 1 << 20;
+  private static final Pattern LINE =
+      Pattern.compile("(?s)(?:--)?([A-Za-z][\\w.-]*)(?:\\h*[=:]\\h*|\\h+|$)(.*)");
+  private static final Pattern QUOTED =
+      Pattern.compile("(?s)(?:\"([^\"]*)\"|'([^']*)'|“([^”]*)”|‘([^’]*)’)\\h*(?:#.*)?");
+  private static final Pattern COMMENT = Pattern.compile("(?s)(?:^|\\h)#.*");
+
+  /** With what editors and web pages leave behind: byte order marks, zero-width spaces, Ctrl-Z. */
+  private static final Pattern MARGINS =
+      Pattern.compile("^[\\h\\f\\x1A\\x{FEFF}\\x{200B}]+|[\\h\\f\\x1A\\x{FEFF}\\x{200B}]+$");
+
+  private ConfigFile() {}
+
+  /**
+   * The settings by the names of their options, without dashes in front.
+   *
+   * @throws IllegalArgumentException with file, line and cause
+   */
+  static Map<String, Setting> read(Path file) {
+    Map<String, Setting> settings = new LinkedHashMap<>();
+    List<String> lines = text(file).lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      String line = trim(lines.get(i));
+      if (line.isEmpty() || line.startsWith("#")) {
+        continue;
+      }
+      String origin = file + ":" + (i + 1);
+      Matcher parts = LINE.matcher(line);
+      if (!parts.matches()) {
+        throw new IllegalArgumentException(
+            origin + ": expected KEY = VALUE or a comment that begins with #");
+      }
+      String key = parts.group(1).toLowerCase(Locale.ROOT).replace('_', '-');
+      Setting setting =
+          new Setting(
+              value(parts.group(2), key, origin), origin, file.toAbsolutePath().getParent());
+      Setting earlier = settings.put(key, setting);
+      if (earlier != null) {
+        throw new IllegalArgumentException(
+            "%s: %s is set twice, first at %s".formatted(origin, key, earlier.origin()));
+      }
+    }
+    return settings;
+  }
+
+  private static String value(String text, String key, String origin) {
+    String value = trim(COMMENT.matcher(text).replaceFirst(""));
+    Matcher quoted = QUOTED.matcher(text);
+    if (quoted.matches()) {
+      for (int group = 1; group <= quoted.groupCount(); group++) {
+        value = quoted.group(group) == null ? value : quoted.group(group);
+      }
+    } else if (value.matches("(?s)[\"'“‘].*")) {
+      throw new IllegalArgumentException(
+          "%s: put the whole value of %s in one pair of quotes, or in none".formatted(origin, key));
+    } else if (value.endsWith(";")) {
+      throw new IllegalArgumentException(origin + ": a line does not end with a semicolon");
+    }
+    if (value.isEmpty()) {
+      throw new IllegalArgumentException(origin + ": " + key + " has no value");
+    }
+    // Other encodings are harmless in comments, but would name another file.
+    if (value.indexOf(0xFFFD) >= 0 || value.indexOf(0) >= 0) {
+      throw new IllegalArgumentException(
+          "%s: the value of %s is not UTF-8: save the file as UTF-8".formatted(origin, key));
+    }
+    return value;
+  }
+
+  private static String trim(String text) {
+    return MARGINS.matcher(text).replaceAll("");
+  }
+
+  private static String text(Path file) {
+    try (InputStream input = Files.newInputStream(file)) {
+      byte[] bytes = input.readNBytes(BYTES_MAX + 1);
+      if (bytes.length > BYTES_MAX) {
+        throw new IllegalArgumentException(file + " is too large for a configuration file");
+      }
+      return new String(bytes, encoding(bytes));
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "cannot read the configuration file " + file + ": " + FileFailures.reason(e), e);
+    }
+  }
+
+  /** UTF-16 shows in its byte order mark, or in the zero byte of its first ASCII character. */
+  private static Charset encoding(byte[] bytes) {
+    if (bytes.length < 2) {
+      return UTF_8;
+    }
+    if ((bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF) || bytes[0] == 0) {
+      return UTF_16BE;
+    }
+    return (bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE) || bytes[1] == 0 ? UTF_16LE : UTF_8;
+  }
+}
