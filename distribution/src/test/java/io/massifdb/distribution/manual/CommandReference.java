@@ -87,9 +87,10 @@ final class CommandReference {
     if (!footer.isBlank()) {
       page.verbatim(footer.replace("%n", "\n").replace("%%", "%"));
     }
-    command
-        .getSubcommands()
-        .forEach((word, child) -> describe(page, "###", name + " " + word, child));
+    // An alias is another key for the same command.
+    command.getSubcommands().values().stream()
+        .distinct()
+        .forEach(child -> describe(page, "###", name + " " + child.getCommandName(), child));
   }
 
   private static boolean isShown(ArgSpec argument) {
