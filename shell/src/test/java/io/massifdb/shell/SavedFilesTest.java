@@ -138,6 +138,16 @@ class SavedFilesTest {
   }
 
   @Test
+  void emptyLinesAtTheEndAreDroppedAndEmptyRowsAreToldOf() throws IOException {
+    String file = file("\"a\n\nb\",c\n,\n\n\n".getBytes(UTF_8));
+    TestServer.Run run = run("-c", "\\copy people from '" + file + "' csv");
+    assertThat(run.out()).isEqualTo("COPY 2\n");
+    assertThat(run.errors()).contains("saved:4: WARNING:  this line has only delimiters");
+    assertThat(sql("select name from people where city = 'c'")).isEqualTo("a\n\nb");
+    assertThat(script("copy people from stdin;\n\\. \nselect 1;", "-At").out()).isEqualTo("1\n");
+  }
+
+  @Test
   void copyWithSemicolonsProgramsAndBinary() throws IOException {
     sql(
         "\\copy people from '"

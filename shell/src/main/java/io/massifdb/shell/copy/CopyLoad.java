@@ -29,7 +29,7 @@ import org.postgresql.util.ServerErrorMessage;
 /** One COPY FROM: streams the data to the server, and loads all of it or nothing. */
 public final class CopyLoad {
   private static final int CHUNK = 1 << 16;
-  private static final String END_OF_DATA = "\\.";
+  
   private static final Pattern CONTEXT_LINE = Pattern.compile("COPY .*?, line (\\d+)");
 
   private final CopyStatement copy;
@@ -44,6 +44,7 @@ public final class CopyLoad {
   private long linesBefore;
   private boolean dataEnded;
   private long fileBytes;
+  private long firstEmptyRow;
   private final AtomicLong linesSent = new AtomicLong();
 
   public CopyLoad(
@@ -80,6 +81,10 @@ public final class CopyLoad {
         || copy.place() == CopyStatement.Place.PROCESS;
   }
 
+  private static boolean endsData(String line) {
+    return line.startsWith("\\.") && line.substring(2).isBlank();
+  }
+
   private InputStream open() throws ShellException {
     if (copy.place() == CopyStatement.Place.PROGRAM) {
       program = Host.start(host.program(copy.name()).redirectOutput(ProcessBuilder.Redirect.PIPE));
@@ -99,7 +104,7 @@ public final class CopyLoad {
       long before = lines.line();
       try {
         String line = lines.next();
-        dataEnded = line == null || line.equals(END_OF_DATA);
+        dataEnded = line == null || endsData(line);
       } catch (IOException e) {
         dataEnded = lines.line() == before; // The next reader meets the same error.
       }
@@ -127,6 +132,9 @@ public final class CopyLoad {
       }
       if (firstLines != null && !firstLines.warning().isEmpty()) {
         output.error(lines.position(1) + "WARNING:  " + firstLines.warning());
+      }
+      if (firstEmptyRow > 0) {
+        output.error(lines.position(firstEmptyRow) + "WARNING:  this line has only delimiters; it and any like it were loaded as rows without values");
       }
       return rows;
     } finally {
@@ -187,8 +195,11 @@ public final class CopyLoad {
       output.message("Enter the rows, then a line with \\. alone.");
     }
     StringBuilder chunk = new StringBuilder();
+    // Empty lines at the end of a file are no rows, unless the table has a single column.
+    boolean trimsEnd = firstLines != null && firstLines.hasSeveralColumns();
+    StringBuilder emptyLines = new StringBuilder();
     for (String line = lines.next();
-        line != null && !(isInline() && line.equals(END_OF_DATA));
+        line != null && !(isInline() && endsData(line));
         line = lines.next()) {
       long number = linesSent.incrementAndGet();
       String problem =
@@ -198,7 +209,15 @@ public final class CopyLoad {
       if (problem != null) {
         throw new IOException(lines.position() + "error: " + problem);
       }
-      chunk.append(line).append(lines.lineEnd());
+      if (trimsEnd && line.isEmpty()) {
+        emptyLines.append(lines.lineEnd());
+        continue;
+      }
+      if (firstEmptyRow == 0 && firstLines != null && firstLines.isOnlyDelimiters(line)) {
+        firstEmptyRow = lines.line();
+      }
+      chunk.append(emptyLines).append(line).append(lines.lineEnd());
+      emptyLines.setLength(0);
       if (chunk.length() >= CHUNK) {
         flush(server, chunk);
       }

@@ -96,6 +96,15 @@ final class FirstLines {
     return null;
   }
 
+  boolean hasSeveralColumns() {
+    return columns.size() > 1;
+  }
+
+  /** As a spreadsheet writes a row that looks empty. */
+  boolean isOnlyDelimiters(String line) {
+    return hasSeveralColumns() && !delimiter.isEmpty() && line.length() == columns.size() - 1 && line.equals(delimiter.repeat(line.length()));
+  }
+
   /** For when the server refuses the data; empty when there is none. */
   String hint() {
     return hint;
