@@ -189,7 +189,7 @@ class ShellTest {
     assertThat(sql("\\d described;")).contains("id|integer", "name|text");
     assertThat(sql("\\sv shown")).contains("CREATE OR REPLACE VIEW shown");
     assertThat(sql("\\dx")).contains("plpgsql|1.0|pg_catalog");
-    assertThat(sql("\\dx+")).startsWith("plpgsql|");
+    assertThat(sql("\\dx+")).startsWith("massif|");
     assertThat(sql("\\nodes")).contains(":" + TestServer.port());
     assertThat(sql("\\plan select count(*) from generate_series(1, 10000)")).contains("100%");
     assertThat(run("-l").out()).contains("List of databases", "massif");

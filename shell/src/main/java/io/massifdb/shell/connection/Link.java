@@ -2,15 +2,16 @@ package io.massifdb.shell.connection;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.jdbc.MassifDriver;
 import io.massifdb.shell.output.ErrorText;
 import io.massifdb.shell.output.ResultTable;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -54,7 +55,10 @@ public final class Link implements AutoCloseable {
   }
 
   static Link open(ConnectionTarget target) throws SQLException {
-    Link link = new Link(DriverManager.getConnection(target.url(), target.properties()));
+    // Not through DriverManager, which would first load every driver on the class path.
+    Link link =
+        new Link(
+            Objects.requireNonNull(new MassifDriver().connect(target.url(), target.properties())));
     try {
       for (String statement : target.firstStatements()) {
         link.run(statement);

@@ -29,7 +29,7 @@ import org.postgresql.util.ServerErrorMessage;
 /** One COPY FROM: streams the data to the server, and loads all of it or nothing. */
 public final class CopyLoad {
   private static final int CHUNK = 1 << 16;
-  
+
   private static final Pattern CONTEXT_LINE = Pattern.compile("COPY .*?, line (\\d+)");
 
   private final CopyStatement copy;
@@ -134,7 +134,10 @@ public final class CopyLoad {
         output.error(lines.position(1) + "WARNING:  " + firstLines.warning());
       }
       if (firstEmptyRow > 0) {
-        output.error(lines.position(firstEmptyRow) + "WARNING:  this line has only delimiters; it and any like it were loaded as rows without values");
+        output.error(
+            lines.position(firstEmptyRow)
+                + "WARNING:  this line has only delimiters; it and any like it were loaded as rows"
+                + " without values");
       }
       return rows;
     } finally {

@@ -102,7 +102,10 @@ final class FirstLines {
 
   /** As a spreadsheet writes a row that looks empty. */
   boolean isOnlyDelimiters(String line) {
-    return hasSeveralColumns() && !delimiter.isEmpty() && line.length() == columns.size() - 1 && line.equals(delimiter.repeat(line.length()));
+    return hasSeveralColumns()
+        && !delimiter.isEmpty()
+        && line.length() == columns.size() - 1
+        && line.equals(delimiter.repeat(line.length()));
   }
 
   /** For when the server refuses the data; empty when there is none. */
