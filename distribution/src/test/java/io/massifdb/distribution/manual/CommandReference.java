@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -51,7 +52,7 @@ final class CommandReference {
     page.add("The [test tools](tools.md) have their own page.");
     describe(page, "##", "massif demo", new CommandLine(Demo.class));
     describe(page, "##", "massif sql", new CommandLine(Shell.class));
-    new CommandLine(Main.class)
+    Main.commandLine(Map.of())
         .getSubcommands()
         .forEach((word, command) -> describe(page, "##", "massif " + word, command));
     return page;
@@ -83,11 +84,14 @@ final class CommandReference {
     page.add(level + " " + name)
         .add(plain(String.join(" ", spec.usageMessage().description())))
         .table(List.of("argument", "meaning"), rows);
+    if (spec.aliases().length > 0) {
+      page.add("Also named " + code(String.join("`, `", spec.aliases())) + ".");
+    }
     String footer = String.join("\n", spec.usageMessage().footer());
     if (!footer.isBlank()) {
       page.verbatim(footer.replace("%n", "\n").replace("%%", "%"));
     }
-    // An alias is another key for the same command.
+    // An alias is a further key for the same command.
     command.getSubcommands().values().stream()
         .distinct()
         .forEach(child -> describe(page, "###", name + " " + child.getCommandName(), child));
@@ -99,7 +103,8 @@ final class CommandReference {
   }
 
   private static String syntax(ArgSpec argument) {
-    String label = argument.paramLabel();
+    String label =
+        argument.arity().min() == 0 ? "[" + argument.paramLabel() + "]" : argument.paramLabel();
     if (argument instanceof OptionSpec option) {
       return code(
           String.join(", ", option.names()) + (option.arity().max() > 0 ? " " + label : ""));

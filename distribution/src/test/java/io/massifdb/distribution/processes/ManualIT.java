@@ -26,7 +26,13 @@ class ManualIT {
 
   /** Blocks that would run Maven within Maven, or need Docker, and what covers them instead. */
   private static final Map<String, String> COVERED_ELSEWHERE =
-      Map.of("mvn verify\n", "the build that runs this test", "./massif package\n", "InstallIT", "docker compose up\n", "no test; see docs/operations/docker-demo.md");
+      Map.of(
+          "mvn verify\n",
+          "the build that runs this test",
+          "./massif package\n",
+          "InstallIT",
+          "docker compose up\n",
+          "no test; see docs/operations/docker-demo.md");
 
   /** Their SQL runs in this order, in one session of the demo. */
   private static final List<String> SQL_PAGES =
