@@ -112,7 +112,10 @@ class FaultsTest {
     assertThatThrownBy(() -> db.pause(1)).hasMessageContaining("node 1 is killed");
     db.kill(2);
     db.pause(3);
+    // Alone, it cannot load the catalog, and so takes no client.
+    db.restart(1);
     assertThatThrownBy(db::connect)
-        .hasStackTraceContaining("every node of the embedded database is killed or paused");
+        .hasStackTraceContaining(
+            "every node of the embedded database is killed, paused or starting");
   }
 }

@@ -44,19 +44,24 @@ class PlainJvmTest {
   }
 
   @Test
-  void dataBeyondTheHeapLeavesNothingBehind() throws Exception {
+  void dataThatOutgrowsItsShareOfTheHeapLeavesNothingBehind() throws Exception {
     Path temporary = Files.createDirectory(folder.resolve("tmp"));
+    String insert = "INSERT INTO t (v) SELECT repeat('x', 10000) FROM generate_series(1, 700)";
     Output output =
         run(
             JAVA,
-            "-Xmx128m",
+            "-Xmx256m",
             "-Djava.io.tmpdir=" + temporary,
             Application.class.getName(),
             "jdbc:massif:embedded:mem:x",
-            "CREATE TABLE t (k int PRIMARY KEY, v text)",
-            "INSERT INTO t SELECT g, repeat('x', 10000) FROM generate_series(1, 2500) AS g",
+            "CREATE TABLE t (k serial PRIMARY KEY, v text)",
+            insert,
+            insert,
+            insert,
+            insert,
+            insert,
             "SELECT sum(length(v)) FROM t");
-    assertThat(output.out()).containsExactly("25000000", "ports 0", "spilled true");
+    assertThat(output.out()).containsExactly("35000000", "ports 0", "spilled true");
     assertThat(temporary).isEmptyDirectory();
   }
 

@@ -71,7 +71,8 @@ final class EmbeddedInstance {
         last = e;
       }
     }
-    throw new IOException("every node of the embedded database is killed or paused", last);
+    throw new IOException(
+        "every node of the embedded database is killed, paused or starting", last);
   }
 
   void opened(Connection session) {

@@ -24,6 +24,7 @@ import io.massifdb.server.console.HttpLogin;
 import io.massifdb.server.gateway.SqlServer;
 import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.server.node.Node;
+import io.massifdb.server.node.NodeGauges;
 import io.massifdb.server.node.NodeSeams;
 import io.massifdb.server.node.NodeSettings;
 import io.massifdb.server.seam.SecureRandomSource;
@@ -247,23 +248,7 @@ public final class NodeProcess implements AutoCloseable {
               fail(message);
             });
     transport.followActiveVersion(member.version()::active);
-    metrics.gauge("massif_sql_connections", "Open SQL connections", sql::connections);
-    metrics.gauge(
-        "massif_replicas", "Replicas of this node", () -> member.store().replicas().size());
-    metrics.gauge(
-        "massif_follower_reads",
-        "Batches served by replicas without a lease",
-        () -> member.store().followerReads());
-    metrics.gauge(
-        "massif_leases",
-        "Ranges whose lease this node holds",
-        () -> member.store().replicas().stream().filter(it -> it.isLeaseholder()).count());
-    metrics.gauge(
-        "massif_query_memory_bytes",
-        "Memory held by queries",
-        member.services().memory()::usedBytes);
-    metrics.gauge(
-        "massif_spill_bytes", "Temporary files of queries", member.services().spill()::usedBytes);
+    NodeGauges.register(metrics, member, sql::connections);
     node = member;
     return member;
   }

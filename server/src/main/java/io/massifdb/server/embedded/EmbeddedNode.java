@@ -56,6 +56,11 @@ final class EmbeddedNode {
   private final Transport transport;
   private final SqlServer sql;
   private final Node node;
+  private final Runnable beginServing;
+
+  /** It has loaded the catalog, without which no login finds its database. */
+  private boolean ready;
+
   private boolean paused;
   private boolean stopped;
 
@@ -99,24 +104,21 @@ final class EmbeddedNode {
           new SqlServer(
               self.sqlAddress(), true, null, random, LoginSettings.DEFAULT, audit, scheduler);
       opened.push(sql::abort);
-      node.directory().serve("");
-      sql.serve(node.services(), node.directory());
-      if (!self.httpAddress().isEmpty()) {
-        openConsole(self, metrics, audit);
-      }
+      Console console = new Console(self.httpAddress(), null, metrics);
+      opened.push(console::close);
+      console.watch(node.health()::trouble);
+      NodeGauges.register(metrics, node, sql::connections);
+      beginServing =
+          () -> {
+            node.directory().serve("");
+            sql.serve(node.services(), node.directory());
+            var login = new HttpLogin(Objects.requireNonNull(sql.logins())::checkPassword, audit);
+            console.show(new Console.View(self, identity.clusterId(), node::status, login));
+          };
     } catch (Exception e) {
       closeAll();
       throw e;
     }
-  }
-
-  private void openConsole(NodeDescriptor self, Metrics metrics, AuditLog audit) {
-    NodeGauges.register(metrics, node, sql::connections);
-    Console console = new Console(self.httpAddress(), null, metrics);
-    opened.push(console::close);
-    console.watch(node.health()::trouble);
-    HttpLogin login = new HttpLogin(Objects.requireNonNull(sql.logins())::checkPassword, audit);
-    console.show(new Console.View(self, node.identity().clusterId(), node::status, login));
   }
 
   private void storeFailed(String message, Throwable cause) {
@@ -157,8 +159,23 @@ final class EmbeddedNode {
 
   /** Returns when the node has reached the system range, the oracle and the catalog. */
   void awaitServing(Patience patience) {
-    repeat(patience, node.services().catalog()::refresh);
-    node.health().markReady();
+    repeat(patience, this::catchUp);
+  }
+
+  /** For a node that cannot reach the others yet: it takes clients as soon as it can. */
+  void serveLater() {
+    attempt(this::catchUp, new CompletableFuture<>());
+  }
+
+  private void catchUp() {
+    node.services().catalog().refresh();
+    synchronized (this) {
+      if (!ready) {
+        node.health().markReady();
+        beginServing.run();
+        ready = true;
+      }
+    }
   }
 
   /** Ends all sessions, those of the SQL listener too, and waits for that. */
@@ -172,6 +189,9 @@ final class EmbeddedNode {
   synchronized Socket connect() throws IOException {
     if (stopped || paused) {
       throw new IOException(node.id() + (stopped ? " is killed" : " is paused"));
+    }
+    if (!ready) {
+      throw new IOException(node.id() + " is starting");
     }
     InProcessChannel channel = new InProcessChannel();
     sql.accept(channel);
@@ -215,6 +235,7 @@ final class EmbeddedNode {
     transport.close();
     dropClients();
     closeAll();
+    scheduler.interruptAll();
   }
 
   /** Lets sessions end while the cluster still runs, before {@link #kill}. */

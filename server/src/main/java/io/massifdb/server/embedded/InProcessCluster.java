@@ -187,6 +187,8 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
     runs.set(node - 1, run);
     if (hasMajority() && servingNodes().contains(node)) {
       run.awaitServing(new Patience("restart node " + node));
+    } else {
+      run.serveLater();
     }
   }
 

@@ -14,7 +14,12 @@ record NodeSlot(Identity identity, NodeDescriptor self, NodeStorage storage, Nod
     try {
       return new EmbeddedNode(identity, self, storage, network, memory);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot open " + self.id() + ": " + e.getMessage(), e);
+      throw new UncheckedIOException("cannot open " + name() + ": " + e.getMessage(), e);
     }
+  }
+
+  private String name() {
+    String listeners = (self.sqlAddress() + " " + self.httpAddress()).strip();
+    return "node " + self.id().value() + (listeners.isEmpty() ? "" : " on " + listeners);
   }
 }

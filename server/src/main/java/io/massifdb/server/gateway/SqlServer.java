@@ -99,7 +99,7 @@ public final class SqlServer implements AutoCloseable {
             : NetworkThreads.start("sql");
     try {
       this.listener = listen.isEmpty() ? null : bind(listen);
-    } catch (RuntimeException e) {
+    } catch (Exception e) { // Netty throws a BindException unchecked
       group.shutdownGracefully();
       throw e;
     }

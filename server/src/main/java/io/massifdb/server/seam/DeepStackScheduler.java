@@ -1,6 +1,8 @@
 package io.massifdb.server.seam;
 
 import io.massifdb.kvapi.seam.Scheduler;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
@@ -38,12 +40,15 @@ public final class DeepStackScheduler implements Scheduler {
               .inheritInheritableThreadLocals(false)
               .factory());
 
+  private final Set<Task> running = ConcurrentHashMap.newKeySet();
+
   /** Set once the node has stopped: what is left of its work then fails, and nobody cares. */
   private volatile boolean abandoned;
 
   @Override
   public Task spawn(String name, Runnable body) {
     PooledTask task = new PooledTask(name, body);
+    running.add(task);
     THREADS.execute(task);
     return task;
   }
@@ -56,6 +61,11 @@ public final class DeepStackScheduler implements Scheduler {
   /** Failures of tasks are no longer errors in the log. */
   public void abandon() {
     abandoned = true;
+  }
+
+  /** Ends the sleeps of background jobs, which would keep a stopped node in memory. */
+  public void interruptAll() {
+    running.forEach(Task::interrupt);
   }
 
   private final class PooledTask implements Task, Runnable {
@@ -87,6 +97,7 @@ public final class DeepStackScheduler implements Scheduler {
         // The pool clears an interrupt that came before this.
         runOn(null);
         thread.setName(IDLE);
+        running.remove(this);
         ended.countDown();
       }
     }
