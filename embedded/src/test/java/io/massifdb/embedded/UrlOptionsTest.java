@@ -85,6 +85,14 @@ class UrlOptionsTest {
                 .hasMessageContaining(message));
   }
 
+  @Test
+  void aServersDataDirectoryIsRefused(@TempDir Path folder) throws Exception {
+    Path identity = Files.createFile(folder.resolve("identity"));
+    assertThatThrownBy(() -> query("jdbc:massif:embedded:file:" + folder, "SELECT 1"))
+        .hasMessageContaining("is the data directory of a server");
+    assertThat(folder.toFile().listFiles()).containsExactly(identity.toFile());
+  }
+
   /** Runs statements on a connection of their own, and returns the first value of the last. */
   private static String query(String url, String... statements) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);

@@ -431,4 +431,8 @@ final class MassifConnection extends ForwardingConnection {
   public boolean isWrapperFor(Class<?> type) throws SQLException {
     return type.isInstance(this) || physical().isWrapperFor(type);
   }
+
+  boolean inAbortedTransaction() {
+    return link.inAbortedTransaction();
+  }
 }

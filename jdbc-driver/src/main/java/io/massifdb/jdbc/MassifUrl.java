@@ -1,11 +1,14 @@
 package io.massifdb.jdbc;
 
+import java.io.File;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,8 @@ record MassifUrl(
 
   static final String PREFIX = "jdbc:massif:";
   private static final String EMBEDDED_PREFIX = PREFIX + "embedded:";
+  private static final Pattern PROPERTY_AFTER_SEMICOLON =
+      Pattern.compile(";((?:massif\\.)?(?:nodes?|keepOpen|init)=)", Pattern.CASE_INSENSITIVE);
   private static final String DEFAULT_NAME = "massif";
   private static final String CONNECT_TIMEOUT_SECONDS = "5";
 
@@ -82,12 +87,28 @@ record MassifUrl(
               + "; expected jdbc:massif:embedded:mem:NAME or jdbc:massif:embedded:file:DIR",
           SqlStates.INVALID_URL);
     }
-    return new MassifUrl(
-        address,
-        List.of(),
-        orDefault("", properties),
-        new Embedded(kind, decode(location)),
-        properties);
+    Embedded embedded = new Embedded(kind, decode(location));
+    requireNoH2Syntax(embedded);
+    return new MassifUrl(address, List.of(), orDefault("", properties), embedded, properties);
+  }
+
+  /** Both would silently become part of a name. A folder that exists under such a name opens. */
+  private static void requireNoH2Syntax(Embedded embedded) throws SQLException {
+    String location = embedded.location();
+    boolean file = embedded.kind().equals("file");
+    if (file && new File(location).exists()) {
+      return;
+    }
+    Matcher property = PROPERTY_AFTER_SEMICOLON.matcher(location);
+    if (property.find()) {
+      throw new SQLException(
+          "properties follow ? and &, not a semicolon: write ?" + property.group(1) + "...",
+          SqlStates.INVALID_URL);
+    }
+    if (file && (location.equals("~") || location.startsWith("~/"))) {
+      throw new SQLException(
+          "~ does not mean the home folder in a URL: write the whole path", SqlStates.INVALID_URL);
+    }
   }
 
   private static String orDefault(String database, Properties properties) {

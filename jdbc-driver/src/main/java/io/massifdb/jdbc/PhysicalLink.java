@@ -35,6 +35,10 @@ final class PhysicalLink {
     return physical.host();
   }
 
+  boolean inAbortedTransaction() {
+    return ServerTransaction.isAborted(physical);
+  }
+
   boolean inTransaction() {
     return ServerTransaction.isOpen(physical);
   }

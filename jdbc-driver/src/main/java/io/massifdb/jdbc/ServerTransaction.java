@@ -6,6 +6,11 @@ import org.postgresql.core.TransactionState;
 final class ServerTransaction {
   private ServerTransaction() {}
 
+  /** An error has aborted it: COMMIT would roll it back, and PgJDBC would not say so. */
+  static boolean isAborted(Cluster.Physical physical) {
+    return physical.connection().getTransactionState() == TransactionState.FAILED;
+  }
+
   /** Also right after the connection died: it was open when last heard of. */
   static boolean isOpen(Cluster.Physical physical) {
     return physical.connection().getTransactionState() != TransactionState.IDLE;

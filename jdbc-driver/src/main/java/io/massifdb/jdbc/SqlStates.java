@@ -10,6 +10,7 @@ final class SqlStates {
   static final String COMMIT_OUTCOME_UNKNOWN = "08007";
   static final String INSUFFICIENT_PRIVILEGE = "42501";
   static final String PROTOCOL_VIOLATION = "08P01";
+  static final String IN_FAILED_TRANSACTION = "25P02";
   static final String SERIALIZATION_FAILURE = "40001";
   static final String DEADLOCK = "40P01";
   static final String INVALID_URL = "08001";

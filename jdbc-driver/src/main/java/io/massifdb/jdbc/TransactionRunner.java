@@ -5,6 +5,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import javax.sql.DataSource;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
 
 /**
  * Runs a piece of work as one transaction, again and again until it commits.
@@ -94,6 +96,7 @@ public final class TransactionRunner {
       T result;
       try {
         result = work.apply(connection);
+        requireNotAborted(connection);
       } catch (SQLException | RuntimeException | Error e) {
         rollBack(connection, e);
         if (e instanceof SQLException failure
@@ -105,6 +108,20 @@ public final class TransactionRunner {
       commit(connection);
       connection.setAutoCommit(true);
       return result;
+    }
+  }
+
+  private static void requireNotAborted(Connection connection) throws SQLException {
+    boolean aborted =
+        connection.isWrapperFor(MassifConnection.class)
+            ? connection.unwrap(MassifConnection.class).inAbortedTransaction()
+            : connection.isWrapperFor(BaseConnection.class)
+                && connection.unwrap(BaseConnection.class).getTransactionState()
+                    == TransactionState.FAILED;
+    if (aborted) {
+      throw new SQLException(
+          "the transaction was rolled back: the work caught an error that had aborted it",
+          SqlStates.IN_FAILED_TRANSACTION);
     }
   }
 

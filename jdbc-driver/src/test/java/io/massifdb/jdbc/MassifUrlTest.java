@@ -41,6 +41,15 @@ class MassifUrlTest {
   }
 
   @Test
+  void habitsFromH2AreRefusedInsteadOfMisread() {
+    assertThatThrownBy(
+            () -> MassifUrl.parse("jdbc:massif:embedded:mem:x;nodes=3", new Properties()))
+        .hasMessageContaining("write ?nodes=");
+    assertThatThrownBy(() -> MassifUrl.parse("jdbc:massif:embedded:file:~/x", new Properties()))
+        .hasMessageContaining("home folder");
+  }
+
+  @Test
   void unknownOwnPropertyIsRefusedWithTheLikelyOne() {
     assertThatThrownBy(
             () -> DriverManager.getConnection("jdbc:massif://localhost/x?massif.failovr=true"))

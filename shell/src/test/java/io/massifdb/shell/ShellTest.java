@@ -196,6 +196,15 @@ class ShellTest {
   }
 
   @Test
+  void rangesOfATableOnTheSearchPath() {
+    sql("create table ranged (k int primary key)");
+    sql("alter table ranged split at values (5)");
+    assertThat(sql("\\ranges Ranged")).contains("|public.ranged|");
+    assertThat(sql("\\ranges public.ranged")).contains("|public.ranged|");
+    assertThat(run("-c", "\\ranges absent").errors()).contains("there is no table absent");
+  }
+
+  @Test
   void libpqsVariablesAndConnectionStrings() throws IOException {
     sql("create user visitor; create database visited");
     String who =

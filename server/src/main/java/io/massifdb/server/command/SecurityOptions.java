@@ -67,7 +67,9 @@ final class SecurityOptions {
     }
     if (!insecure && DataDirectory.needsSecurityOption(data)) {
       throw new IllegalArgumentException(
-          data + " was last started with --certs DIR or --insecure: give that option again");
+          data
+              + " was last started with --certs DIR or --insecure: give the same one again;"
+              + " --insecure would turn TLS and passwords off");
     }
     return null;
   }

@@ -26,6 +26,10 @@ record ClusterFolder(Path root) {
 
   /** Empty if no cluster was ever started here. */
   List<String> addresses() throws IOException {
+    if (!Files.exists(file()) && Files.exists(root.resolve("identity"))) {
+      throw new IllegalArgumentException(
+          root + " is the data directory of a server: run massif start on it and connect to that");
+    }
     if (!Files.exists(file())) {
       return List.of();
     }

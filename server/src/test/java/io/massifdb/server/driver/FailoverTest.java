@@ -288,6 +288,20 @@ class FailoverTest {
     }
   }
 
+  @Test
+  void workThatSwallowsAnErrorDoesNotPassForCommitted() {
+    MassifDataSource source = new MassifDataSource(nodes.pinned(2));
+    assertThatThrownBy(() ->
+            TransactionRunner.execute(
+                source,
+                connection -> {
+                  update(connection, "'lost'");
+                  assertThatThrownBy(() -> ask(connection, "select 1 / 0"))
+                      .hasMessageContaining("division by zero");
+                }))
+        .hasFieldOrPropertyWithValue("SQLState", "25P02");
+  }
+
   private static int update(Connection c, String value) throws SQLException {
     try (Statement s = c.createStatement()) {
       return s.executeUpdate("update t set b = " + value + " where a = 9");

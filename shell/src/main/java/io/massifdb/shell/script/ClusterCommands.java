@@ -1,6 +1,7 @@
 package io.massifdb.shell.script;
 
 import io.massifdb.shell.input.MetaArguments;
+import io.massifdb.shell.input.SqlToken;
 import io.massifdb.shell.output.Output;
 import io.massifdb.shell.output.ResultTable;
 import io.massifdb.shell.system.ShellException;
@@ -15,7 +16,6 @@ import java.util.regex.Pattern;
 final class ClusterCommands {
   private static final Pattern ACTUAL_TIME =
       Pattern.compile("actual time=[\\d.]+\\.\\.([\\d.]+) rows=\\d+ loops=(\\d+)");
-  private static final Pattern TABLE_NAME = Pattern.compile("[\\w.\"]+");
   private static final int BAR_WIDTH = 20;
 
   private final Interpreter interpreter;
@@ -47,17 +47,31 @@ final class ClusterCommands {
 
   private void ranges(List<String> tables) throws SQLException, ShellException {
     String condition = "";
+    String title = "Ranges";
     if (!tables.isEmpty()) {
-      String table = tables.getFirst().replaceFirst(";$", "");
-      if (!TABLE_NAME.matcher(table).matches()) {
-        throw new ShellException("\\ranges: not a table name: " + table);
-      }
-      condition = " WHERE table_name = '" + table + "'";
+      String table = qualified(tables.getFirst().replaceFirst(";$", ""));
+      condition = " WHERE table_name = " + SqlToken.literal(table);
+      title = "Ranges that begin in " + table;
     }
     runner.print(
         runner
             .query("SELECT * FROM massif_internal.massif_ranges" + condition + " ORDER BY 1")
-            .titled(tables.isEmpty() ? "Ranges" : "Ranges of " + tables.getFirst()));
+            .titled(title));
+  }
+
+  /** As the view of ranges names the table that the search path finds. */
+  private String qualified(String table) throws SQLException, ShellException {
+    ResultTable found =
+        runner.query(
+            "SELECT n.nspname || '.' || c.relname FROM pg_catalog.pg_class c"
+                + " JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace"
+                + " WHERE c.oid = pg_catalog.to_regclass("
+                + SqlToken.literal(table)
+                + ")");
+    if (found.rows().isEmpty()) {
+      throw new ShellException("\\ranges: there is no table " + table);
+    }
+    return found.value(0, 0, "");
   }
 
   /** EXPLAIN ANALYZE, with the share of the time of each line as a bar. */
