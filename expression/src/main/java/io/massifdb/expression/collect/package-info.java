@@ -1,4 +1,5 @@
-/// Helpers for collections.
+/// Helpers for collections that are cheaper than streams, for code that runs once for each
+/// statement.
 @NullMarked
 package io.massifdb.expression.collect;
 
