@@ -15,5 +15,7 @@
     <!-- The tests that use the extension bring their own version of JUnit. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><scope>test</scope></dependency>
+    <!-- Annotations in JUnit's classes; javac wants to see them, nobody at run time. -->
+    <dependency><groupId>org.apiguardian</groupId><artifactId>apiguardian-api</artifactId><version>1.1.2</version><scope>provided</scope></dependency>
   </dependencies>
 </project>
