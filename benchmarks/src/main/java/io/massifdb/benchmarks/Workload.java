@@ -3,6 +3,7 @@ package io.massifdb.benchmarks;
 import io.massifdb.benchmarks.comparison.MeasureCommand;
 import io.massifdb.benchmarks.replication.LogLoadCommand;
 import io.massifdb.benchmarks.replication.LogNodeCommand;
+import io.massifdb.benchmarks.tpcc.TpccCommand;
 import io.massifdb.benchmarks.tpch.TpchCommand;
 import java.util.ServiceLoader;
 import java.util.logging.Level;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Command;
       BankCommand.class,
       KeyValueCommand.class,
       MeasureCommand.class,
+      TpccCommand.class,
       TpchCommand.class,
       LogNodeCommand.class,
       LogLoadCommand.class
@@ -40,6 +42,7 @@ public final class Workload {
     CommandLine commands = new CommandLine(new Workload());
     ServiceLoader.load(AdditionalLoad.class).forEach(commands::addSubcommand);
     return commands
+        .setCaseInsensitiveEnumValuesAllowed(true)
         .setExecutionExceptionHandler((failure, commandLine, _) -> {
           commandLine.getErr().println("massif workload: " + failure.getMessage());
           return CommandLine.ExitCode.SOFTWARE;
