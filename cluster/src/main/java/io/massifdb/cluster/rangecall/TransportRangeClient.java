@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,7 @@ public final class TransportRangeClient implements RangeClient {
   private final RangeService local;
   private final Clock clock;
   private final AtomicLong batchIds;
+  private final LongAdder requests = new LongAdder();
 
   public TransportRangeClient(
       Transport transport, RangeService local, Clock clock, RandomSource random) {
@@ -59,12 +61,18 @@ public final class TransportRangeClient implements RangeClient {
     return new Calls();
   }
 
+  /** How many batches were sent; each try counts. */
+  public long requests() {
+    return requests.sum();
+  }
+
   private final class Calls implements Tries {
     private final Set<NodeId> silent = new TreeSet<>();
     private @Nullable CallId last;
 
     @Override
     public BatchResult send(NodeId node, BatchRequest request, Duration timeout) {
+      requests.increment();
       if (node.equals(transport.self())) {
         return local.execute(request);
       }

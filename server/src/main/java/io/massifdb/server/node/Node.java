@@ -30,7 +30,6 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.admission.Admission;
-import io.massifdb.kvapi.port.RangeClient;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.pgwire.auth.Passwords;
@@ -56,6 +55,7 @@ import io.massifdb.txnlayer.GatewayTransactions;
 import io.massifdb.txnlayer.TransactionRegistry;
 import io.massifdb.txnlayer.deadlock.DeadlockClient;
 import io.massifdb.txnlayer.deadlock.DeadlockServer;
+import io.massifdb.txnlayer.oracle.DrawnTimestamps;
 import io.massifdb.txnlayer.oracle.OracleClient;
 import io.massifdb.txnlayer.oracle.OracleServer;
 import io.massifdb.txnlayer.oracle.VoterClocks;
@@ -131,13 +131,13 @@ public final class Node implements ClusterService, AutoCloseable {
       StoreFailure failure)
       throws IOException {
     this.admission = new Admission(settings.admission(), given.clock(), given.scheduler());
-    this.seams = given.under(admission);
+    this.seams = given.under(admission, metrics);
     this.identity = identity;
     List<RangeDescriptor> first = InitialRanges.of(identity.founders());
     this.ranges = new RangeCache(first.getFirst());
     this.localRanges = new LocalRanges(ranges);
     Transport transport = seams.transport();
-    RangeClient nodes =
+    TransportRangeClient nodes =
         new TransportRangeClient(
             transport, localRanges, seams.clock(), seams.random().split("calls"));
     this.sender =
@@ -276,6 +276,17 @@ public final class Node implements ClusterService, AutoCloseable {
     Supplier<@Nullable NodeId> systemLeader =
         () -> store.leaderOf(RangeId.SYSTEM).orElseGet(this::systemLeaderElsewhere);
     AdmissionMetrics.register(metrics, admission);
+    metrics.counter(
+        "massif_range_requests_total",
+        "Batches sent to ranges, here or elsewhere",
+        nodes::requests);
+    metrics.counter(
+        "massif_oracle_draws_total",
+        "Timestamps asked of this node's oracle",
+        () -> {
+          DrawnTimestamps drawn = oracleServer.drawn();
+          return drawn.here() + drawn.elsewhere().values().stream().mapToLong(it -> it).sum();
+        });
     new RangeCallServer(localRanges, admission, seams.clock(), seams.scheduler())
         .register(transport);
     transport.register(Channel.ORACLE, oracleServer.handler(systemLeader));

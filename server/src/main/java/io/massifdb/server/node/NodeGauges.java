@@ -1,6 +1,8 @@
 package io.massifdb.server.node;
 
+import com.sun.management.ThreadMXBean;
 import io.massifdb.sqlengine.metrics.Metrics;
+import java.lang.management.ManagementFactory;
 import java.util.function.DoubleSupplier;
 
 /** The gauges of {@code /metrics} that read a running node. */
@@ -22,5 +24,12 @@ public final class NodeGauges {
         "massif_query_memory_bytes", "Memory held by queries", node.services().memory()::usedBytes);
     metrics.gauge(
         "massif_spill_bytes", "Temporary files of queries", node.services().spill()::usedBytes);
+    if (ManagementFactory.getThreadMXBean() instanceof ThreadMXBean threads
+        && threads.isThreadAllocatedMemorySupported()) {
+      metrics.counter(
+          "massif_allocated_bytes_total",
+          "Bytes that the process has allocated on the Java heap",
+          threads::getTotalThreadAllocatedBytes);
+    }
   }
 }

@@ -9,6 +9,7 @@ import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.sqlengine.metrics.Metrics;
 
 /** All by which a node touches the world. */
 public record NodeSeams(
@@ -18,13 +19,16 @@ public record NodeSeams(
     Transport transport,
     Disk disk,
     Engine engine) {
-  /** The same seams, with waits and background jobs known to the admission control. */
-  NodeSeams under(Admission admission) {
+  /**
+   * The same seams, with waits and background jobs known to the admission control, and messages
+   * counted.
+   */
+  NodeSeams under(Admission admission, Metrics metrics) {
     return new NodeSeams(
         new AdmittingClock(clock),
         random,
         new AdmittingScheduler(scheduler, admission),
-        transport,
+        new CountingTransport(transport, metrics),
         disk,
         engine);
   }
