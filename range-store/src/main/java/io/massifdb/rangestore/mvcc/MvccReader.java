@@ -17,12 +17,16 @@ import org.jspecify.annotations.Nullable;
  * Reads of one range's data: committed versions (families DATA and HISTORY, newest first per row),
  * intents (family INTENT, found through the {@link IntentIndex}) and records (family META). The
  * caller holds the latches of what it reads, so that versions, intents and index belong together. A
- * point read without an intent is one lookup in the engine. Confined to one thread.
+ * point read without an intent is one lookup in the engine, or none when the {@link NewestVersions}
+ * know its key. Confined to one thread.
  */
 public final class MvccReader {
   private final VersionCursor.Source source;
   private final EngineReader engine;
   private final IntentIndex intents;
+  private final @Nullable NewestVersions remembered;
+  private final long begun;
+  private int seeks;
   private @Nullable VersionProbe probe;
 
   /** A reader that knows nothing of its range, and so always looks at both families. */
@@ -33,10 +37,20 @@ public final class MvccReader {
   public MvccReader(EngineReader engine, IntentIndex intents, RangeHistory history) {
     this(
         new VersionCursor.Source(engine, history, engine instanceof Engine.Snapshot, null),
-        intents);
+        intents,
+        null);
   }
 
-  private MvccReader(VersionCursor.Source source, IntentIndex intents) {
+  /** A reader of the engine's present state, which uses and fills {@code remembered}. */
+  public MvccReader(
+      EngineReader engine, IntentIndex intents, RangeHistory history, NewestVersions remembered) {
+    this(new VersionCursor.Source(engine, history, false, null), intents, remembered);
+  }
+
+  private MvccReader(
+      VersionCursor.Source source, IntentIndex intents, @Nullable NewestVersions remembered) {
+    this.remembered = remembered;
+    this.begun = remembered == null ? 0 : remembered.begin();
     this.source = source;
     this.engine = source.engine();
     this.intents = intents;
@@ -44,6 +58,16 @@ public final class MvccReader {
 
   /** The newest version at or below {@code at}, a deletion too; null when there is none. */
   public @Nullable Version newestAtOrBelow(Key key, Timestamp at) {
+    if (remembered != null) {
+      Version newest = newest(key);
+      if (newest == null || !newest.timestamp().isAfter(at)) {
+        return newest;
+      }
+    }
+    return stored(key, at);
+  }
+
+  private @Nullable Version stored(Key key, Timestamp at) {
     // A row's versions in DATA are newer than those in HISTORY.
     Version version = newestIn(Family.DATA, key, at);
     return version == null && source.history().threshold().isAfter(Timestamp.ZERO)
@@ -52,22 +76,52 @@ public final class MvccReader {
   }
 
   private @Nullable Version newestIn(Family family, Key key, Timestamp at) {
+    seeks++;
     try (EngineIterator iterator =
         engine.iterator(family, VersionKey.encode(key, at), VersionKey.afterAllVersions(key))) {
       iterator.seekToFirst();
       if (!iterator.isValid()) {
         return null;
       }
-      return Version.decode(VersionKey.timestampOf(iterator.key()), iterator.value());
+      byte[] found = iterator.key();
+      // The start of a span of one key may be a mere prefix of keys.
+      return VersionKey.isVersionOf(key, found)
+          ? Version.decode(VersionKey.timestampOf(found), iterator.value())
+          : null;
     }
   }
 
   /** The newest version of all. */
   public @Nullable Version newest(Key key) {
-    if (probe != null && probe.reaches(key)) {
-      return probe.newest(key);
+    if (remembered == null) {
+      return stored(key);
     }
-    return newestAtOrBelow(key, Timestamp.MAX);
+    byte[] entry = remembered.find(key);
+    if (entry != null) {
+      return VersionEntry.version(entry);
+    }
+    if (remembered.absent().isAbsent(key)) {
+      return null;
+    }
+    int before = seeks();
+    Version newest = stored(key);
+    boolean hasSought = seeks() > before;
+    // A key that the probe found in a gap cost less than an entry would.
+    if (newest != null || hasSought) {
+      remembered.keep(key, newest, begun);
+    }
+    if (newest == null && hasSought) {
+      remembered.absent().missed(engine);
+    }
+    return newest;
+  }
+
+  private @Nullable Version stored(Key key) {
+    return probe != null && probe.reaches(key) ? probe.newest(key) : stored(key, Timestamp.MAX);
+  }
+
+  private int seeks() {
+    return probe == null ? seeks : seeks + probe.seeks();
   }
 
   /**
@@ -98,6 +152,12 @@ public final class MvccReader {
   /** Is there a version of another transaction in (from, to] in the span? */
   public boolean hasForeignVersion(
       KeySpan span, Timestamp from, Timestamp to, @Nullable TransactionId own) {
+    if (remembered != null && span.isPoint()) {
+      Version newest = newest(span.start());
+      if (newest == null || !newest.timestamp().isAfter(from)) {
+        return false;
+      }
+    }
     try (ForwardCursor cursor = new ForwardCursor(source, KeySpans.of(span), from)) {
       return cursor.findsForeignVersion(to, own);
     }
@@ -146,7 +206,7 @@ public final class MvccReader {
    * Until the probe is closed, {@link #newest} of ascending keys in the span shares an iterator.
    */
   public VersionProbe probe(KeySpan span) {
-    VersionProbe opened = new VersionProbe(engine, span);
+    VersionProbe opened = new VersionProbe(engine, source.history(), span);
     probe = opened;
     return opened;
   }
@@ -207,7 +267,7 @@ public final class MvccReader {
   /** The same intents over a snapshot that was taken after the filling began. */
   public MvccReader over(Engine.Snapshot snapshot, RowCache.Filling filling) {
     return new MvccReader(
-        new VersionCursor.Source(snapshot, source.history(), true, filling.watch()), intents);
+        new VersionCursor.Source(snapshot, source.history(), true, filling.watch()), intents, null);
   }
 
   VersionCursor cursor(KeySpans spans, Timestamp at, boolean reverse) {

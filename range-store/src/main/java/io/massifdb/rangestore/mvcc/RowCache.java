@@ -52,6 +52,8 @@ public final class RowCache {
   private static final int DEAD_SPAN_STEPS_MIN = 16;
 
   private final DeadSpanCache deadSpans;
+  private final VersionTable versions;
+  private final AbsentKeys.Memory filters;
   private final Clock clock;
   private final RowCacheSettings settings;
   private final ConcurrentSkipListMap<Key, Block> blocks = new ConcurrentSkipListMap<>();
@@ -66,6 +68,9 @@ public final class RowCache {
   public RowCache(Clock clock, RowCacheSettings settings) {
     this.clock = clock;
     this.settings = settings;
+    long forFilters = settings.singleKeyBytesMax() / 4;
+    versions = new VersionTable(settings.singleKeyBytesMax() - forFilters);
+    filters = new AbsentKeys.Memory(forFilters, settings.blockRows());
     this.sweptNanos = clock.monotonicNanos() - SWEEP_NANOS;
     deadSpans =
         new DeadSpanCache(
@@ -73,6 +78,16 @@ public final class RowCache {
                 ? DEAD_SPANS_BYTES_ALONE
                 : settings.bytesMax() / DEAD_SPANS_PART,
             Math.min(DEAD_SPAN_STEPS_MIN, settings.blockRows()));
+  }
+
+  /** For a replica that opens: its part of the store's memory for single keys. */
+  public NewestVersions newestVersions(AbsentKeys.Extent range) {
+    return new NewestVersions(versions, new AbsentKeys(filters, range));
+  }
+
+  /** The memory in use for single keys. */
+  long singleKeyBytes() {
+    return versions.bytes() + filters.bytes();
   }
 
   public DeadSpanCache deadSpans() {

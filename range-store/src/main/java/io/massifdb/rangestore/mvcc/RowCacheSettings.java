@@ -13,6 +13,11 @@ public record RowCacheSettings(long bytesMax, int blockRows, Duration idle) {
   public static final RowCacheSettings DEFAULT =
       new RowCacheSettings(256L << 20, 1024, Duration.ofMinutes(1));
 
+  /** Memory for {@link NewestVersions} and {@link AbsentKeys}, on top of the blocks'. */
+  public long singleKeyBytesMax() {
+    return bytesMax / 4;
+  }
+
   public RowCacheSettings withBytesMax(long bytes) {
     return new RowCacheSettings(bytes, blockRows, idle);
   }

@@ -39,8 +39,12 @@ public record Version(Timestamp timestamp, TransactionId writer, byte @Nullable 
   }
 
   static Version decode(Timestamp timestamp, byte[] encoded) {
-    TransactionId writer = writerOf(timestamp, encoded);
-    return new Version(timestamp, writer, valueOf(encoded));
+    return decode(timestamp, encoded, 0);
+  }
+
+  /** Of the engine value that fills the array from {@code start} on. */
+  static Version decode(Timestamp timestamp, byte[] bytes, int start) {
+    return new Version(timestamp, writerOf(timestamp, bytes, start), valueOf(bytes, start));
   }
 
   static boolean isDeletion(byte[] encoded) {
@@ -52,20 +56,28 @@ public record Version(Timestamp timestamp, TransactionId writer, byte @Nullable 
   }
 
   static byte @Nullable [] valueOf(byte[] encoded) {
-    if (isDeletion(encoded)) {
+    return valueOf(encoded, 0);
+  }
+
+  private static byte @Nullable [] valueOf(byte[] bytes, int start) {
+    if ((bytes[start] & DELETION) != 0) {
       return null;
     }
-    int from = (encoded[0] & WRITER) != 0 ? 9 : 1;
-    return Arrays.copyOfRange(encoded, from, encoded.length);
+    int from = start + ((bytes[start] & WRITER) != 0 ? 9 : 1);
+    return Arrays.copyOfRange(bytes, from, bytes.length);
   }
 
   static TransactionId writerOf(Timestamp timestamp, byte[] encoded) {
-    if ((encoded[0] & WRITER) == 0) {
+    return writerOf(timestamp, encoded, 0);
+  }
+
+  private static TransactionId writerOf(Timestamp timestamp, byte[] bytes, int start) {
+    if ((bytes[start] & WRITER) == 0) {
       return new TransactionId(timestamp);
     }
     long begin = 0;
     for (int i = 1; i <= 8; i++) {
-      begin = begin << 8 | (encoded[i] & 0xFF);
+      begin = begin << 8 | (bytes[start + i] & 0xFF);
     }
     return new TransactionId(new Timestamp(begin));
   }

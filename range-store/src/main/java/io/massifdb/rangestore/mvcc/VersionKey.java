@@ -50,6 +50,10 @@ final class VersionKey {
     return new Timestamp(~inverted);
   }
 
+  static Timestamp timestampOf(ByteBuffer encoded) {
+    return new Timestamp(~encoded.getLong(encoded.limit() - SUFFIX_BYTES));
+  }
+
   static boolean isVersionOf(Key key, byte[] encoded) {
     int length = key.length();
     return encoded.length == length + SUFFIX_BYTES

@@ -2,8 +2,10 @@ package io.massifdb.rangestore.mvcc;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
+import io.massifdb.kvapi.seam.Family;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,7 @@ public final class VersionProbe implements AutoCloseable {
   private static final int REWINDS_MAX = 2;
 
   private final EngineReader engine;
+  private final RangeHistory history;
   private final KeySpan span;
   private @Nullable EngineIterator iterator;
 
@@ -28,8 +31,10 @@ public final class VersionProbe implements AutoCloseable {
 
   private Key last;
   private int rewinds;
+  private int seeks;
 
-  VersionProbe(EngineReader engine, KeySpan span) {
+  VersionProbe(EngineReader engine, RangeHistory history, KeySpan span) {
+    this.history = history;
     this.engine = engine;
     this.span = span;
     last = span.start();
@@ -38,6 +43,11 @@ public final class VersionProbe implements AutoCloseable {
   /** False for keys outside the span, and for keys out of order after a few of them. */
   boolean reaches(Key key) {
     return span.contains(key) && (key.compareTo(last) >= 0 || rewinds < REWINDS_MAX);
+  }
+
+  /** How many seeks it has cost so far. */
+  int seeks() {
+    return seeks;
   }
 
   @Nullable Version newest(Key key) {
@@ -49,9 +59,10 @@ public final class VersionProbe implements AutoCloseable {
     byte[] target = key.bytes();
     EngineIterator open = iterator;
     if (open == null) {
-      open = AllVersions.open(engine, target, VersionKey.upperBound(engine, span.end()));
+      open = open(target);
       iterator = open;
       open.seekToFirst();
+      seeks++;
       current = open.isValid() ? open.key() : null;
     }
     for (int steps = 0; current != null && Arrays.compareUnsigned(current, target) < 0; steps++) {
@@ -59,12 +70,21 @@ public final class VersionProbe implements AutoCloseable {
         open.next();
       } else {
         open.seek(target);
+        seeks++;
       }
       current = open.isValid() ? open.key() : null;
     }
     return current != null && VersionKey.isVersionOf(key, current)
         ? Version.decode(VersionKey.timestampOf(current), open.value())
         : null;
+  }
+
+  private EngineIterator open(byte[] lower) {
+    byte[] upper = VersionKey.upperBound(engine, span.end());
+    EngineIterator data = engine.iterator(Family.DATA, lower, upper);
+    return history.threshold().isAfter(Timestamp.ZERO)
+        ? AllVersions.of(data, engine, lower, upper)
+        : data;
   }
 
   @Override

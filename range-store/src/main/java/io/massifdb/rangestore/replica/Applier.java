@@ -1,6 +1,7 @@
 package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.RangeStatistics;
@@ -11,10 +12,13 @@ import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.loop.Application;
 import io.massifdb.rangestore.loop.EngineSpan;
 import io.massifdb.rangestore.loop.RangeStateMachine;
+import io.massifdb.rangestore.mvcc.AbsentKeys;
 import io.massifdb.rangestore.mvcc.Ingestion;
 import io.massifdb.rangestore.mvcc.IntentIndex;
 import io.massifdb.rangestore.mvcc.IntentLimits;
 import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.mvcc.MvccReader;
+import io.massifdb.rangestore.mvcc.NewestVersions;
 import io.massifdb.rangestore.mvcc.RangeHistory;
 import io.massifdb.rangestore.mvcc.RowCache;
 import java.util.List;
@@ -36,6 +40,7 @@ final class Applier implements RangeStateMachine {
   private final Listener listener;
   private final IntentIndex intents;
   private final RangeHistory history;
+  private final NewestVersions newest;
   private volatile @Nullable RangeState state;
   private volatile Timestamp newestApplied = Timestamp.ZERO;
   private volatile Timestamp closed = Timestamp.ZERO;
@@ -83,6 +88,7 @@ final class Applier implements RangeStateMachine {
     this.rows = rows;
     this.listener = listener;
     history = new RangeHistory(range, rows.deadSpans());
+    newest = rows.newestVersions(new Extent());
     load();
   }
 
@@ -101,6 +107,11 @@ final class Applier implements RangeStateMachine {
 
   RangeHistory history() {
     return history;
+  }
+
+  /** Of the engine's present state. */
+  MvccReader reader() {
+    return new MvccReader(engine, intents, history, newest);
   }
 
   IntentIndex intents() {
@@ -144,6 +155,7 @@ final class Applier implements RangeStateMachine {
       // A restart may ingest the file a second time, which changes nothing.
       engine.ingest(file.content());
       rows.replaced(file.span());
+      newest.forget();
     }
     RangeState next =
         before.after(command.term(), command.sequence(), command.closed(), statistics);
@@ -207,6 +219,7 @@ final class Applier implements RangeStateMachine {
     into.delete(Family.META, LocalKeys.leftLocks(right.id()).bytes());
     history.absorb(right.id(), engine, into);
     intents.absorb(engine, right.span());
+    newest.forget();
     newestApplied = Timestamp.max(newestApplied, absorb.mark());
   }
 
@@ -256,6 +269,7 @@ final class Applier implements RangeStateMachine {
 
   private void applied(Command command, WriteBatch writes) {
     rows.applied(writes);
+    newest.applied(writes);
     if (command.touchesIntents()) {
       intents.follow(engine, writes, listener::intentGone);
     }
@@ -283,6 +297,18 @@ final class Applier implements RangeStateMachine {
     listener.commandApplied();
   }
 
+  private final class Extent implements AbsentKeys.Extent {
+    @Override
+    public KeySpan span() {
+      return state().span();
+    }
+
+    @Override
+    public RangeStatistics statistics() {
+      return state().statistics();
+    }
+  }
+
   /** Tells which spans of versions a command deleted. */
   private final class DeletedSpans implements WriteBatch.Visitor {
     @Override
@@ -294,6 +320,7 @@ final class Applier implements RangeStateMachine {
     @Override
     public void deleteRange(Family family, byte[] from, byte[] to) {
       if (family == Family.DATA) {
+        newest.forget();
         listener.cleared(from, to);
       }
     }
@@ -330,6 +357,7 @@ final class Applier implements RangeStateMachine {
   }
 
   private void load() {
+    newest.forget();
     history.load(engine);
     RangeState read = RangeState.read(engine, range);
     state = read;
@@ -357,6 +385,7 @@ final class Applier implements RangeStateMachine {
 
   @Override
   public void destroyed() {
+    newest.forget();
     listener.destroyed();
   }
 }

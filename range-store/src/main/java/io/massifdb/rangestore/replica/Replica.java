@@ -437,7 +437,7 @@ public final class Replica {
   }
 
   MvccReader reader() {
-    return new MvccReader(services.engine(), applier.intents(), applier.history());
+    return applier.reader();
   }
 
   ReplicaHost host() {

@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
@@ -21,19 +22,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One range's engine, caches and history, wired as the applier does it. Counts iterator moves. */
-final class HistoryRig implements EngineReader {
+final class HistoryRig implements EngineReader, AbsentKeys.Extent {
   private static final RangeId RANGE = new RangeId(2);
 
   final MemoryEngine engine = new MemoryEngine();
   private final RowCacheSettings settings;
   RowCache cache;
   RangeHistory history;
+  NewestVersions newest;
   private long moves;
+  private long iterators;
 
   HistoryRig(RowCacheSettings settings) {
     this.settings = settings;
-    cache = new RowCache(clock(), settings);
-    history = new RangeHistory(RANGE, cache.deadSpans());
+    restart();
   }
 
   private static VirtualClock clock() {
@@ -46,6 +48,7 @@ final class HistoryRig implements EngineReader {
     cache = new RowCache(clock(), settings);
     history = new RangeHistory(RANGE, cache.deadSpans());
     history.load(engine);
+    newest = cache.newestVersions(this);
   }
 
   DeadSpanCache deadSpans() {
@@ -53,13 +56,14 @@ final class HistoryRig implements EngineReader {
   }
 
   MvccReader reader() {
-    return new MvccReader(this, new IntentIndex(), history);
+    return new MvccReader(this, new IntentIndex(), history, newest);
   }
 
   void apply(WriteBatch batch) {
     history.follow(batch);
     engine.write(batch);
     cache.applied(batch);
+    newest.applied(batch);
   }
 
   /** One command of a move; returns what is left of the span. */
@@ -94,6 +98,22 @@ final class HistoryRig implements EngineReader {
     return rows;
   }
 
+  @Override
+  public KeySpan span() {
+    return KeySpan.ALL;
+  }
+
+  @Override
+  public RangeStatistics statistics() {
+    return RangeStatistics.UNKNOWN;
+  }
+
+  long iteratorsOf(Runnable work) {
+    long before = iterators;
+    work.run();
+    return iterators - before;
+  }
+
   /** The steps and seeks of all iterators during the work. */
   long movesOf(Runnable work) {
     long before = moves;
@@ -108,6 +128,7 @@ final class HistoryRig implements EngineReader {
 
   @Override
   public EngineIterator iterator(Family family, byte[] lower, byte[] upper) {
+    iterators++;
     return new Counted(engine.iterator(family, lower, upper));
   }
 

@@ -23,6 +23,7 @@ import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
+import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.ThreadTask;
@@ -31,6 +32,9 @@ import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.RowCache;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.testkit.MemoryEngine;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -55,6 +59,10 @@ final class ReplicaHarness implements ReplicaHost {
   static final Timestamp NEVER = Timestamp.MAX;
 
   final MemoryEngine engine = new MemoryEngine();
+
+  /** How many iterators the replicas have opened outside of snapshots. */
+  final AtomicLong iterators = new AtomicLong();
+
   final AdvancingClock clock = new AdvancingClock();
   final AtomicLong oracle = new AtomicLong(1000);
   final Map<RangeId, Replica> replicas = new TreeMap<>();
@@ -87,7 +95,7 @@ final class ReplicaHarness implements ReplicaHost {
     services =
         new StoreServices(
             new NodeId(1),
-            engine,
+            countingEngine(),
             new RowCache(clock, RowCacheSettings.DEFAULT),
             clock,
             new ThreadScheduler(),
@@ -112,6 +120,23 @@ final class ReplicaHarness implements ReplicaHost {
             new StoreIntents(limits));
     bootstrap(2, new KeySpan(Key.MIN, key("m")));
     bootstrap(3, new KeySpan(key("m"), Key.MAX));
+  }
+
+  private Engine countingEngine() {
+    InvocationHandler counter =
+        (_, method, arguments) -> {
+          if (method.getName().equals("iterator")) {
+            iterators.incrementAndGet();
+          }
+          try {
+            return method.invoke(engine, arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        };
+    return (Engine)
+        Proxy.newProxyInstance(
+            Engine.class.getClassLoader(), new Class<?>[] {Engine.class}, counter);
   }
 
   private void bootstrap(long id, KeySpan span) {
