@@ -1,9 +1,9 @@
 package io.massifdb.server;
 
 import io.massifdb.cluster.rpc.HostAndPort;
+import io.netty.channel.unix.Errors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
 import java.net.SocketException;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.concurrent.Callable;
@@ -19,7 +19,9 @@ final class Listeners {
       return bind.call();
     } catch (Exception e) {
       for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-        if (cause instanceof SocketException || cause instanceof UnresolvedAddressException) {
+        if (cause instanceof SocketException
+            || cause instanceof Errors.NativeIoException
+            || cause instanceof UnresolvedAddressException) {
           throw new UncheckedIOException(
               "cannot listen for %s on %s: %s".formatted(kind, address, reason(cause)),
               new IOException(cause));
@@ -34,7 +36,7 @@ final class Listeners {
     if (cause instanceof UnresolvedAddressException || message.contains("Unresolved")) {
       return "the host name is unknown";
     }
-    if (cause instanceof BindException && message.contains("already in use")) {
+    if (message.contains("already in use")) {
       return "the port is taken by another process or node";
     }
     if (message.contains("assign requested address")) {

@@ -7,12 +7,14 @@ import io.massifdb.cluster.membership.KnownClusterFile;
 import io.massifdb.cluster.membership.Membership;
 import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.rpc.AddressBook;
+import io.massifdb.cluster.rpc.EventLoops;
 import io.massifdb.cluster.rpc.NettyTransport;
 import io.massifdb.cluster.rpc.TransportConfiguration;
 import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.engine.EngineFailure;
 import io.massifdb.rangestore.engine.RocksEngine;
@@ -30,6 +32,7 @@ import io.massifdb.server.node.NodeSettings;
 import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
 import io.massifdb.server.seam.VirtualThreadScheduler;
+import io.massifdb.server.seam.inline.InlineScheduler;
 import io.massifdb.server.security.PrivateDirectory;
 import io.massifdb.server.security.RpcAccess;
 import io.massifdb.sqlengine.audit.AuditLog;
@@ -63,7 +66,8 @@ public final class NodeProcess implements AutoCloseable {
 
   private final NodeConfiguration configuration;
   private final SystemClock clock = new SystemClock();
-  private final VirtualThreadScheduler scheduler = new VirtualThreadScheduler();
+  private final Scheduler scheduler;
+  private final EventLoops loops;
   private final SecureRandomSource random = new SecureRandomSource();
   private final NodeAddresses addresses = new NodeAddresses();
   private final Metrics metrics = new Metrics();
@@ -91,6 +95,16 @@ public final class NodeProcess implements AutoCloseable {
     this.format = new StoreFormat(disk, configuration.data().toString());
     format.check();
     this.audit = openAuditLog(configuration, clock, metrics);
+    Optional<String> obstacle = InlineScheduler.obstacle();
+    if (obstacle.isPresent()) {
+      LOG.info("short statements take a slower path: {}", obstacle.get());
+      this.scheduler = new VirtualThreadScheduler();
+      this.loops = EventLoops.portable("sockets");
+    } else {
+      InlineScheduler inline = InlineScheduler.start();
+      this.scheduler = inline;
+      this.loops = inline.loops();
+    }
     this.transport =
         Listeners.open(
             "RPC",
@@ -105,7 +119,8 @@ public final class NodeProcess implements AutoCloseable {
                         new RpcAccess(
                             certificates == null ? null : certificates.roles(), audit, scheduler)),
                     clock,
-                    routes == null ? addresses : routes));
+                    routes == null ? addresses : routes,
+                    loops));
     this.sql =
         Listeners.open(
             "SQL",
@@ -117,7 +132,9 @@ public final class NodeProcess implements AutoCloseable {
                     certificates == null ? null : certificates.sqlServer(),
                     random,
                     configuration.logins(),
-                    audit));
+                    audit,
+                    scheduler,
+                    loops));
     this.console =
         Listeners.open(
             "HTTP",
@@ -350,6 +367,7 @@ public final class NodeProcess implements AutoCloseable {
       node.close();
     }
     transport.close();
+    loops.close();
     if (engine != null) {
       close(engine);
     }

@@ -165,7 +165,7 @@ final class Cleanup {
   }
 
   private void spawn(Runnable task) {
-    scheduler.spawn("cleanup", Work.inherit(counted(task)));
+    scheduler.spawnShort("cleanup", Work.inherit(counted(task)));
   }
 
   private Runnable counted(Runnable task) {

@@ -80,7 +80,7 @@ public final class RangeCallServer {
       return;
     }
     RunningCall replaced = earlier;
-    scheduler.spawn("batch", () -> serve(batch, call, replaced, payload, reply));
+    scheduler.spawnShort("batch", () -> serve(batch, call, replaced, payload, reply));
     scheduleSweep();
   }
 

@@ -4,7 +4,6 @@ import io.massifdb.kvapi.seam.Transport;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 final class FramePipeline {
   /** No frame is larger; a greater announced length closes the connection before a byte is kept. */
   static final int FRAME_BYTES_MAX = Transport.PAYLOAD_BYTES_MAX + 64;
-
-  private static final int FRAMES_PER_FLUSH_MAX = 256;
 
   private FramePipeline() {}
 
@@ -25,8 +22,6 @@ final class FramePipeline {
           peer == null
               ? tls.newHandler(channel.alloc())
               : tls.newHandler(channel.alloc(), peer.host(), peer.port()));
-      // Frames come from many threads: those that wait for the loop together share a system call.
-      pipeline.addLast(new FlushConsolidationHandler(FRAMES_PER_FLUSH_MAX, true));
     }
     pipeline.addLast(new LengthFieldBasedFrameDecoder(FRAME_BYTES_MAX, 0, 4, 0, 4));
   }

@@ -6,7 +6,6 @@ import io.massifdb.kvapi.seam.Transport.Handler;
 import io.massifdb.kvapi.seam.Transport.Reply;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
@@ -32,25 +31,23 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   static final long REFUSED_LINGER_MILLIS = 1000;
 
   private final NettyTransport transport;
-  private final SocketOutput output;
+  private final FrameOutput output;
   private @Nullable Caller peer;
   private @Nullable String refusal;
-  private boolean reading;
 
   private record Caller(NodeId node, CallerPolicy.Granted access) {}
 
-  IncomingConnection(NettyTransport transport, SocketOutput output) {
+  IncomingConnection(NettyTransport transport, FrameOutput output) {
     this.transport = transport;
     this.output = output;
   }
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, ByteBuf body) {
-    reading = true;
     if (refusal != null) {
       // A caller of version 1 shows the errors of its calls, but not that of its greeting.
       if (FrameCodec.decode(body) instanceof Frame.Call call) {
-        new ConnectionReply(context.channel().eventLoop(), call.id()).error(refusal);
+        new ConnectionReply(call.id()).error(refusal);
       }
       return;
     }
@@ -60,8 +57,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
       return;
     }
     switch (FrameCodec.decode(body)) {
-      case Frame.Call call ->
-          dispatch(from, call, new ConnectionReply(context.channel().eventLoop(), call.id()));
+      case Frame.Call call -> dispatch(from, call, new ConnectionReply(call.id()));
       case Frame.Send(var channel, var payload) -> {
         Handler handler = transport.handler(channel);
         if (handler != null) {
@@ -79,7 +75,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
       context.close();
       return;
     }
-    Reply reply = new ConnectionReply(context.channel().eventLoop(), Handshake.GREETING_ID);
+    Reply reply = new ConnectionReply(Handshake.GREETING_ID);
     InetSocketAddress address = (InetSocketAddress) context.channel().remoteAddress();
     switch (transport.configuration().callers().decide(certificates(context), address)) {
       case CallerPolicy.Refused(String reason) -> refuse(context, reply, reason);
@@ -129,30 +125,22 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   @Override
-  public void channelReadComplete(ChannelHandlerContext context) {
-    reading = false;
-    output.flush();
-  }
-
-  @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     LOG.debug("connection from {} ends", context.channel().remoteAddress(), cause);
     context.close();
   }
 
-  /** Answers from any thread. Those given while requests are read leave together. */
+  /** Answers from any thread. */
   private final class ConnectionReply implements Reply {
-    private final EventLoop loop;
     private final long id;
 
-    ConnectionReply(EventLoop loop, long id) {
-      this.loop = loop;
+    ConnectionReply(long id) {
       this.id = id;
     }
 
     @Override
     public void ok(byte[] payload) {
-      write(
+      output.write(
           payload.length > Transport.PAYLOAD_BYTES_MAX
               ? new Frame.Failure(id, Transport.tooLarge(payload))
               : new Frame.Reply(id, payload));
@@ -160,14 +148,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void error(String message) {
-      write(new Frame.Failure(id, message));
-    }
-
-    private void write(Frame frame) {
-      output.add(FrameCodec.encode(frame));
-      if (!loop.inEventLoop() || !reading) {
-        output.flush();
-      }
+      output.write(new Frame.Failure(id, message));
     }
   }
 

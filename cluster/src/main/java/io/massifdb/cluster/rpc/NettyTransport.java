@@ -9,11 +9,9 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -41,7 +39,8 @@ public final class NettyTransport implements Transport {
   private final TransportConfiguration configuration;
   private final Clock clock;
   private final AddressBook addresses;
-  private final EventLoopGroup group;
+  private final EventLoops eventLoops;
+  private final boolean ownsLoops;
   private final Map<Lane, EventLoop> loops = new EnumMap<>(Lane.class);
   private final Map<Channel, Handler> handlers = new EnumMap<>(Channel.class);
   private final Map<String, Peer> peers = new ConcurrentHashMap<>();
@@ -59,13 +58,29 @@ public final class NettyTransport implements Transport {
    * channels.
    */
   public NettyTransport(TransportConfiguration configuration, Clock clock, AddressBook addresses) {
+    this(configuration, clock, addresses, EventLoops.portable("rpc"), true);
+  }
+
+  /** As above, on loops that the caller closes afterwards. */
+  public NettyTransport(
+      TransportConfiguration configuration, Clock clock, AddressBook addresses, EventLoops loops) {
+    this(configuration, clock, addresses, loops, false);
+  }
+
+  private NettyTransport(
+      TransportConfiguration configuration,
+      Clock clock,
+      AddressBook addresses,
+      EventLoops eventLoops,
+      boolean ownsLoops) {
     this.configuration = configuration;
     this.clock = clock;
     this.addresses = addresses;
-    this.group = NetworkThreads.start("rpc");
+    this.eventLoops = eventLoops;
+    this.ownsLoops = ownsLoops;
     for (Lane lane : Lane.values()) {
       // What goes to several peers at once wakes one thread: a turn of Raft does that all the time.
-      loops.put(lane, group.next());
+      loops.put(lane, eventLoops.group().next());
     }
     this.listener = configuration.listen().isEmpty() ? null : bind();
   }
@@ -73,8 +88,8 @@ public final class NettyTransport implements Transport {
   private io.netty.channel.Channel bind() {
     ServerBootstrap bootstrap =
         new ServerBootstrap()
-            .group(group)
-            .channel(NioServerSocketChannel.class)
+            .group(eventLoops.group())
+            .channelFactory(eventLoops.listeners())
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
@@ -88,8 +103,7 @@ public final class NettyTransport implements Transport {
                         .pipeline()
                         .addFirst(new TlsMismatch(configuration.serverTls() != null, handshake));
                     incoming.add(channel);
-                    SocketOutput output =
-                        new SocketOutput(channel, configuration.serverTls() != null);
+                    FrameOutput output = new FrameOutput(channel);
                     channel.pipeline().addLast(new IncomingConnection(NettyTransport.this, output));
                   }
                 });
@@ -99,7 +113,7 @@ public final class NettyTransport implements Transport {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while binding " + configuration.listen(), e);
     } catch (RuntimeException e) {
-      group.shutdownGracefully();
+      closeOwnLoops();
       throw e;
     }
   }
@@ -205,8 +219,8 @@ public final class NettyTransport implements Transport {
     return clock;
   }
 
-  EventLoopGroup group() {
-    return group;
+  EventLoops loops() {
+    return eventLoops;
   }
 
   @Override
@@ -219,6 +233,12 @@ public final class NettyTransport implements Transport {
     selfCalls.close();
     // An event loop that stops between two looks at its state leaves its sockets open for ever.
     incoming.close();
-    group.shutdownGracefully(0, 500, java.util.concurrent.TimeUnit.MILLISECONDS);
+    closeOwnLoops();
+  }
+
+  private void closeOwnLoops() {
+    if (ownsLoops) {
+      eventLoops.close();
+    }
   }
 }

@@ -14,7 +14,6 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The outgoing connection to one peer and lane. While it is open, callers write into its {@link
- * SocketOutput} themselves. Opening, closing and what is said meanwhile are confined to one event
+ * FrameOutput} themselves. Opening, closing and what is said meanwhile are confined to one event
  * loop. The public methods may be called from any thread.
  *
  * <p>States: idle -> connecting -> open -> idle. While connecting, frames wait in a bounded queue.
@@ -68,9 +67,9 @@ final class Peer {
   /** What was wrong with the last attempt to connect, where that is known. */
   private @Nullable String diagnosis;
 
-  private record Connection(io.netty.channel.Channel channel, SocketOutput output) {
+  private record Connection(io.netty.channel.Channel channel, FrameOutput output) {
     void write(Frame frame) {
-      output.write(FrameCodec.encode(frame));
+      output.write(frame);
     }
   }
 
@@ -204,7 +203,7 @@ final class Peer {
     TransportConfiguration configuration = transport.configuration();
     new Bootstrap()
         .group(loop)
-        .channel(NioSocketChannel.class)
+        .channelFactory(transport.loops().sockets())
         .option(ChannelOption.TCP_NODELAY, true)
         .option(ChannelOption.SO_KEEPALIVE, true)
         .option(
@@ -241,8 +240,7 @@ final class Peer {
       failAll(unreachable(), false);
       return;
     }
-    boolean encrypted = transport.configuration().clientTls() != null;
-    var opened = new Connection(done.channel(), new SocketOutput(done.channel(), encrypted));
+    var opened = new Connection(done.channel(), new FrameOutput(done.channel()));
     unansweredGreetings++;
     opened.write(transport.handshake().greeting());
     for (Frame frame = waiting.poll(); frame != null; frame = waiting.poll()) {

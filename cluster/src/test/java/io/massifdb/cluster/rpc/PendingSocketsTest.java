@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class PendingSocketsTest {
   private static final int LIMIT = 16;
 
-  private final EventLoopGroup group = NetworkThreads.start("test");
+  private final EventLoopGroup group = EventLoops.portable("test").group();
   private final List<Socket> sockets = new ArrayList<>();
 
   @AfterEach

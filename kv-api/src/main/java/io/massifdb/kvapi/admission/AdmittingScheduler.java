@@ -23,6 +23,16 @@ public final class AdmittingScheduler implements Scheduler {
   }
 
   @Override
+  public Task spawnShort(String name, Runnable body) {
+    return scheduler.spawnShort(name, body);
+  }
+
+  @Override
+  public Task spawnShortLoop(String name, Runnable body) {
+    return scheduler.spawnShortLoop(name, body);
+  }
+
+  @Override
   public Task spawnBackground(String name, Runnable body) {
     return scheduler.spawn(
         name,

@@ -9,6 +9,19 @@ public interface Scheduler {
   Task spawnLoop(String name, Runnable body);
 
   /**
+   * As {@link #spawn}, for work that mostly computes only briefly between its waits: a session, a
+   * request of another node. It may run on the thread that reads and writes its socket.
+   */
+  default Task spawnShort(String name, Runnable body) {
+    return spawn(name, body);
+  }
+
+  /** As {@link #spawnLoop}, for a loop whose turns are mostly as brief as {@link #spawnShort}'s. */
+  default Task spawnShortLoop(String name, Runnable body) {
+    return spawnLoop(name, body);
+  }
+
+  /**
    * As {@link #spawn}, for a job that no client waits for: at its checkpoints it gives way to
    * statements. A scheduler without admission control runs it like any other thread.
    */

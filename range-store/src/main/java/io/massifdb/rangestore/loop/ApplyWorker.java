@@ -2,6 +2,7 @@ package io.massifdb.rangestore.loop;
 
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.rangestore.log.Steps;
+import java.util.function.Function;
 
 /** A thread of the loop that does work in order: applies the entries of some groups, say. */
 final class ApplyWorker {
@@ -11,10 +12,20 @@ final class ApplyWorker {
   private final String name;
   private final Scheduler.Task task;
 
-  ApplyWorker(RaftLoop loop, Scheduler scheduler, String name) {
+  /** For work that waits for the disk. */
+  static ApplyWorker slow(RaftLoop loop, String name) {
+    return new ApplyWorker(loop, name, body -> loop.scheduler().spawnLoop(name, body));
+  }
+
+  /** For work that is mostly over in microseconds. */
+  static ApplyWorker quick(RaftLoop loop, String name) {
+    return new ApplyWorker(loop, name, body -> loop.scheduler().spawnShortLoop(name, body));
+  }
+
+  private ApplyWorker(RaftLoop loop, String name, Function<Runnable, Scheduler.Task> spawn) {
     this.loop = loop;
     this.name = name;
-    this.task = scheduler.spawnLoop(name, this::run);
+    this.task = spawn.apply(this::run);
   }
 
   /** False when the store is closing: then the work is never done. */

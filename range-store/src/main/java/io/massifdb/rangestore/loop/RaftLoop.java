@@ -150,16 +150,16 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
 
   /** Starts the threads and opens all groups that the engine knows. */
   public void start() {
-    workers.add(new ApplyWorker(this, seams.scheduler(), "raft-apply-system"));
+    workers.add(ApplyWorker.slow(this, "raft-apply-system"));
     for (int i = 0; i < settings.applyWorkers(); i++) {
-      workers.add(new ApplyWorker(this, seams.scheduler(), "raft-apply-" + i));
+      workers.add(ApplyWorker.quick(this, "raft-apply-" + i));
     }
     workers.forEach(stalls::watch);
-    flusher = new ApplyWorker(this, seams.scheduler(), "raft-flush");
-    stager = new ApplyWorker(this, seams.scheduler(), "raft-snapshots");
+    flusher = ApplyWorker.slow(this, "raft-flush");
+    stager = ApplyWorker.slow(this, "raft-snapshots");
     receiver = new SnapshotReceiver(this, seams.disk(), stager);
     opening.openAll();
-    task = seams.scheduler().spawnLoop("raft-loop", this::run);
+    task = seams.scheduler().spawnShortLoop("raft-loop", this::run);
     scheduleTick();
   }
 

@@ -102,7 +102,7 @@ final class EmbeddedNode {
       node.acceptClock();
       sql =
           new SqlServer(
-              self.sqlAddress(), true, null, random, LoginSettings.DEFAULT, audit, scheduler);
+              self.sqlAddress(), true, null, random, LoginSettings.DEFAULT, audit, scheduler, null);
       opened.push(sql::abort);
       Console console = new Console(self.httpAddress(), null, metrics);
       opened.push(console::close);

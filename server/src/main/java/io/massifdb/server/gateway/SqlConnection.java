@@ -1,7 +1,6 @@
 package io.massifdb.server.gateway;
 
 import io.massifdb.cluster.rpc.PendingSockets;
-import io.massifdb.cluster.rpc.SocketOutput;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.Work;
@@ -26,6 +25,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
@@ -55,14 +55,12 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   private final SqlServer server;
   private final Channel channel;
   private final InetSocketAddress client;
-  private final SocketOutput output;
+  private final Scheduler threads;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Queue<ByteBuffer> inbox = new ArrayDeque<>();
   private final FrontendDecoder decoder = new FrontendDecoder();
   private final PgConnection protocol;
-  private final SpinWait spinWait;
-  private volatile boolean arrived;
   private int inboxBytes;
   private boolean disconnected;
   private boolean shuttingDown;
@@ -77,17 +75,16 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   /** Gives back the place that the session holds under the connection limits. */
   private Runnable releaseSlot = () -> {};
 
-  SqlConnection(SqlServer server, Channel channel) {
+  SqlConnection(SqlServer server, Channel channel, Scheduler threads) {
     this.server = server;
     this.channel = channel;
     this.client = (InetSocketAddress) channel.remoteAddress();
-    this.spinWait = server.spinWait();
-    this.output = new SocketOutput(channel, false);
+    this.threads = threads;
     this.protocol = new PgConnection(this, decoder, new MessageWriter(this::send));
   }
 
-  void start(Scheduler threads, Runnable whenEnded) {
-    threads.spawn(
+  void start(Runnable whenEnded) {
+    threads.spawnShort(
         "session",
         () -> {
           try {
@@ -117,7 +114,6 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     } finally {
       lock.unlock();
     }
-    arrived = true;
   }
 
   @Override
@@ -178,11 +174,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   private boolean take() {
     Clock.Timer idle = startIdleTimer();
     try {
-      spinWait.await(() -> arrived || session == null);
-      boolean fed = waitAndFeed();
-      arrived = false;
-      spinWait.asked();
-      return fed;
+      return waitAndFeed();
     } finally {
       idle.cancel();
     }
@@ -260,7 +252,12 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
 
   private void send(byte[] bytes, int length) {
     awaitWritable();
-    output.write(ByteBuffer.wrap(bytes, 0, length));
+    // A socket needs bytes outside the heap, which are pooled; a client in this process does not.
+    ByteBuf copy =
+        channel instanceof SocketChannel
+            ? channel.alloc().ioBuffer(length)
+            : Unpooled.buffer(length);
+    channel.writeAndFlush(copy.writeBytes(bytes, 0, length));
   }
 
   private void awaitWritable() {
@@ -296,10 +293,12 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     if (tls == null) {
       throw new AssertionError("TLS was offered without being configured");
     }
-    SslHandler handler = tls.newHandler(channel.alloc());
+    // The event loop also carries Raft's heartbeats, so it leaves the handshake's arithmetic to
+    // others.
+    SslHandler handler =
+        tls.newHandler(channel.alloc(), task -> threads.spawn("TLS handshake", task));
     handler.setHandshakeTimeoutMillis(0); // the login timeout covers it
     if (channel.eventLoop().submit(() -> install(handler)).syncUninterruptibly().getNow()) {
-      output.encrypt();
       return true;
     }
     // They would pass for bytes of the encrypted stream (CVE-2021-23214).

@@ -1,9 +1,9 @@
 package io.massifdb.server.gateway;
 
 import io.massifdb.cluster.membership.NodeDirectory;
+import io.massifdb.cluster.rpc.EventLoops;
 import io.massifdb.cluster.rpc.FileLimit;
 import io.massifdb.cluster.rpc.HostAndPort;
-import io.massifdb.cluster.rpc.NetworkThreads;
 import io.massifdb.cluster.rpc.PendingSockets;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.seam.Scheduler;
@@ -17,17 +17,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.DefaultEventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,11 +37,11 @@ public final class SqlServer implements AutoCloseable {
   private static final Duration DRAIN = Duration.ofSeconds(2);
   private static final Duration DRAIN_PAUSE = Duration.ofMillis(10);
 
-  private final AtomicReference<@Nullable SpinWait> lastBusy = new AtomicReference<>();
   private final boolean trust;
   private final @Nullable SslContext tls;
   private final RandomSource random;
-  private final EventLoopGroup group;
+  private final EventLoops loops;
+  private final boolean ownsLoops;
   private final @Nullable Channel listener;
   private final Set<SqlConnection> connections = ConcurrentHashMap.newKeySet();
   private final LoginSettings settings;
@@ -64,20 +60,22 @@ public final class SqlServer implements AutoCloseable {
    * @param tls null: no TLS
    */
   public SqlServer(String listen, boolean trust, @Nullable SslContext tls, RandomSource random) {
-    this(listen, trust, tls, random, LoginSettings.DEFAULT, AuditLog.OFF);
+    this(
+        listen,
+        trust,
+        tls,
+        random,
+        LoginSettings.DEFAULT,
+        AuditLog.OFF,
+        new VirtualThreadScheduler(),
+        null);
   }
 
-  public SqlServer(
-      String listen,
-      boolean trust,
-      @Nullable SslContext tls,
-      RandomSource random,
-      LoginSettings settings,
-      AuditLog audit) {
-    this(listen, trust, tls, random, settings, audit, new VirtualThreadScheduler());
-  }
-
-  /** As above, with the threads on which sessions run. */
+  /**
+   * As above, with the threads on which sessions run.
+   *
+   * @param shared loops that the caller closes afterwards; null: the server starts its own
+   */
   public SqlServer(
       String listen,
       boolean trust,
@@ -85,30 +83,41 @@ public final class SqlServer implements AutoCloseable {
       RandomSource random,
       LoginSettings settings,
       AuditLog audit,
-      Scheduler sessions) {
+      Scheduler sessions,
+      @Nullable EventLoops shared) {
     this.sessions = sessions;
     this.settings = settings;
     this.audit = audit;
     this.trust = trust;
     this.tls = tls;
     this.random = random;
-    // Without sockets it needs no selector.
-    this.group =
-        listen.isEmpty()
-            ? new DefaultEventLoop(new DefaultThreadFactory("massif-sql", true))
-            : NetworkThreads.start("sql");
+    this.loops = shared != null ? shared : ownLoops(listen);
+    this.ownsLoops = shared == null;
     try {
       this.listener = listen.isEmpty() ? null : bind(listen);
     } catch (Exception e) { // Netty throws a BindException unchecked
-      group.shutdownGracefully();
+      closeOwnLoops();
       throw e;
+    }
+  }
+
+  /** Without sockets it needs no selector. */
+  private static EventLoops ownLoops(String listen) {
+    return listen.isEmpty()
+        ? EventLoops.portable(new DefaultEventLoop(new DefaultThreadFactory("massif-sql", true)))
+        : EventLoops.portable("sql");
+  }
+
+  private void closeOwnLoops() {
+    if (ownsLoops) {
+      loops.close();
     }
   }
 
   private Channel bind(String listen) {
     return new ServerBootstrap()
-        .group(group)
-        .channel(NioServerSocketChannel.class)
+        .group(loops.group())
+        .channelFactory(loops.listeners())
         .option(ChannelOption.SO_REUSEADDR, true)
         .option(ChannelOption.SO_BACKLOG, 4096)
         .childOption(ChannelOption.TCP_NODELAY, true)
@@ -124,11 +133,11 @@ public final class SqlServer implements AutoCloseable {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {
-        SqlConnection connection = new SqlConnection(SqlServer.this, channel);
+        SqlConnection connection = new SqlConnection(SqlServer.this, channel, sessions);
         connections.add(connection);
         channel.pipeline().addLast(connection);
         // It writes to the channel as long as it runs, whoever has closed that.
-        connection.start(sessions, () -> connections.remove(connection));
+        connection.start(() -> connections.remove(connection));
       }
     };
   }
@@ -136,7 +145,7 @@ public final class SqlServer implements AutoCloseable {
   /** Serves a client of this process, whose channel came through no listener. */
   public void accept(Channel channel) {
     channel.pipeline().addLast(initializer());
-    group.register(channel).syncUninterruptibly();
+    loops.group().register(channel).syncUninterruptibly();
   }
 
   public int port() {
@@ -237,7 +246,7 @@ public final class SqlServer implements AutoCloseable {
       listener.close().awaitUninterruptibly();
     }
     connections.forEach(SqlConnection::abort);
-    group.shutdownGracefully(0, 500, TimeUnit.MILLISECONDS);
+    closeOwnLoops();
   }
 
   /** Ends all connections at once, waits for their sessions, and goes on accepting others. */
@@ -256,14 +265,5 @@ public final class SqlServer implements AutoCloseable {
         break;
       }
     }
-  }
-
-  SpinWait spinWait() {
-    return new SpinWait(
-        lastBusy,
-        () -> {
-          SqlServices running = services();
-          return running == null ? 0 : running.clock().monotonicNanos();
-        });
   }
 }

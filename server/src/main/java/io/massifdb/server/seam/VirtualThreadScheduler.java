@@ -8,17 +8,17 @@ import org.slf4j.LoggerFactory;
  * Virtual threads for what waits, platform threads for what holds its carrier (JNI, fsync).
  * Thread-safe.
  */
-public final class VirtualThreadScheduler implements Scheduler {
+public class VirtualThreadScheduler implements Scheduler {
   private static final Logger LOG = LoggerFactory.getLogger(VirtualThreadScheduler.class);
 
   @Override
   public Task spawn(String name, Runnable body) {
-    return started(Thread.ofVirtual().name(name).unstarted(guarded(name, body)));
+    return start(Thread.ofVirtual(), name, body);
   }
 
   @Override
   public Task spawnLoop(String name, Runnable body) {
-    return started(Thread.ofPlatform().daemon().name(name).unstarted(guarded(name, body)));
+    return start(Thread.ofPlatform().daemon(), name, body);
   }
 
   @Override
@@ -37,8 +37,8 @@ public final class VirtualThreadScheduler implements Scheduler {
     };
   }
 
-  private static Task started(Thread thread) {
-    thread.start();
+  protected static Task start(Thread.Builder builder, String name, Runnable body) {
+    Thread thread = builder.name(name).start(guarded(name, body));
     return new Task() {
       @Override
       public void interrupt() {

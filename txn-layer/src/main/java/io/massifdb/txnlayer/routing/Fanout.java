@@ -36,7 +36,7 @@ public final class Fanout {
           }
         };
     for (int i = 1; i < Math.min(tasks.size(), THREADS_MAX); i++) {
-      scheduler.spawn(name, Work.inherit(worker));
+      scheduler.spawnShort(name, Work.inherit(worker));
     }
     worker.run();
     List<T> values = new ArrayList<>(tasks.size());
