@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Builds copies of the projects in {@code examples/} against a Maven repository folder. */
@@ -40,15 +39,14 @@ final class Examples implements AutoCloseable {
     }
   }
 
-  /** Runs {@code mvn verify} on each chosen one, which must run tests. */
-  void verify(Path examples, Predicate<Path> chosen, Path repository, String version)
-      throws Exception {
+  /** Runs {@code mvn verify} on each one, which must run tests. */
+  void verify(Path examples, Path repository, String version) throws Exception {
     List<Path> projects =
         list(examples).stream().filter(each -> Files.exists(each.resolve("pom.xml"))).toList();
     assertThat(projects)
         .extracting(each -> each.getFileName().toString())
         .contains("jdbc-hikari", "spring-boot");
-    for (Path project : projects.stream().filter(chosen).toList()) {
+    for (Path project : projects) {
       Path pom = copy(project).resolve("pom.xml");
       // As docs/install.md tells users.
       String added =

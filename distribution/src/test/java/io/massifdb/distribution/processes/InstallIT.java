@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -45,18 +44,20 @@ class InstallIT {
   void thePackagesOfThisBuildWork() throws Exception {
     Installation installation = install(CHECKOUT);
     runsANode(installation);
+    runsTheDemo(installation);
     assertThat(installation.massif(Map.of("HOME", "/nonexistent"), "train").failed(1))
         .contains("cannot write to /nonexistent/.cache/massif", "MASSIF_CACHE_DIR");
     assertThat(installation.massif("package").failed(1)).contains("in a checkout only");
     if (!Boolean.getBoolean("maven.javadoc.skip")) {
       hasSourcesAndJavadoc(CHECKOUT);
     }
-    buildsTheExamples(CHECKOUT, _ -> true);
+    buildsTheExamples(CHECKOUT);
   }
 
   /** What is committed is enough, and one command builds it. */
   @Test
   void thePackagesOfACloneWork() throws Exception {
+    assumeTrue(Boolean.getBoolean("massif.long"), "SKIPPED: a second build needs -Dmassif.long");
     assumeTrue(Files.exists(CHECKOUT.resolve(".git")), "SKIPPED: the sources have no Git history");
     Path clone = directory.resolve("a clone");
     run(directory, "git", "clone", "--depth=1", CHECKOUT.toUri().toString(), clone.toString());
@@ -65,9 +66,7 @@ class InstallIT {
         .containsExactly(archive(clone).toString(), repository(clone).toString());
     runsTheDemo(install(clone));
     hasSourcesAndJavadoc(clone);
-    // This one needs all three artifacts, and takes the least time.
-    buildsTheExamples(
-        clone, example -> example.endsWith("jdbc-hikari") || Boolean.getBoolean("massif.long"));
+    buildsTheExamples(clone);
   }
 
   private Installation install(Path checkout) throws Exception {
@@ -150,9 +149,9 @@ class InstallIT {
     }
   }
 
-  private void buildsTheExamples(Path checkout, Predicate<Path> chosen) throws Exception {
+  private void buildsTheExamples(Path checkout) throws Exception {
     try (Examples examples = new Examples(directory)) {
-      examples.verify(checkout.resolve("examples"), chosen, repository(checkout), VERSION);
+      examples.verify(checkout.resolve("examples"), repository(checkout), VERSION);
     }
   }
 

@@ -156,6 +156,7 @@ public final class OracleClient implements TimestampSource {
       lock.unlock();
     }
     // The callers of the next batch may have longer budgets than the sender had.
-    scheduler.spawn("oracle-batch", () -> send(next, Deadline.in(clock, Duration.ofSeconds(2))));
+    scheduler.spawnShort(
+        "oracle-batch", () -> send(next, Deadline.in(clock, Duration.ofSeconds(2))));
   }
 }
