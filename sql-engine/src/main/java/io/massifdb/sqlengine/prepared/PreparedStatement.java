@@ -37,7 +37,7 @@ public record PreparedStatement(
    * {@code SELECT *} after ADD COLUMN. Drivers then prepare it anew.
    */
   public void requireSameResult(List<Column> now) {
-    if (columns != null && !shapes(columns).equals(shapes(now))) {
+    if (columns != null && !columns.equals(now) && !shapes(columns).equals(shapes(now))) {
       throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED, "cached plan must not change result type")
           .withRoutine("RevalidateCachedQuery");

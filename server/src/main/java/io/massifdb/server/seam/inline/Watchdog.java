@@ -65,6 +65,11 @@ final class Watchdog {
   }
 
   private boolean allEnded() {
-    return carriers.stream().allMatch(Carrier::hasEnded);
+    for (Carrier carrier : carriers) {
+      if (!carrier.hasEnded()) {
+        return false;
+      }
+    }
+    return true;
   }
 }
