@@ -1,5 +1,6 @@
 package io.massifdb.expression.program;
 
+import io.massifdb.expression.vector.RowKeys;
 import io.massifdb.expression.aggregate.Accumulator;
 import io.massifdb.expression.memory.MemoryAccount;
 import io.massifdb.expression.type.SqlType;
@@ -47,15 +48,15 @@ public final class PartialGroups {
   private final int[] columns;
   private final Vector[] values;
   private final List<Call> calls = new ArrayList<>();
-  private final KeyBytes key = new KeyBytes();
-  private final KeyTable keys = new KeyTable(MemoryAccount.UNBOUNDED);
+  private final RowKeys keys;
   private int size;
-  private long keyBytes;
   private long bytes;
 
   public PartialGroups(ScanAggregation plan, List<SqlType> rowTypes) {
     this.columns = plan.groups().stream().mapToInt(column -> column).toArray();
-    this.values = Batch.vectors(plan.groups().stream().map(rowTypes::get).toList(), 16);
+    List<SqlType> types = plan.groups().stream().map(rowTypes::get).toList();
+    this.values = Batch.vectors(types, 16);
+    this.keys = RowKeys.of(types, MemoryAccount.UNBOUNDED);
     for (ScanAggregation.Call call : plan.calls()) {
       calls.add(new Call(call, call.accumulator(rowTypes)));
     }
@@ -79,15 +80,13 @@ public final class PartialGroups {
       call.add(batch, groups, size);
       held += call.states().memoryBytes();
     }
-    bytes = keyBytes + held / HELD_PER_SENT;
+    bytes = keys.keyBytes() + held / HELD_PER_SENT;
   }
 
   private int group(Vector[] vectors, int row) {
-    key.addRow(vectors, row);
-    int group = keys.add(key);
+    int group = keys.add(vectors, row);
     if (group == size) {
       size++;
-      keyBytes += key.length();
       for (int i = 0; i < values.length; i++) {
         values[i].appendFrom(vectors[i], row);
       }

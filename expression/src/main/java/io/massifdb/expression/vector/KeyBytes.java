@@ -1,5 +1,8 @@
 package io.massifdb.expression.vector;
 
+import java.nio.ByteOrder;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.SqlType;
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// Normal form of a list of values as bytes: two lists have the same bytes exactly when PostgreSQL
 /// holds them for equal (NULL being equal to NULL). For hash tables; it says nothing about order.
 public final class KeyBytes {
+  private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
   private byte[] bytes = new byte[64];
   private int length;
   private boolean hasNull;
@@ -35,6 +40,25 @@ public final class KeyBytes {
 
   public int length() {
     return length;
+  }
+
+  /// The same on all nodes, which divide the rows of a shuffle by it.
+  int hash() {
+    long hash = length;
+    int i = 0;
+    for (; i + 8 <= length; i += 8) {
+      hash = mix(hash ^ (long) WORDS.get(bytes, i));
+    }
+    long rest = 0;
+    for (; i < length; i++) {
+      rest = (rest << 8) | (bytes[i] & 0xff);
+    }
+    return (int) mix(mix(hash ^ rest));
+  }
+
+  static long mix(long word) {
+    long product = word * 0xD6E8FEB86659FD93L;
+    return product ^ (product >>> 32);
   }
 
   /// Whether one of the values since the last clear was NULL.
@@ -184,9 +208,8 @@ public final class KeyBytes {
 
   private void putLong(long value) {
     reserve(8);
-    for (int shift = 56; shift >= 0; shift -= 8) {
-      bytes[length++] = (byte) (value >>> shift);
-    }
+    WORDS.set(bytes, length, value);
+    length += 8;
   }
 
   private void putBytes(byte[] source, int from, int end) {

@@ -16,6 +16,9 @@ public final class KeyFilter {
   private static final int WORDS_MIN = 32;
   private static final int NUMBERS_PER_WORD = 4;
 
+  /// The largest filter takes so many, and still stops four in five of the others.
+  private static final int NUMBERS_PER_WORD_MAX = 16;
+
   private final long minimum;
   private final long maximum;
   private final boolean exact;
@@ -43,10 +46,10 @@ public final class KeyFilter {
         count++;
       }
     }
-    long shared = Long.highestOneBit(Math.max(WORDS_MIN, count / NUMBERS_PER_WORD)) * 2;
+    long shared = Math.min(WORDS_MAX, Long.highestOneBit(Math.max(WORDS_MIN, count / NUMBERS_PER_WORD)) * 2);
     long direct = count == 0 ? 1 : ((maximum - minimum) >>> 6) + 1;
-    boolean exact = direct <= Math.max(shared * 4, 1024);
-    if ((exact ? direct : shared) > WORDS_MAX) {
+    boolean exact = direct <= Math.clamp(shared * 4, 1024, WORDS_MAX);
+    if (!exact && count > WORDS_MAX * NUMBERS_PER_WORD_MAX) {
       return null;
     }
     KeyFilter filter =

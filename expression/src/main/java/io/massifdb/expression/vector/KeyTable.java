@@ -94,20 +94,17 @@ public final class KeyTable implements AutoCloseable {
     }
   }
 
+  int keyBytes() {
+    return offsets[size];
+  }
+
   /// Memory reserved for the keys.
   public long heldBytes() {
     return reservedBytes;
   }
 
   public static int hash(KeyBytes key) {
-    byte[] bytes = key.bytes();
-    long hash = 0x9E3779B97F4A7C15L;
-    for (int i = 0; i < key.length(); i++) {
-      hash = (hash ^ (bytes[i] & 0xff)) * 0x100000001B3L;
-    }
-    hash ^= hash >>> 32;
-    hash *= 0xD6E8FEB86659FD93L;
-    return (int) (hash ^ (hash >>> 32));
+    return key.hash();
   }
 
   @Override

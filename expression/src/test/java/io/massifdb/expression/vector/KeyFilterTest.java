@@ -2,6 +2,7 @@ package io.massifdb.expression.vector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import io.massifdb.expression.codec.ByteReader;
 import io.massifdb.expression.codec.ByteWriter;
 import io.massifdb.expression.type.SqlType;
@@ -55,6 +56,15 @@ class KeyFilterTest {
   }
 
   @Test
+  void theLargestFilterStillStopsMostOthers() {
+    long[] keys = new long[1 << 19];
+    Arrays.setAll(keys, i -> i * 12L);
+    KeyFilter filter = travelled(keys);
+    assertThat(Arrays.stream(keys).allMatch(filter::mayHave)).isTrue();
+    assertThat(Arrays.stream(keys).filter(key -> filter.mayHave(key + 1)).count()).isLessThan(keys.length / 5);
+  }
+
+  @Test
   void withoutKeysNothingPasses() {
     assertThat(travelled().mayHave(0)).isFalse();
     assertThat(travelled().mayHave(Long.MAX_VALUE)).isFalse();
@@ -62,7 +72,7 @@ class KeyFilterTest {
 
   @Test
   void tooManyKeysAndOtherTypesHaveNone() {
-    long[] keys = new long[1 << 18];
+    long[] keys = new long[1 << 20];
     for (int i = 0; i < keys.length; i++) {
       keys[i] = i * 1000L;
     }

@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.aggregate;
 
+import io.massifdb.expression.vector.RowKeys;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.spill.SpillFile;
@@ -31,7 +32,7 @@ final class Grouping implements AutoCloseable {
   private final List<Integer> setColumns;
   private final int[] columns;
   private final KeyBytes key = new KeyBytes();
-  private final KeyTable keys;
+  private final RowKeys keys;
   private final RowStore groups;
   private final List<GroupedCall> calls = new ArrayList<>();
   private @Nullable SpillPartitions overflow;
@@ -48,12 +49,12 @@ final class Grouping implements AutoCloseable {
     this.context = context;
     this.setColumns = set.stream().map(place -> plan.groups().get(place)).toList();
     this.columns = setColumns.stream().mapToInt(column -> column).toArray();
-    this.keys = new KeyTable(context.memory());
     List<SqlType> inputTypes = plan.input().types();
     List<SqlType> types = new ArrayList<>();
     for (int column : columns) {
       types.add(inputTypes.get(column));
     }
+    this.keys = RowKeys.of(types, context.memory());
     this.groups = new RowStore(types, context.memory());
     for (AggregateCall call : plan.calls()) {
       calls.add(GroupedCall.create(call, inputTypes, context));
@@ -72,9 +73,8 @@ final class Grouping implements AutoCloseable {
   }
 
   private int addGroup(Vector[] vectors, int row) {
-    key.addRow(vectors, row);
     int known = keys.size();
-    int group = keys.add(key);
+    int group = keys.add(vectors, row);
     if (group == known) {
       groups.append(vectors, row);
     }
@@ -105,9 +105,9 @@ final class Grouping implements AutoCloseable {
     int count = 0;
     for (int i = 0; i < batch.size(); i++) {
       int row = batch.row(i);
-      key.addRow(vectors, row);
-      int number = keys.find(key);
+      int number = keys.find(vectors, row);
       if (number == ELSEWHERE) {
+        key.addRow(vectors, row);
         files.append(KeyTable.hash(key), batch.columns(), row);
       } else {
         numbers[count] = number;

@@ -1,5 +1,7 @@
 package io.massifdb.execution.operator.join;
 
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.vector.RowKeys;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.Expressions;
@@ -21,8 +23,8 @@ final class HashJoinOperator extends PairingOperator {
   private final ExecutionContext context;
   private final Expressions leftKeys;
   private final Expressions rightKeys;
-  private final KeyBytes key = new KeyBytes();
-  private @Nullable KeyTable keys;
+  private final boolean[] nullEqual;
+  private @Nullable RowKeys keys;
   private int[] firstRow = new int[0];
   private int[] nextRow = new int[0];
   private int[] candidates = new int[0];
@@ -44,11 +46,15 @@ final class HashJoinOperator extends PairingOperator {
     this.context = context;
     this.leftKeys = new Expressions(plan.leftKeys());
     this.rightKeys = new Expressions(plan.rightKeys());
+    this.nullEqual = new boolean[plan.nullEqual().size()];
+    for (int i = 0; i < nullEqual.length; i++) {
+      nullEqual[i] = plan.nullEqual().get(i);
+    }
   }
 
   @Override
   void prepareRight(RowStore rows) {
-    KeyTable table = new KeyTable(context.memory());
+    RowKeys table = RowKeys.of(plan.rightKeys().stream().map(Expression::type).toList(), context.memory());
     keys = table;
     context.memory().reserve(rows.size() * 8L);
     reservedBytes = rows.size() * 8L;
@@ -63,24 +69,22 @@ final class HashJoinOperator extends PairingOperator {
     Vector[] values = rightKeys.evaluate(rows.batch(), context.evaluation());
     // Backwards, so that a chain lists its rows in their order.
     for (int row = rows.size() - 1; row >= 0; row--) {
-      if (!encode(values, row)) {
+      if (!canMatch(values, row)) {
         rightHasNull = true;
         continue;
       }
-      int id = table.add(key);
+      int id = table.add(values, row);
       nextRow[row] = firstRow[id];
       firstRow[id] = row;
     }
   }
 
   /// False when a NULL keeps the row from matching anything.
-  private boolean encode(Vector[] values, int row) {
-    key.clear();
+  private boolean canMatch(Vector[] values, int row) {
     for (int i = 0; i < values.length; i++) {
-      if (values[i].isNull(row) && !plan.nullEqual().get(i)) {
+      if (values[i].isNull(row) && !nullEqual[i]) {
         return false;
       }
-      key.add(values[i], row);
     }
     return true;
   }
@@ -89,14 +93,14 @@ final class HashJoinOperator extends PairingOperator {
   void prepareLeft(Batch batch) {
     candidates = new int[batch.size()];
     leftNull = new boolean[batch.size()];
-    KeyTable table = keys;
+    RowKeys table = keys;
     if (table == null) {
       throw new AssertionError("not open");
     }
     Vector[] values = leftKeys.evaluate(batch, context.evaluation());
     for (int i = 0; i < candidates.length; i++) {
-      leftNull[i] = !encode(values, batch.row(i));
-      int id = leftNull[i] ? KeyTable.ABSENT : table.find(key);
+      leftNull[i] = !canMatch(values, batch.row(i));
+      int id = leftNull[i] ? KeyTable.ABSENT : table.find(values, batch.row(i));
       candidates[i] = id == KeyTable.ABSENT ? END : firstRow[id];
     }
   }
