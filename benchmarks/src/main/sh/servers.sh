@@ -102,17 +102,35 @@ massif_start() { # COUNT
   hosts="${addresses[*]}"
   unset IFS
   rm -rf "$work"/massif[0-9]*
-  for ((i = 0; i < $1; i++)); do
-    # shellcheck disable=SC2086  # a list of options
-    "$massif" start --data "$work/massif$i" ${ports[i]} --join "$joined" --insecure >"$work/massif$i.log" 2>&1 &
-    pids+=($!)
-  done
+  node_options=("${ports[@]/%/ --join $joined}")
+  massif_launch
   started=$SECONDS
   until "$massif" init --rpc "${join[0]}" >"$work/init.log" 2>&1; do
     [ $((SECONDS - started)) -lt 60 ] || { cat "$work/init.log"; exit 1; }
     sleep 1
   done
-  for ((i = 0; i < $1; i++)); do
+  massif_await
+}
+
+massif_restart() {
+  massif_stop
+  massif_launch
+  massif_await
+}
+
+massif_launch() {
+  local i
+  for i in "${!node_options[@]}"; do
+    : >"$work/massif$i.log"
+    # shellcheck disable=SC2086  # a list of options
+    "$massif" start --data "$work/massif$i" ${node_options[i]} --insecure >>"$work/massif$i.log" 2>&1 &
+    pids+=($!)
+  done
+}
+
+massif_await() {
+  local i started=$SECONDS
+  for i in "${!node_options[@]}"; do
     until grep -q '^ready' "$work/massif$i.log"; do
       [ $((SECONDS - started)) -lt 90 ] || { echo "node $i is not ready"; exit 1; }
       sleep 0.3

@@ -1,39 +1,60 @@
 #!/usr/bin/env bash
-# TPC-H: PostgreSQL 15, MassifDB on one node and MassifDB on three nodes in the same run, each loaded by COPY, with the
-# same indexes and after ANALYZE, settings at their defaults; ends with a Markdown table.
+# TPC-H on PostgreSQL 15 and on MassifDB with one node (single) and three (cluster), each loaded from the same files, with
+# the same indexes, after ANALYZE and with default settings. Each is restarted, and runs all queries once (cold) and then
+# RUNS times each (warm). Ends with a Markdown table.
 #
-#   benchmarks/src/main/sh/tpch.sh [--scale 0.1] [--runs 3] [--out FILE]
+#   benchmarks/src/main/sh/tpch.sh [--scale 0.1] [--runs 3] [--systems single,cluster] [--timeout SECONDS]
+#                                  [--files DIR] [--out FILE]
 #
-# MASSIF and POSTGRES_BIN name other programs.
+# --files keeps the generated rows for the next time. MASSIF and POSTGRES_BIN name other programs.
 set -euo pipefail
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
+usage() { sed -n '2,9s/^# \{0,1\}//p' "$0"; exit 2; }
 out=$root/docs/benchmarks/tpch.md
 scale=0.1
 runs=3
+chosen=single,cluster
+timeout=300
+files=$work/files
 while [ $# -gt 0 ]; do
   case $1 in
-    --out) out=$2; shift 2 ;;
-    --scale) scale=$2; shift 2 ;;
-    --runs) runs=$2; shift 2 ;;
-    *) sed -n '2,7s/^# \{0,1\}//p' "$0"; exit 2 ;;
+    --out) out=$2 ;;
+    --scale) scale=$2 ;;
+    --runs) runs=$2 ;;
+    --systems) chosen=$2 ;;
+    --timeout) timeout=$2 ;;
+    --files) files=$2 ;;
+    *) usage ;;
   esac
+  shift 2
 done
+declare -A nodes=([single]=1 [cluster]=3) titles=([single]='One node' [cluster]='Three nodes') loading
+IFS=, read -ra systems <<<"$chosen"
+for name in "${systems[@]}"; do [ -n "${nodes[$name]:-}" ] || usage; done
 
-run() { # NAME URL
-  echo "== $1"
-  "$massif" workload tpch --url "$2" --user massif --init --scale "$scale" --runs "$runs" \
-    --out "$work/$1.tsv" --answers "$work/$1" || echo "not every query of $1 answered"
+measure() { # NAME URL RESTART...
+  local name=$1 tpch=("$massif" workload tpch --url "$2" --scale "$scale" --timeout "$timeout") pass
+  shift 2
+  echo "== $name, after $SECONDS s"
+  "${tpch[@]}" --init --files "$files" --runs 0 | tee "$work/$name.load"
+  loading[$name]=$(awk '{s += $(NF - 1)} END {printf "%.0f", s}' "$work/$name.load")
+  "$@"
+  for pass in cold:1 "warm:$runs"; do
+    echo "== $name, ${pass%:*}, after $SECONDS s"
+    "${tpch[@]}" --runs "${pass#*:}" --out "$work/$name.${pass%:*}.tsv" --answers "$work/$name.${pass%:*}" ||
+      echo "not every query of $name answered"
+  done
 }
 
-one_node() { # NAME COUNT
-  massif_start "$2"
-  run "$1" "jdbc:massif://$hosts/massif"
-  massif_stop
+postgres_restart() {
+  postgres_stop "$work/pg"
+  postgres_start "$work/pg" "$port"
 }
 
-same() { # QUERY NAME
-  if ! [ -f "$work/$2/q$1.txt" ]; then echo failed; elif python3 - "$work/postgres/q$1.txt" "$work/$2/q$1.txt" <<'TEXT'
+same() { # QUERY NAME PASS
+  local ours=$work/$2.$3/q$1.txt theirs=$work/postgres.$3/q$1.txt
+  if ! [ -f "$ours" ]; then echo failed; elif ! [ -f "$theirs" ]; then echo "PostgreSQL failed"; elif python3 - "$theirs" "$ours" <<'TEXT'
 import sys
 from decimal import Decimal, InvalidOperation
 def rows(name):
@@ -51,32 +72,49 @@ TEXT
   then echo same; else echo "differs"; fi
 }
 
-free_port port
-postgres_primary "$work/pg" "$port"
-run postgres "jdbc:postgresql://127.0.0.1:$port/postgres"
-version=$(postgres_query "$port" 'SELECT version()' | cut -d, -f1)
-postgres_stop "$work/pg"
-one_node single 1
-one_node cluster 3
+millis() { # QUERY NAME PASS
+  awk -F'\t' -v q="$1" 'q == "sum" || $1 == q {s += $2} END {printf "%.1f", s}' "$work/$2.$3.tsv"
+}
 
-{
-  echo "# TPC-H beside PostgreSQL 15"
-  echo
-  echo "Made by \`benchmarks/src/main/sh/tpch.sh --scale $scale --runs $runs\` on $(date -u +%F), $(massif_version), $version."
-  echo "Machine: $(machine). Milliseconds, medians of the runs, one query after the other on one connection; data from"
-  echo "the generator, primary keys and an index on each foreign key, ANALYZE, all settings at their defaults. Ratios are what counts."
-  echo
-  echo "| query | PostgreSQL | MassifDB, 1 node | MassifDB, 3 nodes | 1 node / PostgreSQL | 3 nodes / PostgreSQL | answers |"
-  echo "|---|---|---|---|---|---|---|"
+table() { # NAME
+  local q pass answers
+  printf '\n## %s\n\nLoading, indexes and ANALYZE took %s s, and %s s on PostgreSQL.\n\n' "${titles[$1]}" "${loading[$1]}" "${loading[postgres]}"
+  echo "| query | cold: PostgreSQL | MassifDB | ratio | warm: PostgreSQL | MassifDB | ratio | answers, cold and warm |"
+  echo "|---|---|---|---|---|---|---|---|"
   for q in $(seq 22) sum; do
-    cells=()
-    for name in postgres single cluster; do
-      cells+=("$(awk -F'\t' -v q="$q" 'q == "sum" || $1 == q {s += $2} END {printf "%.0f", s}' "$work/$name.tsv")")
+    printf '| %s ' "$q"
+    for pass in cold warm; do
+      awk -v p="$(millis "$q" postgres $pass)" -v m="$(millis "$q" "$1" $pass)" 'BEGIN {printf "| %.0f | %.0f | %.2f ", p, m, m / p}'
     done
     answers=
-    [ "$q" = sum ] || answers="$(same "$q" single), $(same "$q" cluster)"
-    awk -v q="$q" -v p="${cells[0]}" -v a="${cells[1]}" -v b="${cells[2]}" -v s="$answers" \
-      'BEGIN {printf "| %s | %d | %d | %d | %.1f | %.1f | %s |\n", q, p, a, b, a / (p > 0 ? p : 1), b / (p > 0 ? p : 1), s}'
+    [ "$q" = sum ] || answers="$(same "$q" "$1" cold), $(same "$q" "$1" warm)"
+    echo "| $answers |"
   done
+}
+
+free_port port
+postgres_primary "$work/pg" "$port"
+measure postgres "jdbc:postgresql://127.0.0.1:$port/postgres" postgres_restart
+version=$(postgres_query "$port" 'SELECT version()' | cut -d, -f1)
+postgres_stop "$work/pg"
+for name in "${systems[@]}"; do
+  massif_start "${nodes[$name]}"
+  measure "$name" "jdbc:massif://$hosts/massif" massif_restart
+  massif_stop
+done
+
+{
+  cat <<TEXT
+# TPC-H beside PostgreSQL 15
+
+Made by \`benchmarks/src/main/sh/tpch.sh --scale $scale --runs $runs --systems $chosen --timeout $timeout\` on $(date -u +%F), $(massif_version), $version.
+Machine: $(machine).
+
+Times are milliseconds, one query after the other on one connection; a ratio is MassifDB's time over PostgreSQL's. The data is
+the generator's, with primary keys, an index on each foreign key and ANALYZE. All settings are at their defaults. Cold is the
+first pass over the queries after a restart of the servers, which keeps the kernel's page cache. Warm is the median of $runs more.
+A query that failed or ran into the timeout counts with the time until then.
+TEXT
+  for name in "${systems[@]}"; do table "$name"; done
 } >"$out"
-echo "wrote $out"
+echo "wrote $out after $SECONDS s"

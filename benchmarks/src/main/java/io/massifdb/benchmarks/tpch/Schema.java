@@ -3,12 +3,16 @@ package io.massifdb.benchmarks.tpch;
 import io.trino.tpch.TpchEntity;
 import io.trino.tpch.TpchTable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 import org.postgresql.copy.CopyManager;
@@ -18,9 +22,6 @@ import org.postgresql.copy.CopyManager;
  * each foreign key; the same for every server.
  */
 final class Schema {
-  /** Rows to a COPY, so that no transaction grows without bound. */
-  private static final int ROWS_PER_COPY = 50_000;
-
   private static final int BYTES_PER_MESSAGE = 1 << 16;
 
   private static final Map<String, String> COLUMNS =
@@ -89,53 +90,63 @@ final class Schema {
 
   private Schema() {}
 
-  /** Drops the tables if they are there, makes, fills and analyses them; autocommit is on. */
-  static void load(Connection connection, double scale) throws SQLException, IOException {
+  /**
+   * Drops the tables if they are there, makes, fills and analyses them; autocommit is on.
+   *
+   * @param files null: the rows come straight from the generator
+   */
+  static void load(Connection connection, double scale, @Nullable TableFiles files)
+      throws SQLException, IOException {
     try (Statement statement = connection.createStatement()) {
       statement.execute("DROP VIEW IF EXISTS revenue");
       for (TpchTable<?> table : TpchTable.getTables()) {
-        String name = name(table);
+        String name = table.getTableName();
+        Path file = files == null ? null : files.of(table);
         statement.execute("DROP TABLE IF EXISTS " + name);
+        long started = System.nanoTime();
+        // Both servers load fastest into a table of the same transaction.
+        statement.execute("BEGIN");
         statement.execute("CREATE TABLE " + name + " (" + COLUMNS.get(name) + ")");
-        fill(connection, table, scale);
+        long rows = fill(connection, table, scale, file);
+        statement.execute("COMMIT");
+        report("%s, %d rows".formatted(name, rows), started);
       }
       for (String index : INDEXES) {
+        long started = System.nanoTime();
         statement.execute("CREATE INDEX ON " + index);
+        report("index on " + index, started);
       }
+      long started = System.nanoTime();
       for (TpchTable<?> table : TpchTable.getTables()) {
-        statement.execute("ANALYZE " + name(table));
+        statement.execute("ANALYZE " + table.getTableName());
       }
+      report("ANALYZE", started);
     }
   }
 
-  private static String name(TpchTable<?> table) {
-    return table.getTableName();
+  private static void report(String step, long started) {
+    System.out.printf("%-42s %6.1f s%n", step, (System.nanoTime() - started) / 1e9);
   }
 
-  private static void fill(Connection connection, TpchTable<?> table, double scale)
+  private static long fill(
+      Connection connection, TpchTable<?> table, double scale, @Nullable Path file)
       throws SQLException, IOException {
     CopyManager copies = connection.unwrap(PGConnection.class).getCopyAPI();
-    String copy = "COPY " + name(table) + " FROM STDIN WITH (DELIMITER '|')";
-    long started = System.nanoTime();
-    long rows = 0;
+    String copy = "COPY " + table.getTableName() + " FROM STDIN WITH (DELIMITER '|', FREEZE)";
+    if (file != null) {
+      try (InputStream rows = Files.newInputStream(file)) {
+        return copies.copyIn(copy, rows, BYTES_PER_MESSAGE);
+      }
+    }
     CopyIn open = copies.copyIn(copy);
     StringBuilder message = new StringBuilder();
     for (TpchEntity row : table.createGenerator(scale, 1, 1)) {
-      String line = row.toLine();
-      message.append(line, 0, line.length() - (line.endsWith("|") ? 1 : 0)).append('\n');
-      if (message.length() > BYTES_PER_MESSAGE) {
+      if (message.append(TableFiles.line(row)).length() > BYTES_PER_MESSAGE) {
         send(open, message);
-      }
-      if (++rows % ROWS_PER_COPY == 0) {
-        send(open, message);
-        open.endCopy();
-        open = copies.copyIn(copy);
       }
     }
     send(open, message);
-    open.endCopy();
-    System.out.printf(
-        "%-8s %9d rows in %.1f s%n", name(table), rows, (System.nanoTime() - started) / 1e9);
+    return open.endCopy();
   }
 
   private static void send(CopyIn copy, StringBuilder message) throws SQLException {

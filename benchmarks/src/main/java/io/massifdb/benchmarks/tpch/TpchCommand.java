@@ -40,6 +40,12 @@ public final class TpchCommand implements Callable<Integer> {
   private boolean init;
 
   @Option(
+      names = "--files",
+      paramLabel = "DIR",
+      description = "--init loads from files in DIR, and generates those that are missing")
+  private @Nullable Path files;
+
+  @Option(
       names = "--check",
       description = "hold the answers against the recorded ones; needs --scale 0.01")
   private boolean check;
@@ -54,7 +60,8 @@ public final class TpchCommand implements Callable<Integer> {
   @Option(
       names = "--runs",
       paramLabel = "N",
-      description = "runs of each query, of which the median counts (default ${DEFAULT-VALUE})")
+      description =
+          "runs of each query, of which the median counts; 0 only loads (default ${DEFAULT-VALUE})")
   private int runs = 3;
 
   @Option(
@@ -75,19 +82,21 @@ public final class TpchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     if (queries.stream().anyMatch(query -> query < 1 || query > Queries.COUNT)
-        || runs < 1
+        || runs < (init ? 0 : 1)
+        || (files != null && !init)
         || scale <= 0
         || (check && scale != Queries.SCALE_OF_ANSWERS)) {
       System.err.println(
-          "massif workload: --queries takes 1 to 22, --runs 1 or more, --check a --scale of 0.01");
+          "massif workload: --queries takes 1 to 22, --runs 1 or more, --check a --scale of 0.01;"
+              + " --files and --runs 0 need --init");
       return 2;
     }
     String password = Objects.requireNonNullElse(System.getenv("MASSIF_PASSWORD"), "");
     try (Connection connection = DriverManager.getConnection(url, user, password)) {
       if (init) {
-        Schema.load(connection, scale);
+        Schema.load(connection, scale, files == null ? null : new TableFiles(files, scale));
       }
-      return run(connection) ? 0 : 1;
+      return runs == 0 || run(connection) ? 0 : 1;
     }
   }
 

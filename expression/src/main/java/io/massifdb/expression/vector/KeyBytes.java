@@ -1,8 +1,5 @@
 package io.massifdb.expression.vector;
 
-import java.nio.ByteOrder;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.SqlType;
@@ -11,8 +8,11 @@ import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Interval;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.RecordValue;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// Normal form of a list of values as bytes: two lists have the same bytes exactly when PostgreSQL
 /// holds them for equal (NULL being equal to NULL). For hash tables; it says nothing about order.
 public final class KeyBytes {
-  private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private byte[] bytes = new byte[64];
   private int length;

@@ -46,7 +46,8 @@ public final class KeyFilter {
         count++;
       }
     }
-    long shared = Math.min(WORDS_MAX, Long.highestOneBit(Math.max(WORDS_MIN, count / NUMBERS_PER_WORD)) * 2);
+    long shared =
+        Math.min(WORDS_MAX, Long.highestOneBit(Math.max(WORDS_MIN, count / NUMBERS_PER_WORD)) * 2);
     long direct = count == 0 ? 1 : ((maximum - minimum) >>> 6) + 1;
     boolean exact = direct <= Math.clamp(shared * 4, 1024, WORDS_MAX);
     if (!exact && count > WORDS_MAX * NUMBERS_PER_WORD_MAX) {

@@ -1,8 +1,10 @@
 package io.massifdb.expression.vector;
 
 import io.massifdb.expression.memory.MemoryAccount;
+
 /// Keys of one whole number, date or time. They lie in the slots themselves, so that a look-up
 /// misses the processor's cache once, where a [KeyTable] does four times.
+
 final class NumberKeys implements RowKeys {
   private final MemoryAccount memory;
 
@@ -46,7 +48,9 @@ final class NumberKeys implements RowKeys {
 
   @Override
   public int find(Vector[] columns, int row) {
-    return columns[0].isNull(row) ? ofNull : (int) slots[slotOf(((LongVector) columns[0]).getLong(row)) + 1] - 1;
+    return columns[0].isNull(row)
+        ? ofNull
+        : (int) slots[slotOf(((LongVector) columns[0]).getLong(row)) + 1] - 1;
   }
 
   private int slotOf(long key) {

@@ -1,14 +1,17 @@
 package io.massifdb.expression.vector;
 
-import io.massifdb.expression.type.TypeKind;
-import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.memory.MemoryAccount;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import java.util.List;
+
 /// Numbers the distinct keys of rows densely from 0; NULL equals NULL.
+
 public sealed interface RowKeys extends AutoCloseable permits NumberKeys, EncodedKeys {
   /// @param types of the key's columns
   static RowKeys of(List<SqlType> types, MemoryAccount memory) {
-    return types.size() == 1 && types.getFirst().kind().representation() == TypeKind.Representation.LONG
+    return types.size() == 1
+            && types.getFirst().kind().representation() == TypeKind.Representation.LONG
         ? new NumberKeys(memory)
         : new EncodedKeys(memory);
   }

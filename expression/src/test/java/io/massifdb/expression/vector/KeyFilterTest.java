@@ -2,10 +2,10 @@ package io.massifdb.expression.vector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Arrays;
 import io.massifdb.expression.codec.ByteReader;
 import io.massifdb.expression.codec.ByteWriter;
 import io.massifdb.expression.type.SqlType;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +61,8 @@ class KeyFilterTest {
     Arrays.setAll(keys, i -> i * 12L);
     KeyFilter filter = travelled(keys);
     assertThat(Arrays.stream(keys).allMatch(filter::mayHave)).isTrue();
-    assertThat(Arrays.stream(keys).filter(key -> filter.mayHave(key + 1)).count()).isLessThan(keys.length / 5);
+    assertThat(Arrays.stream(keys).filter(key -> filter.mayHave(key + 1)).count())
+        .isLessThan(keys.length / 5);
   }
 
   @Test

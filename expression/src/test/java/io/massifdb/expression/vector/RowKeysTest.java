@@ -2,16 +2,15 @@ package io.massifdb.expression.vector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Collections;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.memory.MemoryAccount;
-import java.util.Random;
+import io.massifdb.expression.type.SqlType;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 class RowKeysTest {
   /** One column lies in the slots, two are encoded. */
   @ParameterizedTest
@@ -24,9 +23,11 @@ class RowKeysTest {
     }
     Vector[] columns = Collections.nCopies(width, column).toArray(Vector[]::new);
     Map<Object, Integer> expected = new HashMap<>();
-    try (RowKeys keys = RowKeys.of(Collections.nCopies(width, SqlType.INT8), MemoryAccount.UNBOUNDED)) {
+    try (RowKeys keys =
+        RowKeys.of(Collections.nCopies(width, SqlType.INT8), MemoryAccount.UNBOUNDED)) {
       for (int row = 0; row < column.size(); row++) {
-        assertThat(keys.find(columns, row)).isEqualTo(expected.getOrDefault(column.get(row), KeyTable.ABSENT));
+        assertThat(keys.find(columns, row))
+            .isEqualTo(expected.getOrDefault(column.get(row), KeyTable.ABSENT));
         expected.putIfAbsent(column.get(row), expected.size());
         assertThat(keys.add(columns, row)).isEqualTo(expected.get(column.get(row)));
       }

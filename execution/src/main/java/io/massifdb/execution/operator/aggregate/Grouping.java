@@ -1,6 +1,5 @@
 package io.massifdb.execution.operator.aggregate;
 
-import io.massifdb.expression.vector.RowKeys;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.spill.SpillFile;
@@ -9,6 +8,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.KeyBytes;
 import io.massifdb.expression.vector.KeyTable;
+import io.massifdb.expression.vector.RowKeys;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.AggregateCall;
 import io.massifdb.planner.plan.GroupingMark;

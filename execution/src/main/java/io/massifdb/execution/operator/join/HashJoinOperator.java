@@ -1,14 +1,13 @@
 package io.massifdb.execution.operator.join;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.vector.RowKeys;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.expression.Expression;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.KeyBytes;
 import io.massifdb.expression.vector.KeyTable;
+import io.massifdb.expression.vector.RowKeys;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
@@ -54,7 +53,8 @@ final class HashJoinOperator extends PairingOperator {
 
   @Override
   void prepareRight(RowStore rows) {
-    RowKeys table = RowKeys.of(plan.rightKeys().stream().map(Expression::type).toList(), context.memory());
+    RowKeys table =
+        RowKeys.of(plan.rightKeys().stream().map(Expression::type).toList(), context.memory());
     keys = table;
     context.memory().reserve(rows.size() * 8L);
     reservedBytes = rows.size() * 8L;
