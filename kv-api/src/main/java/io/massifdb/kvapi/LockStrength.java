@@ -6,6 +6,12 @@ package io.massifdb.kvapi;
  */
 public enum LockStrength {
   NONE,
+
+  /**
+   * Of a plain read that a write is likely to follow. It waits for all locks, but only while their
+   * queue moves. Other locks and writes are not kept out by it; they give it a moment.
+   */
+  SPECULATIVE,
   SHARED,
   EXCLUSIVE
 }

@@ -28,6 +28,7 @@ final class RequestCodec {
               KvProto.Get.newBuilder()
                   .setKey(PartsCodec.bytes(get.key()))
                   .setLock(lock(get.lock()))
+                  .setSpeculative(get.lock() == LockStrength.SPECULATIVE)
                   .setWaitPolicy(wait(get.waitPolicy())));
       case Request.Scan scan -> builder.setScan(scan(scan));
       case Request.Refresh refresh ->
@@ -118,7 +119,9 @@ final class RequestCodec {
       case GET -> {
         KvProto.Get get = request.getGet();
         yield new Request.Get(
-            PartsCodec.key(get.getKey()), lock(get.getLock()), wait(get.getWaitPolicy()));
+            PartsCodec.key(get.getKey()),
+            lock(get.getLock(), get.getSpeculative()),
+            wait(get.getWaitPolicy()));
       }
       case SCAN -> scan(request.getScan());
       case REFRESH -> {
@@ -270,6 +273,7 @@ final class RequestCodec {
             .setRowLimit(scan.rowLimit())
             .setByteLimit(scan.byteLimit())
             .setLock(lock(scan.lock()))
+            .setSpeculative(scan.lock() == LockStrength.SPECULATIVE)
             .setWaitPolicy(wait(scan.waitPolicy()));
     byte[] program = scan.program();
     if (program != null) {
@@ -299,7 +303,7 @@ final class RequestCodec {
         scan.hasProgram() ? scan.getProgram().toByteArray() : null,
         scan.getRowLimit(),
         scan.getByteLimit(),
-        lock(scan.getLock()),
+        lock(scan.getLock(), scan.getSpeculative()),
         wait(scan.getWaitPolicy()),
         PartsCodec.pairs(scan.getOverlayList()));
   }
@@ -424,15 +428,15 @@ final class RequestCodec {
 
   private static KvProto.LockStrength lock(LockStrength lock) {
     return switch (lock) {
-      case NONE -> KvProto.LockStrength.LOCK_STRENGTH_NONE;
+      case NONE, SPECULATIVE -> KvProto.LockStrength.LOCK_STRENGTH_NONE;
       case SHARED -> KvProto.LockStrength.LOCK_STRENGTH_SHARED;
       case EXCLUSIVE -> KvProto.LockStrength.LOCK_STRENGTH_EXCLUSIVE;
     };
   }
 
-  private static LockStrength lock(KvProto.LockStrength lock) {
+  private static LockStrength lock(KvProto.LockStrength lock, boolean speculative) {
     return switch (lock) {
-      case LOCK_STRENGTH_NONE -> LockStrength.NONE;
+      case LOCK_STRENGTH_NONE -> speculative ? LockStrength.SPECULATIVE : LockStrength.NONE;
       case LOCK_STRENGTH_SHARED -> LockStrength.SHARED;
       case LOCK_STRENGTH_EXCLUSIVE -> LockStrength.EXCLUSIVE;
       case UNRECOGNIZED -> throw new MalformedMessageException("unknown lock strength");

@@ -77,6 +77,16 @@ public final class ConcurrencyControl {
       });
     }
 
+    /** Null when the wait is over. */
+    public @Nullable QueuePlace place() {
+      mutex.lock();
+      try {
+        return locks.placeOf(waiter);
+      } finally {
+        mutex.unlock();
+      }
+    }
+
     /** Who is in the way now. */
     public List<Blocker> blockers() {
       mutex.lock();
@@ -145,6 +155,32 @@ public final class ConcurrencyControl {
     } finally {
       mutex.unlock();
     }
+  }
+
+  /** The first of the keys that only others hold, or wait for, with a speculative lock; or null. */
+  public @Nullable Key firstSpeculatedOn(TransactionId transaction, List<Key> keys) {
+    mutex.lock();
+    try {
+      for (Key key : keys) {
+        if (locks.isSpeculatedOn(transaction, key)) {
+          return key;
+        }
+      }
+      return null;
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  /** Takes the holders' locks away and says so, if all are speculative. */
+  public boolean dropSpeculative(Key key, List<QueuePlace.Holder> holders) {
+    if (holders.stream().anyMatch(holder -> holder.strength() != LockStrength.SPECULATIVE)) {
+      return false;
+    }
+    for (QueuePlace.Holder holder : holders) {
+      complete(() -> wakeWaiters(locks.dropSpeculative(holder.transaction(), key)));
+    }
+    return true;
   }
 
   /** For whom the transaction would have to wait at the key. */

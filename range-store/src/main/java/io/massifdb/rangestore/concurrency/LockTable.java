@@ -6,12 +6,17 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.rangestore.mvcc.Intent;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +31,16 @@ import org.jspecify.annotations.Nullable;
  * conflicts with him, except a holder that asks for a stronger lock. A waiter of strength NONE is a
  * reader: it waits for intents alone and holds nothing when it is woken.
  *
+ * <p>A SPECULATIVE claim waits for every holder and earlier waiter, but only other such claims wait
+ * for it.
+ *
  * <p>Sans-IO: calls return the waiters that were granted; nobody waits here. Not thread-safe.
  */
 final class LockTable {
   private static final int ENDED_MAX = 1_024;
+
+  /** Locks that a search for a cycle looks at. */
+  private static final int SEARCHED_MAX = 256;
 
   private static final Holding NOBODY = new Holding(new NodeId(0), true);
 
@@ -138,6 +149,70 @@ final class LockTable {
     return queue == null || position < 0 ? List.of() : blockers(queue, waiter.claim, position);
   }
 
+  /** Null when the waiter waits no more. */
+  @Nullable QueuePlace placeOf(Waiter waiter) {
+    Queue queue = queues.get(waiter.claim.key());
+    int position = queue == null ? -1 : queue.waiters.indexOf(waiter);
+    if (queue == null || position < 0) {
+      return null;
+    }
+    TransactionId own = waiter.claim.transaction();
+    List<QueuePlace.Holder> holders = new ArrayList<>();
+    for (Holder holder : blockers(queue, waiter.claim, 0)) {
+      holders.add(
+          new QueuePlace.Holder(holder.transaction(), holder.strength(), holder.intent() != null));
+    }
+    Set<TransactionId> behind = waitingFor(own);
+    return new QueuePlace(
+        holders, position, holders.stream().anyMatch(it -> behind.contains(it.transaction())));
+  }
+
+  /** Who waits for a lock of the transaction, or for a lock of somebody who does. */
+  private Set<TransactionId> waitingFor(TransactionId transaction) {
+    Set<TransactionId> found = new HashSet<>();
+    Deque<TransactionId> open = new ArrayDeque<>(List.of(transaction));
+    int searched = 0;
+    while (!open.isEmpty()) {
+      TransactionId holder = open.removeFirst();
+      for (Key key : keysOf.getOrDefault(holder, new TreeSet<>())) {
+        if (++searched > SEARCHED_MAX) {
+          return found;
+        }
+        Queue queue = Objects.requireNonNull(queues.get(key));
+        LockStrength held = Objects.requireNonNull(queue.locks.get(holder)).strength();
+        for (Waiter waiter : queue.waiters) {
+          TransactionId other = waiter.claim.transaction();
+          if (conflict(held, waiter.claim.strength()) && found.add(other)) {
+            open.add(other);
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Whether the transaction has no lock on the key, and others hold or want a speculative one. */
+  boolean isSpeculatedOn(TransactionId transaction, Key key) {
+    Queue queue = queues.get(key);
+    if (queue == null || queue.locks.containsKey(transaction)) {
+      return false;
+    }
+    return queue.locks.values().stream().anyMatch(it -> it.strength() == LockStrength.SPECULATIVE)
+        || queue.waiters.stream().anyMatch(it -> it.claim.strength() == LockStrength.SPECULATIVE);
+  }
+
+  /** Takes the transaction's lock on the key away if it is a speculative one. */
+  List<Waiter> dropSpeculative(TransactionId transaction, Key key) {
+    Queue queue = queues.get(key);
+    Holder holder = queue == null ? null : queue.locks.get(transaction);
+    if (queue == null || holder == null || holder.strength() != LockStrength.SPECULATIVE) {
+      return List.of();
+    }
+    queue.locks.remove(transaction);
+    forget(transaction, key);
+    return grant(queue, key);
+  }
+
   /** An intent was met: it stands before the key like a lock until {@link #intentGone}. */
   List<Waiter> intentFound(Key key, Intent intent) {
     Queue queue = queues.computeIfAbsent(key, _ -> new Queue());
@@ -232,7 +307,7 @@ final class LockTable {
     return woken;
   }
 
-  /** What transactions hold in the span; locks of single requests are no concern of others. */
+  /** What transactions hold in the span, without locks of single requests and speculative ones. */
   List<HeldLock> held(KeySpan span) {
     List<HeldLock> held = new ArrayList<>();
     queues
@@ -243,7 +318,9 @@ final class LockTable {
                 .values()
                 .forEach(holder -> {
                   Holding holding = holder.holding();
-                  if (holding != null && !holding.scoped()) {
+                  if (holding != null
+                      && !holding.scoped()
+                      && holder.strength() != LockStrength.SPECULATIVE) {
                     held.add(
                         new HeldLock(
                             holder.transaction(), key, holder.strength(), holding.gateway()));
@@ -288,7 +365,10 @@ final class LockTable {
       return blockers;
     }
     Holder own = queue.locks.get(claim.transaction());
-    if (own != null && own.strength().compareTo(claim.strength()) >= 0) {
+    // A lock in earnest may have been granted beside a speculative one.
+    if (own != null
+        && own.strength() != LockStrength.SPECULATIVE
+        && own.strength().compareTo(claim.strength()) >= 0) {
       return blockers;
     }
     for (Holder holder : queue.locks.values()) {
@@ -313,17 +393,20 @@ final class LockTable {
       if (!other.transaction().equals(claim.transaction())
           && conflict(other.strength(), claim.strength())) {
         blockers.add(new Holder(other.transaction(), other.strength(), other.holding(), null));
-        if (other.strength() == LockStrength.EXCLUSIVE) {
+        if (other.strength() != LockStrength.SHARED) {
           return;
         }
       }
     }
   }
 
-  private static boolean conflict(LockStrength left, LockStrength right) {
-    return left != LockStrength.NONE
-        && right != LockStrength.NONE
-        && (left == LockStrength.EXCLUSIVE || right == LockStrength.EXCLUSIVE);
+  private static boolean conflict(LockStrength earlier, LockStrength wanted) {
+    return switch (wanted) {
+      case NONE -> false;
+      case SPECULATIVE -> earlier != LockStrength.NONE;
+      case SHARED -> earlier == LockStrength.EXCLUSIVE;
+      case EXCLUSIVE -> earlier == LockStrength.SHARED || earlier == LockStrength.EXCLUSIVE;
+    };
   }
 
   private List<Waiter> grant(Queue queue, Key key) {

@@ -43,6 +43,10 @@ final class BatchExecution {
   private final List<Key> writtenKeys;
   private final boolean begins;
   private boolean inDoubt;
+
+  /** The batch has stood behind speculative locks, and passes them from now on. */
+  private boolean gaveWay;
+
   private long lockNanos;
   private long consensusNanos;
   private long oracleNanos;
@@ -79,6 +83,9 @@ final class BatchExecution {
 
     record Met(Obstacle obstacle) implements Round {}
 
+    /** A write or an exclusive lock would spoil what others have read with speculative locks. */
+    record GivesWay(Key key, boolean scoped) implements Round {}
+
     /** Evaluate again, after a pause when nothing else has changed. */
     record Again(boolean pauses) implements Round {}
   }
@@ -96,13 +103,13 @@ final class BatchExecution {
                   new Answer.Refused(
                       Answer.Reason.LOCK_NOT_AVAILABLE, "begun, but another is in the way"));
             }
-            long since = nanos();
-            Answer.Refused refused = await(met.obstacle());
-            lockNanos += nanos() - since;
+            Answer.Refused refused = await(met.obstacle(), deadline);
+
             if (refused != null) {
               return all(refused);
             }
           }
+          case Round.GivesWay way -> giveWay(way);
           case Round.Again again -> {
             if (deadline.isPast()) {
               return new BatchResult.Unavailable("the range did not come to rest");
@@ -134,22 +141,36 @@ final class BatchExecution {
     scopedLocks.clear();
   }
 
-  private Answer.@Nullable Refused await(Obstacle obstacle) throws InterruptedException {
+  /** Queues once like those who speculate, and leaves time for a wait in earnest. */
+  private void giveWay(Round.GivesWay way) throws InterruptedException {
+    gaveWay = true;
+    var _ =
+        await(
+            Obstacle.lock(way.key(), LockStrength.SPECULATIVE, way.scoped(), WaitPolicy.WAIT),
+            Deadline.after(deadline.clock(), deadline.remaining().dividedBy(2)));
+  }
+
+  private Answer.@Nullable Refused await(Obstacle obstacle, Deadline until)
+      throws InterruptedException {
     // A request that waits holds nothing that only it needs: two of them would wait for each other.
     releaseScopedLocks();
     if (obstacle.scoped()) {
       scopedLocks.add(obstacle.key());
     }
-    return new ObstacleWait(
-            replica.services(),
-            replica.settings(),
-            replica.concurrency(),
-            replica.settler(),
-            obstacle,
-            header(),
-            attempt,
-            deadline)
-        .await();
+    long since = nanos();
+    Answer.Refused refused =
+        new ObstacleWait(
+                replica.services(),
+                replica.settings(),
+                replica.concurrency(),
+                replica.settler(),
+                obstacle,
+                header(),
+                attempt,
+                until)
+            .await();
+    lockNanos += nanos() - since;
+    return refused;
   }
 
   private Round round() throws InterruptedException {
@@ -209,6 +230,10 @@ final class BatchExecution {
     if (!replica.tenures().holds(tenure)) {
       return new Round.Again(false);
     }
+    Round way = speculatedOn();
+    if (way != null) {
+      return way;
+    }
     Obstacle locked = lockedKey();
     if (locked != null) {
       return new Round.Met(locked);
@@ -238,9 +263,9 @@ final class BatchExecution {
       return met(turn);
     }
     List<Answer> answers = new ArrayList<>(evaluated);
-    Obstacle unlocked = takeLocks(turn, answers);
+    Round unlocked = takeLocks(turn, answers);
     if (unlocked != null) {
-      return new Round.Met(unlocked);
+      return unlocked;
     }
     if (turn.isDiscarded() || turn.writer.isEmpty()) {
       if (!replica.tenures().holds(tenure)) {
@@ -252,6 +277,39 @@ final class BatchExecution {
       return awaitQuorum(leads, limit) && leads.join() ? finished(answers) : new Round.Again(true);
     }
     return propose(tenure, turn, answers, hold, closing);
+  }
+
+  private @Nullable Round speculatedOn() {
+    if (batch.transaction() == null || gaveWay) {
+      return null;
+    }
+    for (Request request : batch.requests()) {
+      Round way =
+          request instanceof Request.Get get
+              ? speculatedOn(get.key(), get.lock(), get.waitPolicy())
+              : null;
+      if (way != null) {
+        return way;
+      }
+    }
+    Key key = writtenKeys.isEmpty() ? null : firstSpeculatedOn(writtenKeys);
+    return key == null ? null : new Round.GivesWay(key, true);
+  }
+
+  private @Nullable Round speculatedOn(Key key, LockStrength lock, WaitPolicy waitPolicy) {
+    if (gaveWay
+        || lock != LockStrength.EXCLUSIVE
+        || waitPolicy != WaitPolicy.WAIT
+        || firstSpeculatedOn(List.of(key)) == null) {
+      return null;
+    }
+    return begins
+        ? new Round.Met(Obstacle.lock(key, lock, false, waitPolicy))
+        : new Round.GivesWay(key, false);
+  }
+
+  private @Nullable Key firstSpeculatedOn(List<Key> keys) {
+    return replica.concurrency().firstSpeculatedOn(header().id(), keys);
   }
 
   private @Nullable Obstacle lockedKey() {
@@ -266,6 +324,14 @@ final class BatchExecution {
           && waitPolicy != WaitPolicy.SKIP_LOCKED
           && firstBlocked(List.of(key), lock) != null) {
         return Obstacle.lock(key, lock, false, waitPolicy);
+      }
+      if (request instanceof Request.Scan scan && scan.lock() == LockStrength.SPECULATIVE) {
+        List<Key> points =
+            scan.spans().all().stream().filter(KeySpan::isPoint).map(KeySpan::start).toList();
+        Key key = firstBlocked(points, scan.lock());
+        if (key != null) {
+          return Obstacle.lock(key, scan.lock(), false, scan.waitPolicy());
+        }
       }
     }
     Key key = writtenKeys.isEmpty() ? null : firstBlocked(writtenKeys, LockStrength.EXCLUSIVE);
@@ -331,16 +397,20 @@ final class BatchExecution {
   }
 
   /** Locks the rows that locking reads have found; an obstacle when one is not to be had now. */
-  private @Nullable Obstacle takeLocks(Turn turn, List<Answer> answers) {
+  private @Nullable Round takeLocks(Turn turn, List<Answer> answers) {
     if (turn.isDiscarded()) {
       return null;
     }
     for (Turn.LockWish wish : turn.wishes) {
       TransactionHeader header = header();
+      Round way = speculatedOn(wish.key(), wish.strength(), wish.waitPolicy());
+      if (way != null) {
+        return way;
+      }
       if (!replica
           .concurrency()
           .tryLock(header.id(), header.gateway(), wish.key(), wish.strength())) {
-        return Obstacle.lock(wish.key(), wish.strength(), false, wish.waitPolicy());
+        return new Round.Met(Obstacle.lock(wish.key(), wish.strength(), false, wish.waitPolicy()));
       }
       if (wish.hasNewerVersion()) {
         answers.set(

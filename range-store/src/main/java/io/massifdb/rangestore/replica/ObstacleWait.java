@@ -52,6 +52,7 @@ final class ObstacleWait {
   private final Deadline deadline;
   private final Map<TransactionId, CoordinatorStanding> standings = new HashMap<>();
   private final Map<TransactionId, Long> silentSince = new HashMap<>();
+  private final @Nullable SpeculativeWait speculative;
   private final long beganNanos;
   private long reportedNanos;
   private long askedNanos;
@@ -75,6 +76,10 @@ final class ObstacleWait {
     this.attempt = attempt;
     this.deadline = deadline;
     pusher = new TransactionPusher(services.sender());
+    speculative =
+        obstacle.strength() == LockStrength.SPECULATIVE
+            ? new SpeculativeWait(concurrency, obstacle.key(), deadline)
+            : null;
     beganNanos = services.clock().monotonicNanos();
     reportedNanos = beganNanos;
     askedNanos = beganNanos;
@@ -146,12 +151,17 @@ final class ObstacleWait {
           && isOutOfTheWay(toPush, first)) {
         return null;
       }
+      Answer.Refused atOnce = speculative == null ? null : speculative.refusal(wait);
+      if (atOnce != null) {
+        return atOnce;
+      }
       while (!wait.await(deadline.atMost(delay))) {
         List<Blocker> blockers = wait.blockers();
         if (blockers.isEmpty() || (mayPush(blockers) && isOutOfTheWay(toPush, blockers))) {
           return null;
         }
-        Answer.Refused refused = refusal(blockers);
+        Answer.Refused refused =
+            speculative == null ? refusal(blockers) : speculative.refusal(wait);
         if (refused != null) {
           return refused;
         }

@@ -27,6 +27,9 @@ abstract sealed class ScanOutput implements MvccScan.Rows {
    */
   private static final long PAGE_NANOS = Duration.ofMillis(50).toNanos();
 
+  /** The same for a scan with speculative locks, which holds its latches while it looks. */
+  private static final int SPECULATIVE_VISITED_MAX = 1_000;
+
   private static final int ROWS_BETWEEN_LOOKS = 64;
 
   private final List<Key> matched = new ArrayList<>();
@@ -105,7 +108,9 @@ abstract sealed class ScanOutput implements MvccScan.Rows {
     public boolean accept(Key key, byte[] value) {
       Work.checkpoint();
       boolean passed = evaluation.accept(key.bytes(), value);
-      boolean enough = ++visited >= VISITED_MAX || (visited % ROWS_BETWEEN_LOOKS == 0 && isLate());
+      int visitedMax =
+          scan.lock() == LockStrength.SPECULATIVE ? SPECULATIVE_VISITED_MAX : VISITED_MAX;
+      boolean enough = ++visited >= visitedMax || (visited % ROWS_BETWEEN_LOOKS == 0 && isLate());
       if (!passed) {
         return enough;
       }
