@@ -1,7 +1,10 @@
 package io.massifdb.cluster.allocator;
 
 import io.massifdb.kvapi.NodeId;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,8 +27,14 @@ final class Balance {
     if (draft.hasChanges() || !whole) {
       return;
     }
-    for (int i = 0; i < draft.view().live().size(); i++) {
-      Move move = next(draft);
+    Map<NodeId, List<ClusterView.Range>> byVoter = new HashMap<>();
+    for (ClusterView.Range range : draft.free()) {
+      range
+          .voters()
+          .forEach(node -> byVoter.computeIfAbsent(node, _ -> new ArrayList<>()).add(range));
+    }
+    for (int i = 0; i < draft.live().size(); i++) {
+      Move move = next(draft, byVoter);
       if (move == null) {
         return;
       }
@@ -33,10 +42,11 @@ final class Balance {
     }
   }
 
-  private static Move.@Nullable Change next(Draft draft) {
+  private static Move.@Nullable Change next(
+      Draft draft, Map<NodeId, List<ClusterView.Range>> byVoter) {
     Map<NodeId, Integer> counts = draft.replicas();
     NodeId fullest =
-        draft.view().live().stream()
+        draft.live().stream()
             .max(Comparator.comparingInt((NodeId node) -> counts.getOrDefault(node, 0)))
             .orElse(null);
     NodeId emptiest = draft.roomiest(_ -> true).orElse(null);
@@ -49,9 +59,9 @@ final class Balance {
     }
     // A lease need not move with the replica, and the first ranges are everybody's first stop.
     Optional<ClusterView.Range> range =
-        draft.free().stream()
-            .filter(each -> each.learners().isEmpty())
-            .filter(each -> each.voters().contains(fullest) && !each.isOn(emptiest))
+        byVoter.getOrDefault(fullest, List.of()).stream()
+            .filter(each -> draft.isFree(each) && each.learners().isEmpty())
+            .filter(each -> !each.isOn(emptiest))
             .max(
                 Comparator.comparing(
                         (ClusterView.Range each) -> !fullest.equals(each.leaseholder()))

@@ -57,6 +57,12 @@ record ClusterView(Map<NodeId, Health> nodes, List<Range> ranges, @Nullable Node
       learners = Set.copyOf(learners);
     }
 
+    Set<NodeId> members() {
+      Set<NodeId> members = new TreeSet<>(voters);
+      members.addAll(learners);
+      return members;
+    }
+
     boolean isOn(NodeId node) {
       return voters.contains(node) || learners.contains(node);
     }
@@ -82,11 +88,8 @@ record ClusterView(Map<NodeId, Health> nodes, List<Range> ranges, @Nullable Node
     Map<NodeId, Integer> counts = new TreeMap<>();
     nodes.keySet().forEach(node -> counts.put(node, 0));
     for (Range range : ranges) {
-      Set<NodeId> members = new TreeSet<>(range.voters);
-      members.addAll(range.learners);
-      if (underWay.get(range.id) instanceof Move.Change change) {
-        members = new TreeSet<>(change.wanted());
-      }
+      Set<NodeId> members =
+          underWay.get(range.id) instanceof Move.Change change ? change.wanted() : range.members();
       members.forEach(node -> counts.merge(node, 1, Integer::sum));
     }
     return counts;

@@ -58,8 +58,10 @@ final class Leases {
 
   /** The live voter with the fewest leases. */
   private static Optional<NodeId> heir(Draft draft, ClusterView.Range range) {
-    return draft.view().live().stream()
-        .filter(node -> range.voters().contains(node) && !node.equals(range.leaseholder()))
+    return range.voters().stream()
+        .filter(node -> draft.view().health(node) == ClusterView.Health.LIVE)
+        .filter(node -> !node.equals(range.leaseholder()))
+        .sorted()
         .min(Comparator.comparingInt(node -> draft.leases().getOrDefault(node, 0)));
   }
 

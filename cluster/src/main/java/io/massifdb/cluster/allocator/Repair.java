@@ -47,9 +47,12 @@ final class Repair {
               .filter(node -> draft.view().health(node) == health)
               .sorted(Comparator.naturalOrder())
               .toList();
-      Optional<NodeId> successor = draft.roomiest(node -> !range.isOn(node));
-      if (leavers.isEmpty() || successor.isEmpty() || range.voters().size() < 2) {
+      if (leavers.isEmpty() || range.voters().size() < 2) {
         continue; // a single voter is first given company
+      }
+      Optional<NodeId> successor = draft.roomiest(node -> !range.isOn(node));
+      if (successor.isEmpty()) {
+        continue;
       }
       Set<NodeId> wanted = new TreeSet<>(range.voters());
       wanted.remove(leavers.getFirst());

@@ -143,13 +143,16 @@ public final class NodeDirectory {
   }
 
   private void answered(NodeId node, @Nullable Presence presence) {
-    if (presence == null) {
-      silent.add(node);
-    } else {
-      heard.put(node, presence);
-      silent.remove(node);
+    boolean isNews =
+        presence == null
+            ? silent.add(node)
+            : !presence.equals(heard.put(node, presence)) || silent.contains(node);
+    if (isNews) { // else each round would make the list once for each node
+      if (presence != null) {
+        silent.remove(node);
+      }
+      render();
     }
-    render();
   }
 
   private List<NodeDescriptor> members(Map<NodeId, NodeStanding> known) {
@@ -180,7 +183,11 @@ public final class NodeDirectory {
         String state = cutOff || silent.contains(node) ? "down" : state(presence, known.get(node));
         all.add(node.value() + "," + member.sqlAddress() + "," + state + "," + presence.zone());
       }
-      text = all.toString();
+      // Each answer to a client compares it with what was told: the same string costs no time.
+      String rendered = all.toString();
+      if (!rendered.equals(text)) {
+        text = rendered;
+      }
     } finally {
       rendering.unlock();
     }

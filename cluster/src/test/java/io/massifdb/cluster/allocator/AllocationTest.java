@@ -16,8 +16,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the allocator decides, and that its decisions come to rest. */
 class AllocationTest {
@@ -71,6 +74,27 @@ class AllocationTest {
       range(id, 1, 2, 3);
     }
     assertThat(decide()).isEmpty();
+  }
+
+  /** Counts how often the health of a node is looked up, which every step of a round does. */
+  @ParameterizedTest
+  @EnumSource(names = {"LIVE", "DEAD"})
+  void aRoundIsLinearInTheRangesAtAHundredNodes(Health first) {
+    int count = 3_000;
+    IntStream.rangeClosed(1, 100).forEach(node -> nodes(node == 1 ? first : Health.LIVE, node));
+    for (int id = 1; id <= count; id++) {
+      range(id, 1 + id % 90, 1 + (id + 1) % 90, 1 + (id + 2) % 90);
+    }
+    int[] looks = {0};
+    Map<NodeId, Health> counted =
+        new TreeMap<>((a, b) -> {
+          looks[0]++;
+          return a.compareTo(b);
+        });
+    counted.putAll(nodes);
+    assertThat(Allocation.decide(new ClusterView(counted, ranges, null), SETTINGS, underWay))
+        .hasSizeGreaterThanOrEqualTo(20);
+    assertThat(looks[0] / count).isLessThan(500);
   }
 
   @Test
