@@ -54,6 +54,25 @@ final class SimulatedCluster {
     }
   }
 
+  /** So many founders with these settings, and clocks that agree. */
+  SimulatedCluster(Timeline timeline, SeededRandom random, int size, NodeSettings settings) {
+    network = new SimulatedNetwork(timeline, random.split("network"));
+    List<NodeDescriptor> founders =
+        IntStream.rangeClosed(1, size).mapToObj(SimulatedCluster::descriptor).toList();
+    for (NodeDescriptor node : founders) {
+      machines.add(
+          new SimulatedMachine(
+              node,
+              new Identity("simulated", node.id(), founders),
+              timeline,
+              network,
+              random.split("machine " + node.id().value()),
+              1,
+              settings,
+              InjectedBug.NONE));
+    }
+  }
+
   private static NodeDescriptor descriptor(int i) {
     return new NodeDescriptor(new NodeId(i), "n" + i + ":1", "n" + i + ":2", "n" + i + ":3", "0");
   }

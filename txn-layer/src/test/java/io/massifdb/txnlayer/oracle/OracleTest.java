@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.testkit.SimulatedNetwork;
 import io.massifdb.txnlayer.leader.LeaderReply;
 import io.massifdb.txnlayer.oracle.OracleWorld.OracleNode;
@@ -75,6 +76,35 @@ class OracleTest {
         }
       }
       assertThat(values).hasSize(50);
+    });
+  }
+
+  /** Two requests may be under way; whoever comes meanwhile shares the next. */
+  @Test
+  void aCrowdSharesRequestsAlsoWhileTheOracleMoves() {
+    world.run(() -> {
+      OracleNode remote = world.nodes.get(2);
+      remote.client.draw(Duration.ofSeconds(5));
+      int[] requests = {0};
+      world.network.setListener(
+          (_, channel, _) -> requests[0] += channel == Transport.Channel.ORACLE ? 1 : 0);
+      Set<Timestamp> values = new TreeSet<>();
+      for (int i = 0; i < 100; i++) {
+        remote.scheduler.spawn(
+            "drawer",
+            () -> {
+              for (int j = 0; j < 20; j++) {
+                values.add(remote.client.draw(Duration.ofSeconds(5)));
+              }
+            });
+      }
+      remote.pause(5);
+      assertThat(values).hasSizeBetween(100, 1900);
+      world.leader = 1;
+      world.term++;
+      remote.pause(1000);
+      assertThat(values).hasSize(2000);
+      assertThat(requests[0]).isLessThan(200);
     });
   }
 
