@@ -6,6 +6,8 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.planner.plan.Locking;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,11 @@ public interface DataAccess {
   /// @param rowLimit rows wanted at most, 0 = no limit
   Chunks scan(
       KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking);
+
+  /// The first piece of each scan, in few round trips; null where it has to be read by [#scan].
+  default List<@Nullable Page> firstPages(List<PageRead> reads) {
+    return Collections.nCopies(reads.size(), null);
+  }
 
   /// The flows that would read the spans, not yet started; null when the gateway has to read them.
   default @Nullable FlowSet flows(KeySpans spans) {
@@ -62,6 +69,31 @@ public interface DataAccess {
     @Override
     void close();
   }
+
+  /// A [#scan] without locks, as a value.
+  record PageRead(KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit) {
+    public PageRead over(KeySpans other, long limit) {
+      return new PageRead(other, reverse, program, limit);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof PageRead read
+          && spans.equals(read.spans)
+          && reverse == read.reverse
+          && rowLimit == read.rowLimit
+          && Arrays.equals(program, read.program);
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * spans.hashCode() + Arrays.hashCode(program);
+    }
+  }
+
+  /// @param visited rows that the range looked at
+  /// @param rest what the scan has still to read; null = nothing
+  record Page(Chunk chunk, long visited, @Nullable KeySpans rest) {}
 
   /// @param output what the program delivered, in the form of
   ///   [io.massifdb.expression.program.ScanOutput]; null without a program

@@ -18,7 +18,10 @@ import io.massifdb.execution.operator.WorkingTableOperator;
 import io.massifdb.execution.operator.aggregate.AggregateOperator;
 import io.massifdb.execution.operator.aggregate.DistinctOperator;
 import io.massifdb.execution.operator.aggregate.PartialAggregateOperator;
-import io.massifdb.execution.operator.join.ApplyOperator;
+import io.massifdb.execution.operator.apply.ApplyOperator;
+import io.massifdb.execution.operator.apply.BatchedReads;
+import io.massifdb.execution.operator.apply.OuterRow;
+import io.massifdb.execution.operator.apply.TrialEnded;
 import io.massifdb.execution.operator.join.LookupJoinOperator;
 import io.massifdb.execution.operator.join.MergeJoinOperator;
 import io.massifdb.execution.operator.join.NestedLoopJoinOperator;
@@ -91,7 +94,7 @@ public final class OperatorFactory {
   private final Map<Integer, CteRows> ctes = new TreeMap<>();
 
   private final IdentityHashMap<PhysicalPlan, Operator> given = new IdentityHashMap<>(1);
-  private final Map<String, StepRows> stored = new TreeMap<>();
+  private Map<String, StepRows> stored = new TreeMap<>();
   private final ChangedRows changed;
 
   /// The rows of steps that the part under construction reads.
@@ -100,8 +103,15 @@ public final class OperatorFactory {
   /// The innermost statement in steps around the node under construction.
   private @Nullable WithSteps enclosing;
 
+  /// The CTEs whose rows the operators of a trial may read, but not compute.
+  private final Set<CteRows> foreignCtes = new HashSet<>();
+
   public OperatorFactory(ExecutionContext session) {
-    this.evaluation = new ScopedEvaluation(session.evaluation());
+    this(session, new ScopedEvaluation(session.evaluation()));
+  }
+
+  private OperatorFactory(ExecutionContext session, ScopedEvaluation evaluation) {
+    this.evaluation = evaluation;
     this.context =
         new ExecutionContext(
             session.data(),
@@ -168,13 +178,12 @@ public final class OperatorFactory {
       case NestedLoopJoin join ->
           new NestedLoopJoinOperator(join, create(join.left()), create(join.right()), context);
       case LookupJoin join -> new LookupJoinOperator(join, create(join.input()), context);
-      case Apply apply ->
-          new ApplyOperator(apply, create(apply.left()), create(apply.right()), evaluation);
+      case Apply apply -> apply(apply);
       case SetOperation operation -> setOperation(operation);
       case Recursion recursion -> recursion(recursion);
       case WithSteps steps -> steps(steps);
       case PhysicalPlan.WithCtes with -> withCtes(with);
-      case PhysicalPlan.CteScan scan -> Objects.requireNonNull(ctes.get(scan.id())).reader();
+      case PhysicalPlan.CteScan scan -> cteScan(scan.id());
       case StoredScan scan -> {
         read.add(stored(scan.name()));
         yield stored(scan.name()).reader();
@@ -186,6 +195,51 @@ public final class OperatorFactory {
       case Delete delete ->
           new DeleteOperator(delete, create(delete.input()), targets(delete), context);
     };
+  }
+
+  private Operator apply(Apply plan) {
+    Operator left = create(plan.left());
+    OuterRow outer = new OuterRow(evaluation, plan.id());
+    DataAccess data = BatchedReads.over(context);
+    OperatorFactory inner = nested(context.withData(data), outer);
+    // As it is now: a name means another recursion once its step is made.
+    OperatorFactory original = nested(context.withProfile(null), outer);
+    return new ApplyOperator(
+        plan,
+        left,
+        inner.create(plan.right()),
+        outer,
+        data,
+        (trialData, trialScope) -> original.forTrial(plan.right(), trialData, trialScope),
+        context);
+  }
+
+  private Operator forTrial(PhysicalPlan plan, DataAccess data, ScopedEvaluation scope) {
+    OperatorFactory trial = nested(context.withData(data), scope);
+    trial.foreignCtes.addAll(ctes.values());
+    trial.read = new HashSet<>();
+    return trial.create(plan);
+  }
+
+  /// For a sub-query, which may read what is defined around it.
+  private OperatorFactory nested(ExecutionContext within, ScopedEvaluation scope) {
+    OperatorFactory nested = new OperatorFactory(within, scope);
+    nested.recursions.putAll(recursions);
+    nested.ctes.putAll(ctes);
+    nested.foreignCtes.addAll(foreignCtes);
+    nested.stored = stored;
+    nested.read = read;
+    return nested;
+  }
+
+  private Operator cteScan(int id) {
+    CteRows rows = Objects.requireNonNull(ctes.get(id));
+    if (!foreignCtes.contains(rows)) {
+      return rows.reader();
+    }
+    return rows.reader(() -> {
+      throw new TrialEnded();
+    });
   }
 
   private Operator insert(Insert plan) {

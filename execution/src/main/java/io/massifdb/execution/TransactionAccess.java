@@ -13,8 +13,10 @@ import io.massifdb.txnlayer.ProgramFailedException;
 import io.massifdb.txnlayer.RangePart;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
+import io.massifdb.txnlayer.ScanPage;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -79,18 +81,41 @@ public record TransactionAccess(
   @Override
   public Chunks scan(
       KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking) {
-    ScanSpec spec =
-        new ScanSpec(
-            spans,
-            reverse,
-            program,
-            rowLimit,
-            0,
-            locking.strength(),
-            locking.waitPolicy(),
-            false,
-            guards);
-    return new CursorChunks(transaction.scan(spec));
+    return new CursorChunks(transaction.scan(spec(spans, reverse, program, rowLimit, locking)));
+  }
+
+  private ScanSpec spec(
+      KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking) {
+    return new ScanSpec(
+        spans,
+        reverse,
+        program,
+        rowLimit,
+        0,
+        locking.strength(),
+        locking.waitPolicy(),
+        false,
+        guards);
+  }
+
+  @Override
+  public List<@Nullable Page> firstPages(List<PageRead> reads) {
+    List<ScanSpec> specs = new ArrayList<>(reads.size());
+    for (PageRead read : reads) {
+      specs.add(spec(read.spans(), read.reverse(), read.program(), read.rowLimit(), Locking.NONE));
+    }
+    List<@Nullable Page> pages = new ArrayList<>(reads.size());
+    for (ScanPage page : transaction.firstPages(specs)) {
+      pages.add(page == null ? null : new Page(chunk(page.chunk()), page.visited(), page.rest()));
+    }
+    return pages;
+  }
+
+  private static Chunk chunk(ScanChunk chunk) {
+    return switch (chunk) {
+      case ScanChunk.Pairs pairs -> new Chunk(null, pairs.pairs().size(), pairs.pairs());
+      case ScanChunk.Output output -> new Chunk(output.output(), output.rows(), List.of());
+    };
   }
 
   @Override
@@ -133,11 +158,8 @@ public record TransactionAccess(
     @Override
     public @Nullable Chunk next(long rowsMax) {
       try {
-        return switch (cursor.next(rowsMax)) {
-          case null -> null;
-          case ScanChunk.Pairs pairs -> new Chunk(null, pairs.pairs().size(), pairs.pairs());
-          case ScanChunk.Output output -> new Chunk(output.output(), output.rows(), List.of());
-        };
+        ScanChunk next = cursor.next(rowsMax);
+        return next == null ? null : chunk(next);
       } catch (ProgramFailedException failure) {
         throw SqlFailures.decode(failure.error());
       }

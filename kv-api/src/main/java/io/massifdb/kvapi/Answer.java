@@ -74,8 +74,8 @@ public sealed interface Answer {
 
   /**
    * Of Refresh, ResolveIntent and TrimIntents: done for the keys before {@code resume}. The batch
-   * has used up its page of work; the rest of the span must be sent again. Of Get: not read,
-   * because the answers before it have filled the page.
+   * has used up its page of work; the rest of the span must be sent again. Of Get and Scan: not
+   * read, because the answers before it have filled the page.
    */
   record Partial(Key resume) implements Answer {}
 

@@ -164,6 +164,11 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public List<@Nullable ScanPage> firstPages(List<ScanSpec> specs) {
+    return new FirstPages(state, specs).read();
+  }
+
+  @Override
   public void lock(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy) {
     points.get(keys, lock, waitPolicy, false);
   }

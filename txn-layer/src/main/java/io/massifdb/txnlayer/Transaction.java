@@ -108,6 +108,12 @@ public interface Transaction {
 
   ScanCursor scan(ScanSpec spec);
 
+  /**
+   * The first page of each scan, in one round. The scans neither lock nor see the running
+   * statement's writes. An entry is null where the scan has to be made by {@link #scan}.
+   */
+  List<@Nullable ScanPage> firstPages(List<ScanSpec> specs);
+
   /** Locks keys, absent ones too, without reading them. */
   void lock(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy);
 

@@ -177,6 +177,11 @@ public final class BulkLoad implements DataAccess, AutoCloseable {
   }
 
   @Override
+  public List<@Nullable Page> firstPages(List<PageRead> reads) {
+    return transaction.firstPages(reads);
+  }
+
+  @Override
   public Chunks scan(
       KeySpans scanned,
       boolean reverse,

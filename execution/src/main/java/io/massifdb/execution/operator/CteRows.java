@@ -27,6 +27,11 @@ public final class CteRows implements AutoCloseable {
 
   /// One more scan over all rows.
   public Operator reader() {
+    return reader(() -> {});
+  }
+
+  /// @param beforeComputing runs before rows are computed for this reader, and may throw
+  public Operator reader(Runnable beforeComputing) {
     return new Operator() {
       private int next;
       private @Nullable SpillReader spilled;
@@ -40,6 +45,7 @@ public final class CteRows implements AutoCloseable {
       @Override
       public @Nullable Batch next() {
         while (next == first.size() && !ended) {
+          beforeComputing.run();
           fetch();
         }
         if (next < first.size()) {

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The session's context, and the current rows of the correlated joins of this query.
-public final class ScopedEvaluation implements EvaluationContext {
+public class ScopedEvaluation implements EvaluationContext {
   private final EvaluationContext session;
   private final Map<Integer, @Nullable Object[]> rows = new TreeMap<>();
   private long lastRowNumber;
@@ -27,6 +27,9 @@ public final class ScopedEvaluation implements EvaluationContext {
   public void setRow(int id, @Nullable Object[] row) {
     rows.put(id, row);
   }
+
+  /// Precedes all that has an effect, or another result each time.
+  protected void beforeVolatileCall() {}
 
   @Override
   public @Nullable Object correlation(int id, int index) {
@@ -61,6 +64,7 @@ public final class ScopedEvaluation implements EvaluationContext {
 
   @Override
   public long clockMicros() {
+    beforeVolatileCall();
     return session.clockMicros();
   }
 
@@ -71,21 +75,25 @@ public final class ScopedEvaluation implements EvaluationContext {
 
   @Override
   public void sleep(double seconds) {
+    beforeVolatileCall();
     session.sleep(seconds);
   }
 
   @Override
   public double random() {
+    beforeVolatileCall();
     return session.random();
   }
 
   @Override
   public void setSeed(double seed) {
+    beforeVolatileCall();
     session.setSeed(seed);
   }
 
   @Override
   public long randomLong() {
+    beforeVolatileCall();
     return session.randomLong();
   }
 
@@ -121,36 +129,43 @@ public final class ScopedEvaluation implements EvaluationContext {
 
   @Override
   public String transactionStatus(String token) {
+    beforeVolatileCall();
     return session.transactionStatus(token);
   }
 
   @Override
   public String changeSetting(String name, @Nullable String value, boolean local) {
+    beforeVolatileCall();
     return session.changeSetting(name, value, local);
   }
 
   @Override
   public SequenceAccess sequences() {
+    beforeVolatileCall();
     return session.sequences();
   }
 
   @Override
   public Backends backends() {
+    beforeVolatileCall();
     return session.backends();
   }
 
   @Override
   public AdvisoryLocks advisoryLocks() {
+    beforeVolatileCall();
     return session.advisoryLocks();
   }
 
   @Override
   public LargeObjects largeObjects() {
+    beforeVolatileCall();
     return session.largeObjects();
   }
 
   @Override
   public Notifications notifications() {
+    beforeVolatileCall();
     return session.notifications();
   }
 

@@ -26,8 +26,15 @@ import org.jspecify.annotations.Nullable;
 /// - What [Lifting] can take the correlated conditions out of is joined on them.
 /// - An aggregate without keys has one row for every outer row. It is grouped and then joined
 ///   ([KeyedGroups]), or joined and then grouped ([GroupedCorrelations]).
+/// - ORDER BY with LIMIT 1 is ranked and then joined ([KeyedRanks]), if the outer rows are many.
 final class Decorrelation {
   private static final Set<String> SMALL = Set.of("count", "sum", "avg", "min", "max");
+
+  /// Fewer take a few requests in batches. It is above what a table without statistics counts as.
+  private static final double RANKED_OUTER_ROWS_MIN = 2000;
+
+  /// So many rows are ranked in the time of one short scan.
+  private static final double RANKED_ROWS_PER_SCAN = 20;
 
   private final LogicalCorrelate correlate;
   private final RelNode left;
@@ -40,7 +47,7 @@ final class Decorrelation {
     this.left = correlate.getLeft();
     this.outer = correlate.getCorrelationId();
     this.builder = correlate.getCluster().getRexBuilder();
-    this.lifting = new Lifting(outer, builder);
+    this.lifting = new Lifting(outer, builder, this::isWorthRanking);
   }
 
   /// Null for another form.
@@ -102,6 +109,14 @@ final class Decorrelation {
   private boolean hasFewOuterRows(Uncorrelated inner) {
     RelMetadataQuery metadata = correlate.getCluster().getMetadataQuery();
     return metadata.getRowCount(left) * JoinCosts.SEEK < metadata.getRowCount(inner.node());
+  }
+
+  /// Whether sorting all inner rows costs less than a scan for each outer row.
+  private boolean isWorthRanking(RelNode inner) {
+    RelMetadataQuery metadata = correlate.getCluster().getMetadataQuery();
+    double outerRows = metadata.getRowCount(left);
+    return outerRows > RANKED_OUTER_ROWS_MIN
+        && metadata.getRowCount(inner) < outerRows * RANKED_ROWS_PER_SCAN;
   }
 
   /// Cheap for groups that no outer row asks for; and but for the count, NULL for no rows.

@@ -74,7 +74,7 @@ final class KeyedGroups {
   }
 
   /// Which operand is `inner`; -1 for another form.
-  private static int innerSide(RexNode condition) {
+  static int innerSide(RexNode condition) {
     for (int side = 0; side < 2 && condition.isA(SqlKind.EQUALS); side++) {
       RexNode inner = ((RexCall) condition).getOperands().get(side);
       RexNode outer = ((RexCall) condition).getOperands().get(1 - side);

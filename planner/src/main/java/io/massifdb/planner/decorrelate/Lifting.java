@@ -5,11 +5,13 @@ import io.massifdb.planner.algebra.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
@@ -26,8 +28,11 @@ import org.jspecify.annotations.Nullable;
 final class Lifting {
   private final CorrelationId outer;
   private final RexBuilder builder;
+  private final Predicate<RelNode> worthRanking;
 
-  Lifting(CorrelationId outer, RexBuilder builder) {
+  /// @param worthRanking whether it pays to sort all rows of a relation
+  Lifting(CorrelationId outer, RexBuilder builder, Predicate<RelNode> worthRanking) {
+    this.worthRanking = worthRanking;
     this.outer = outer;
     this.builder = builder;
   }
@@ -45,6 +50,11 @@ final class Lifting {
       case Aggregate groups when Aggregate.isSimple(groups) && groups.getGroupCount() > 0 -> {
         Uncorrelated input = of(groups.getInput());
         yield input == null ? null : KeyedGroups.of(groups, input);
+      }
+      // Ranked, it is computed for rows that no outer row asks for.
+      case Sort sort when !Failures.mayFail(sort) -> {
+        Uncorrelated input = of(sort.getInput());
+        yield input != null && worthRanking.test(input.node()) ? KeyedRanks.of(sort, input) : null;
       }
       default -> null;
     };

@@ -17,7 +17,11 @@ import java.util.TreeMap;
  */
 final class LatchTable {
   private final TreeMap<Key, List<Held>> points = new TreeMap<>();
-  private final Set<Held> spans = new LinkedHashSet<>();
+  private final Set<Held> writtenSpans = new LinkedHashSet<>();
+
+  /** Apart, since they may be thousands, and no reader needs to look through them. */
+  private final Set<Held> readSpans = new LinkedHashSet<>();
+
   private int requests;
 
   /** The latches of one request. */
@@ -90,7 +94,14 @@ final class LatchTable {
           .values()
           .forEach(held -> collect(held, wanted, blockers));
     }
-    collect(spans, wanted, blockers);
+    collect(writtenSpans, wanted, blockers);
+    if (wanted.writes()) {
+      collect(readSpans, wanted, blockers);
+    }
+  }
+
+  private Set<Held> spansLike(Held held) {
+    return held.span.writes() ? writtenSpans : readSpans;
   }
 
   private static void collect(Iterable<Held> candidates, LatchSpan wanted, Set<Latches> blockers) {
@@ -106,14 +117,14 @@ final class LatchTable {
     if (held.span.span().isPoint()) {
       points.computeIfAbsent(held.span.span().start(), _ -> new ArrayList<>(2)).add(held);
     } else {
-      spans.add(held);
+      spansLike(held).add(held);
     }
   }
 
   private void remove(Held held) {
     Key start = held.span.span().start();
     if (!held.span.span().isPoint()) {
-      spans.remove(held);
+      spansLike(held).remove(held);
       return;
     }
     List<Held> here = points.get(start);

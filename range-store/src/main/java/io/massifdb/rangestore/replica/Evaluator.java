@@ -85,8 +85,10 @@ final class Evaluator {
       } else if (request instanceof Request.EndTransaction endTransaction) {
         end = endTransaction;
         endIndex = i;
-      } else if (request instanceof Request.Get get && page.isFull() && turn.batch.isReadOnly()) {
-        answers[i] = new Answer.Partial(get.key());
+      } else if ((request instanceof Request.Get || request instanceof Request.Scan)
+          && page.isFull()
+          && turn.batch.isReadOnly()) {
+        answers[i] = new Answer.Partial(request.span().start());
       } else {
         Answer answer = other(turn, request, i);
         if (answer == null) {

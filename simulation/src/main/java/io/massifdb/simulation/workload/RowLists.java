@@ -62,7 +62,7 @@ final class RowLists implements ListStore {
     SeededRandom random = actor.random();
     String sql = "SELECT v FROM items WHERE k = $1 ORDER BY " + order();
     if (!paged || random.chance(0.5)) {
-      return array(actor.column(sql, stored(key)));
+      return array(actor.column(key % 3 == 0 ? inParts() : sql, stored(key)));
     }
     List<Long> values = new ArrayList<>();
     List<Long> page;
@@ -71,6 +71,13 @@ final class RowLists implements ListStore {
       values.addAll(page);
     } while (page.size() == PAGE);
     return array(values);
+  }
+
+  /** By the scans of a sub-query, which travel together. */
+  private String inParts() {
+    return "SELECT v FROM (VALUES (-9999, -2), (-2, 3), (3, 9999)) part (low, high), LATERAL"
+        + " (SELECT pos, v FROM items WHERE k = $1 AND pos >= low AND pos < high"
+        + " ORDER BY %1$s LIMIT 9999) found ORDER BY %1$s".formatted(order());
   }
 
   @Override

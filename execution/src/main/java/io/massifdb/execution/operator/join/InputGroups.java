@@ -9,19 +9,19 @@ import org.jspecify.annotations.Nullable;
 
 /// Puts the batches of an input together to groups: a filter often leaves a few rows of each batch,
 /// and a request for a few rows costs nearly what one for hundreds does.
-final class InputGroups {
+public final class InputGroups {
   private final Operator input;
   private final BatchBuilder builder;
 
   /// What did not fit into the last group.
   private @Nullable Batch pending;
 
-  InputGroups(Operator input, List<SqlType> types) {
+  public InputGroups(Operator input, List<SqlType> types) {
     this.input = input;
     this.builder = new BatchBuilder(types);
   }
 
-  void open() {
+  public void open() {
     pending = null;
     input.open();
   }
@@ -29,7 +29,7 @@ final class InputGroups {
   /// At least so many rows, unless the input ends or a batch is full; null at the end.
   ///
   /// @param wanted as for [Operator#next(int)]
-  @Nullable Batch next(int rowsMin, int wanted) {
+  public @Nullable Batch next(int rowsMin, int wanted) {
     Batch first = pending == null ? input.next(wanted) : pending;
     pending = null;
     if (first == null || first.size() >= rowsMin) {
@@ -50,7 +50,7 @@ final class InputGroups {
     return builder.take();
   }
 
-  void close() {
+  public void close() {
     pending = null;
     input.close();
   }

@@ -1,0 +1,267 @@
+package io.massifdb.execution.operator.apply;
+
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.ScopedEvaluation;
+import io.massifdb.execution.operator.apply.KnownResults.Result;
+import io.massifdb.execution.operator.join.InputGroups;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.planner.plan.JoinKind;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.PhysicalPlan.Apply;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the right plan for each left row, in their order and as far as rows are wanted (ADR 0064).
+///
+/// Before that, it tries a group of rows, fetches in one round all that they would read, and tries
+/// them again, until nothing is missing. A row whose trial is complete, or whose values an earlier
+/// row had, needs no run. So errors and volatile calls happen in real runs only, as without groups.
+public final class ApplyOperator implements Operator {
+  private static final int FIRST_GROUP_ROWS = 16;
+
+  /// Each round tries a row from its beginning.
+  private static final int ROUNDS_MAX = 8;
+
+  private final Apply plan;
+  private final InputGroups left;
+  private final Operator right;
+  private final OuterRow outer;
+  private final ExecutionContext context;
+  private final KnownResults known;
+  private final List<SqlType> types;
+  private final Vector[] noRight;
+
+  /// Null within a trial, which collects our reads itself, and when the right plan reads no table.
+  private final @Nullable BatchedReads reads;
+
+  private final @Nullable Trials trials;
+
+  private Batch rows = new Batch(0);
+  private int next;
+
+  /// The results of the rows from `groupStart` to `groupEnd`, as far as trials have found them.
+  private @Nullable Result[] group = new Result[0];
+
+  private int groupStart;
+  private int groupEnd;
+  private int groupRows = FIRST_GROUP_ROWS;
+
+  /// So many rows run without trials when groups turn out not to pay; more each time.
+  private long pauseRows = FIRST_GROUP_ROWS;
+
+  private long pausedRows;
+
+  /// @param right over `data` and `outer`
+  /// @param data from [BatchedReads#over]
+  /// @param copies makes further operators of the right plan
+  public ApplyOperator(
+      Apply plan,
+      Operator left,
+      Operator right,
+      OuterRow outer,
+      DataAccess data,
+      BiFunction<DataAccess, ScopedEvaluation, Operator> copies,
+      ExecutionContext context) {
+    if (plan.condition() != null) {
+      throw new AssertionError("conditions stand above or within: " + plan);
+    }
+    this.plan = plan;
+    this.left = new InputGroups(left, plan.left().types());
+    this.right = right;
+    this.outer = outer;
+    this.context = context;
+    this.known = new KnownResults(plan.right().types(), BatchedReads.bytesMax(context));
+    this.types = new ArrayList<>(plan.left().types());
+    if (plan.kind().showsRight()) {
+      types.addAll(plan.right().types());
+    }
+    this.noRight = Batch.vectors(plan.right().types(), 0);
+    boolean batches = plan.right().isReadOnly() && readsTables(plan.right());
+    this.reads = batches && data instanceof BatchedReads batched ? batched : null;
+    this.trials = reads == null ? null : new Trials(outer, reads, copies);
+  }
+
+  private static boolean readsTables(PhysicalPlan plan) {
+    return !plan.tables().isEmpty();
+  }
+
+  @Override
+  public void open() {
+    forget();
+    left.open();
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
+    BatchBuilder builder = new BatchBuilder(types);
+    while (!builder.isFull() && builder.size() < Math.max(1, wanted) && hasLeftRow(wanted)) {
+      outer.checkCancelled();
+      if (next == groupEnd) {
+        beginGroup();
+      }
+      join(next++, builder);
+    }
+    return builder.takeIfAny();
+  }
+
+  private boolean hasLeftRow(int wanted) {
+    if (next == rows.size()) {
+      Batch batch = left.next(trials == null ? 1 : Math.min(groupRows, wanted), ALL);
+      rows = batch == null ? new Batch(0) : batch;
+      next = 0;
+      groupEnd = 0;
+    }
+    return next < rows.size();
+  }
+
+  private void beginGroup() {
+    known.makeRoom();
+    groupStart = next;
+    groupEnd = Math.min(rows.size(), next + groupRows);
+    group = new Result[groupEnd - groupStart];
+    if (pausedRows > 0) {
+      pausedRows -= group.length;
+    } else if (reads != null && trials != null && group.length > 1) {
+      adapt(tryGroup(reads, trials));
+    }
+  }
+
+  /// False when the reads of the group were too many or too long.
+  private boolean tryGroup(BatchedReads reads, Trials trials) {
+    reads.makeRoom();
+    BitSet open = new BitSet();
+    open.set(0, group.length);
+    for (int round = 0; round < ROUNDS_MAX; round++) {
+      for (int i = open.nextSetBit(0); i >= 0; i = open.nextSetBit(i + 1)) {
+        outer.checkCancelled();
+        open.set(i, wantsReads(trials, i));
+      }
+      if (open.isEmpty()) {
+        return true;
+      }
+      if (!reads.fetch()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean wantsReads(Trials trials, int member) {
+    outer.moveTo(rows, groupStart + member);
+    group[member] = known.find(outer);
+    if (group[member] != null) {
+      return false;
+    }
+    int start = known.size();
+    Trials.Outcome outcome = trials.attempt(this::collect);
+    // EXPLAIN ANALYZE counts the rows of real runs.
+    if (outcome == Trials.Outcome.COMPLETE && context.profile() == null) {
+      group[member] = known.finish(outer, start);
+    }
+    return outcome == Trials.Outcome.WANTS_READS;
+  }
+
+  private boolean collect(Operator copy) {
+    try (copy) {
+      copy.open();
+      for (Batch found = copy.next(); found != null; found = copy.next()) {
+        if (!known.add(needed(found))) {
+          return false;
+        }
+        if (!plan.kind().showsRight()) {
+          break;
+        }
+      }
+      return true;
+    }
+  }
+
+  private Batch needed(Batch found) {
+    return plan.kind().showsRight() ? found : found.part(0, 1);
+  }
+
+  private void adapt(boolean paid) {
+    if (paid) {
+      groupRows = Math.min(4 * groupRows, Batch.CAPACITY);
+    } else if (groupRows > FIRST_GROUP_ROWS) {
+      groupRows /= 4;
+    } else {
+      pauseRows = Math.min(4 * pauseRows, Integer.MAX_VALUE);
+      pausedRows = pauseRows;
+    }
+  }
+
+  private void join(int index, BatchBuilder builder) {
+    outer.moveTo(rows, index);
+    int leftRow = rows.row(index);
+    Result result = group[index - groupStart];
+    result = result == null ? known.find(outer) : result;
+    boolean matched = result == null ? run(leftRow, builder) : repeat(result, leftRow, builder);
+    if (plan.kind() == JoinKind.LEFT && !matched) {
+      builder.append(rows.columns(), leftRow, noRight, -1);
+    } else if (!plan.kind().showsRight() && matched == (plan.kind() == JoinKind.SEMI)) {
+      builder.append(rows.columns(), leftRow);
+    }
+  }
+
+  private boolean repeat(Result result, int leftRow, BatchBuilder builder) {
+    for (int row = result.start(); row < result.end() && plan.kind().showsRight(); row++) {
+      builder.append(rows.columns(), leftRow, known.columns(), row);
+    }
+    return result.start() < result.end();
+  }
+
+  /// Appends the joined rows, if the kind shows them; true when there is one.
+  private boolean run(int leftRow, BatchBuilder builder) {
+    int start = known.size();
+    long volatileCalls = outer.volatileCalls();
+    boolean keeps = rows.columnCount() > 0 || rows.size() > 1; // not for the one row of a gate
+    boolean matched = false;
+    try (right) {
+      right.open();
+      for (Batch found = right.next(); found != null; found = right.next()) {
+        matched = true;
+        keeps = keeps && outer.volatileCalls() == volatileCalls && known.add(needed(found));
+        if (!plan.kind().showsRight()) {
+          break;
+        }
+        for (int i = 0; i < found.size(); i++) {
+          builder.append(rows.columns(), leftRow, found.columns(), found.row(i));
+        }
+      }
+    }
+    if (keeps && outer.volatileCalls() == volatileCalls) {
+      var _ = known.finish(outer, start);
+    }
+    return matched;
+  }
+
+  private void forget() {
+    rows = new Batch(0);
+    next = 0;
+    groupEnd = 0;
+    known.clear();
+  }
+
+  @Override
+  public void close() {
+    left.close();
+    forget();
+    if (reads != null && !(context.data() instanceof BatchedReads)) {
+      reads.clear();
+    }
+  }
+}

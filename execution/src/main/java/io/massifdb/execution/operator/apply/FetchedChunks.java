@@ -1,0 +1,51 @@
+package io.massifdb.execution.operator.apply;
+
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.DataAccess.Chunk;
+import io.massifdb.execution.DataAccess.PageRead;
+import io.massifdb.kvapi.KeySpans;
+import org.jspecify.annotations.Nullable;
+
+/// A scan over the pages that were fetched for it, as far as they go.
+abstract class FetchedChunks implements DataAccess.Chunks {
+  private final BatchedReads reads;
+
+  /// Null at the end.
+  private @Nullable PageRead unread;
+
+  FetchedChunks(BatchedReads reads, PageRead scan) {
+    this.reads = reads;
+    this.unread = scan;
+  }
+
+  /// The next piece from the first page on that is not at hand.
+  ///
+  /// @param rest all that the scan has still to read
+  abstract @Nullable Chunk notFetched(PageRead page, PageRead rest, long rowsMax);
+
+  @Override
+  public @Nullable Chunk next(long rowsMax) {
+    PageRead rest = unread;
+    if (rest == null) {
+      return null;
+    }
+    long limit = rest.rowLimit();
+    PageRead read =
+        rowsMax == 0 || (limit > 0 && limit <= rowsMax) ? rest : rest.over(rest.spans(), rowsMax);
+    DataAccess.Page page = reads.page(read);
+    if (page == null) {
+      return notFetched(read, rest, rowsMax);
+    }
+    KeySpans spans = page.rest();
+    long left = limit == 0 ? 0 : limit - page.chunk().rows();
+    unread = spans == null || (limit > 0 && left <= 0) ? null : rest.over(spans, left);
+    Chunk chunk = page.chunk();
+    // As from a cursor, a piece of pairs is not empty.
+    return chunk.output() == null && chunk.rows() == 0 && unread == null ? null : chunk;
+  }
+
+  @Override
+  public void close() {
+    unread = null;
+  }
+}

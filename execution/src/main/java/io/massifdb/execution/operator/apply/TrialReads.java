@@ -1,0 +1,52 @@
+package io.massifdb.execution.operator.apply;
+
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.flow.FlowSet;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.planner.plan.Locking;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The data as a trial sees it: what is fetched already, and else nothing.
+final class TrialReads extends SubQueryAccess {
+  private final BatchedReads reads;
+
+  TrialReads(BatchedReads reads) {
+    this.reads = reads;
+  }
+
+  @Override
+  public List<byte @Nullable []> getAll(List<Key> keys, Locking locking) {
+    endIfLocks(locking);
+    List<byte @Nullable []> values = new ArrayList<>(keys.size());
+    keys.forEach(key -> values.add(reads.valueOrWant(key)));
+    return values;
+  }
+
+  @Override
+  public DataAccess.Chunks scan(
+      KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking) {
+    endIfLocks(locking);
+    return new FetchedChunks(reads, new PageRead(spans, reverse, program, rowLimit)) {
+      @Override
+      @Nullable Chunk notFetched(PageRead page, PageRead rest, long rowsMax) {
+        reads.want(page);
+        return null;
+      }
+    };
+  }
+
+  private static void endIfLocks(Locking locking) {
+    if (locking.locks()) {
+      throw new TrialEnded();
+    }
+  }
+
+  /// A scan that is worth flows is worth its round trip.
+  @Override
+  public @Nullable FlowSet flows(KeySpans spans) {
+    throw new TrialEnded();
+  }
+}

@@ -1,0 +1,85 @@
+package io.massifdb.execution.operator.apply;
+
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.ScopedEvaluation;
+import io.massifdb.expression.SqlException;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Runs a copy of a sub-query so that nobody can tell: it sends no request, calls no volatile
+/// function and raises no error. A read that is not at hand finds nothing and is noted as wanted.
+final class Trials {
+  /// What computes for longer gains little from a round trip less.
+  private static final int STEPS_MAX = 4096;
+
+  /// On the empty results of wanted reads a recursion might never end.
+  private static final int STEPS_AFTER_MISS_MAX = 32;
+
+  /// How a trial went.
+  enum Outcome {
+    /// It had all that it read: its rows are the sub-query's.
+    COMPLETE,
+    /// It can be tried again when the wanted reads are fetched.
+    WANTS_READS,
+    /// The rest is up to the real run.
+    ENDED
+  }
+
+  private final BatchedReads reads;
+  private final ScopedEvaluation evaluation;
+  private final BiFunction<DataAccess, ScopedEvaluation, Operator> copies;
+  private @Nullable Operator copy;
+  private int steps;
+  private long missesBefore;
+
+  Trials(
+      OuterRow outer,
+      BatchedReads reads,
+      BiFunction<DataAccess, ScopedEvaluation, Operator> copies) {
+    this.reads = reads;
+    this.copies = copies;
+    this.evaluation =
+        new ScopedEvaluation(outer) {
+          @Override
+          protected void beforeVolatileCall() {
+            throw new TrialEnded();
+          }
+
+          @Override
+          public void checkCancelled() {
+            steps += reads.misses() == missesBefore ? 1 : STEPS_MAX / STEPS_AFTER_MISS_MAX;
+            if (steps > STEPS_MAX) {
+              throw new TrialEnded();
+            }
+            super.checkCancelled();
+          }
+        };
+  }
+
+  /// @param run opens the operator, reads it and closes it; false if it gave up
+  Outcome attempt(Predicate<Operator> run) {
+    Operator operator = copy == null ? copies.apply(new TrialReads(reads), evaluation) : copy;
+    // Operators are not made to be opened again after an exception.
+    copy = null;
+    steps = 0;
+    missesBefore = reads.misses();
+    boolean complete = false;
+    try {
+      complete = run.test(operator);
+      copy = operator;
+    } catch (TrialEnded _) {
+      // The real run goes on from here.
+    } catch (SqlException failure) {
+      // The real run meets it again, unless it is the transaction's or the session's.
+      if (failure.state().code().startsWith("40") || failure.state().code().startsWith("57")) {
+        throw failure;
+      }
+    }
+    if (reads.misses() != missesBefore) {
+      return Outcome.WANTS_READS;
+    }
+    return complete ? Outcome.COMPLETE : Outcome.ENDED;
+  }
+}
