@@ -22,7 +22,7 @@ cleanup() {
   for directory in "$work"/pg*; do
     [ ! -f "$directory/postmaster.pid" ] || as_postgres "$postgres_bin/pg_ctl" -D "$directory" -m immediate stop >/dev/null 2>&1 || true
   done
-  for pid in "${pids[@]}"; do kill -9 "$pid" 2>/dev/null || true; done
+  for pid in "${pids[@]}"; do { kill -9 "$pid" && wait "$pid"; } 2>/dev/null || true; done
   [ "$status" = 0 ] || tail -n 5 "$work"/*.log 2>/dev/null || true
   rm -rf "$work"
   exit "$status"
@@ -85,15 +85,17 @@ postgres_stop() { # DIRECTORY
   as_postgres "$postgres_bin/pg_ctl" -D "$1" -m fast -w stop >/dev/null
 }
 
-# Starts nodes and sets 'hosts' to their SQL addresses, with commas between.
+# Starts nodes and sets 'hosts' to their SQL addresses, with commas between, and 'pages' to their HTTP addresses.
 massif_start() { # COUNT
   local i addresses=() join=() ports=() started
+  pages=()
   for ((i = 0; i < $1; i++)); do
     local sql rpc http
     free_port sql
     free_port rpc
     free_port http
     addresses+=("127.0.0.1:$sql")
+    pages+=("127.0.0.1:$http")
     join+=("127.0.0.1:$rpc")
     ports[i]="--sql 127.0.0.1:$sql --rpc 127.0.0.1:$rpc --http 127.0.0.1:$http"
   done

@@ -1,5 +1,6 @@
 package io.massifdb.benchmarks;
 
+import io.massifdb.benchmarks.comparison.CompareCommand;
 import io.massifdb.benchmarks.comparison.MeasureCommand;
 import io.massifdb.benchmarks.replication.LogLoadCommand;
 import io.massifdb.benchmarks.replication.LogNodeCommand;
@@ -20,6 +21,7 @@ import picocli.CommandLine.Command;
       BankCommand.class,
       KeyValueCommand.class,
       MeasureCommand.class,
+      CompareCommand.class,
       TpccCommand.class,
       TpchCommand.class,
       LogNodeCommand.class,

@@ -59,7 +59,7 @@ public record Endpoint(Driver driver, String url, String user) {
     }
   }
 
-  /** Whether the server is PostgreSQL or MassifDB, which have ANALYZE and generate_series. */
+  /** Whether the server is PostgreSQL or MassifDB, which have ANALYZE. */
   public static boolean speaksPostgres(Connection connection) throws SQLException {
     String product = connection.getMetaData().getDatabaseProductName();
     return product.equals("PostgreSQL") || product.startsWith("Massif");

@@ -32,10 +32,8 @@ public final class Retries {
     }
   }
 
-  /** Not 40003: that transaction may have committed. Apache Ignite tells in the message only. */
+  /** Not 40003: that transaction may have committed. */
   private static boolean isConflict(SQLException failure) {
-    return "40001".equals(failure.getSQLState())
-        || "40P01".equals(failure.getSQLState())
-        || String.valueOf(failure.getMessage()).contains("Failed to acquire a lock");
+    return "40001".equals(failure.getSQLState()) || "40P01".equals(failure.getSQLState());
   }
 }

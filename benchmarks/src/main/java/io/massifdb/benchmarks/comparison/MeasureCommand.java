@@ -1,19 +1,20 @@
 package io.massifdb.benchmarks.comparison;
 
+import io.massifdb.benchmarks.client.Endpoint;
+import io.massifdb.benchmarks.load.BankLoad;
+import io.massifdb.benchmarks.load.BatchLoad;
+import io.massifdb.benchmarks.load.DefinitionLoad;
+import io.massifdb.benchmarks.load.KeyValueLoad;
+import io.massifdb.benchmarks.load.Load;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Properties;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -72,6 +73,10 @@ public final class MeasureCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    if (windows < 1) {
+      System.err.println("massif workload: --windows takes 1 or more");
+      return 2;
+    }
     Map<String, Planned> known = known();
     for (String name : loads) {
       if (!known.containsKey(name)) {
@@ -96,7 +101,7 @@ public final class MeasureCommand implements Callable<Integer> {
     known.put("bank-serializable", new Planned(new BankLoad(ACCOUNTS, true), connections));
     List<Integer> several = connections.stream().filter(it -> it > 1).toList();
     known.put("contention", new Planned(new BankLoad(ACCOUNTS_CONTENDED, false), several));
-    known.put("batch", new Planned(new BatchLoad(), List.of(8)));
+    known.put("batch", new Planned(new BatchLoad(BatchLoad.Form.ONE_INSERT), List.of(8)));
     known.put("ddl", new Planned(new DefinitionLoad(), List.of(1)));
     return known;
   }
@@ -105,29 +110,24 @@ public final class MeasureCommand implements Callable<Integer> {
    * Warms both sides up with several clients, so that the figure of one client is not a cold one.
    */
   private void measure(String name, Planned planned) throws Exception {
-    try (Connection connection = connect()) {
-      planned.load().prepare(connection);
-    }
+    List<Endpoint> endpoints = List.of(Endpoint.of(url, user, List.of()));
+    Subject subject = new JdbcSubject(planned.load());
+    subject.prepare(endpoints.getFirst());
     boolean single = planned.connections().equals(List.of(1));
-    new Windows(planned.load())
-        .run(
-            connect(single ? 1 : WARM_UP_CONNECTIONS),
-            Duration.ofMillis(warmUpMillis),
-            Duration.ofMillis(1),
-            1);
+    try (Subject.Clients clients = subject.open(endpoints, single ? 1 : WARM_UP_CONNECTIONS)) {
+      clients.warmUp(Duration.ofMillis(warmUpMillis));
+    }
     for (int count : planned.connections()) {
-      Figures figures =
-          new Windows(planned.load())
-              .run(
-                  connect(count),
-                  Duration.ofMillis(Math.min(warmUpMillis, 1000)),
-                  Duration.ofMillis(windowMillis),
-                  windows);
-      report(figures.line(name, count), StandardOpenOption.APPEND);
+      try (Subject.Clients clients = subject.open(endpoints, count)) {
+        clients.warmUp(Duration.ofMillis(Math.min(warmUpMillis, 1000)));
+        Figures figures = new Figures();
+        for (int i = 0; i < windows; i++) {
+          figures.add(clients.run(Duration.ofMillis(windowMillis), Meter.NONE));
+        }
+        report(figures.line(name, count), StandardOpenOption.APPEND);
+      }
     }
-    try (Connection connection = connect()) {
-      planned.load().verify(connection);
-    }
+    subject.verify(endpoints.getFirst());
   }
 
   private void report(String line, StandardOpenOption... how) throws IOException {
@@ -137,21 +137,5 @@ public final class MeasureCommand implements Callable<Integer> {
       options.add(StandardOpenOption.WRITE);
       Files.writeString(out, line + "\n", options.toArray(StandardOpenOption[]::new));
     }
-  }
-
-  private List<Connection> connect(int count) throws SQLException {
-    List<Connection> opened = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      opened.add(connect());
-    }
-    return opened;
-  }
-
-  private Connection connect() throws SQLException {
-    Properties properties = new Properties();
-    properties.setProperty("user", user);
-    String password = System.getenv("MASSIF_PASSWORD");
-    properties.setProperty("password", Objects.requireNonNullElse(password, ""));
-    return DriverManager.getConnection(url, properties);
   }
 }

@@ -12,7 +12,7 @@ import java.sql.Statement;
  */
 public record Scale(int warehouses, int items, int customers) {
   static final int DISTRICTS = 10;
-  static final int SHRINK_MAX = 100;
+  public static final int SHRINK_MAX = 100;
 
   /** The size of clause 4.3.3.1, with items, customers and orders divided by {@code shrink}. */
   public static Scale of(int warehouses, int shrink) {

@@ -24,7 +24,9 @@ public final class NodeGauges {
         "massif_query_memory_bytes", "Memory held by queries", node.services().memory()::usedBytes);
     metrics.gauge(
         "massif_spill_bytes", "Temporary files of queries", node.services().spill()::usedBytes);
-    if (ManagementFactory.getThreadMXBean() instanceof ThreadMXBean threads
+    // An application may embed the database on a runtime without that module.
+    if (ModuleLayer.boot().findModule("jdk.management").isPresent()
+        && ManagementFactory.getThreadMXBean() instanceof ThreadMXBean threads
         && threads.isThreadAllocatedMemorySupported()) {
       metrics.counter(
           "massif_allocated_bytes_total",

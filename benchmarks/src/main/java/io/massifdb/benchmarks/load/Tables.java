@@ -1,5 +1,6 @@
-package io.massifdb.benchmarks.comparison;
+package io.massifdb.benchmarks.load;
 
+import io.massifdb.benchmarks.client.Endpoint;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -13,9 +14,10 @@ final class Tables {
   private Tables() {}
 
   static void create(
-      Connection connection, String name, String columns, long rows, LongFunction<String> row)
+      Endpoint endpoint, String name, String columns, long rows, LongFunction<String> row)
       throws SQLException {
-    try (Statement statement = connection.createStatement()) {
+    try (Connection connection = endpoint.connect();
+        Statement statement = connection.createStatement()) {
       statement.execute("DROP TABLE IF EXISTS " + name);
       statement.execute("CREATE TABLE " + name + " (" + columns + ")");
       for (long first = 0; first < rows; first += ROWS_PER_INSERT) {
@@ -24,6 +26,18 @@ final class Tables {
           values.add(row.apply(i));
         }
         statement.execute("INSERT INTO " + name + " VALUES " + values);
+      }
+      if (rows > 0 && Endpoint.speaksPostgres(connection)) {
+        statement.execute("ANALYZE " + name);
+      }
+    }
+  }
+
+  static void execute(Endpoint endpoint, String... statements) throws SQLException {
+    try (Connection connection = endpoint.connect();
+        Statement statement = connection.createStatement()) {
+      for (String sql : statements) {
+        statement.execute(sql);
       }
     }
   }

@@ -1,5 +1,6 @@
-package io.massifdb.benchmarks.comparison;
+package io.massifdb.benchmarks.load;
 
+import io.massifdb.benchmarks.client.Endpoint;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -7,11 +8,16 @@ import java.sql.SQLException;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Reads of a row by its key, or updates of one, each its own transaction and prepared. */
-record KeyValueLoad(boolean updates, int rows) implements Load {
+public record KeyValueLoad(boolean updates, int rows) implements Load {
   @Override
-  public void prepare(Connection connection) throws SQLException {
+  public String tables() {
+    return "measure_kv";
+  }
+
+  @Override
+  public void prepare(Endpoint endpoint) throws SQLException {
     Tables.create(
-        connection,
+        endpoint,
         "measure_kv",
         "k bigint PRIMARY KEY, v bigint NOT NULL, filler text NOT NULL",
         rows,

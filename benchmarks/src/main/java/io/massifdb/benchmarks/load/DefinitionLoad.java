@@ -1,16 +1,22 @@
-package io.massifdb.benchmarks.comparison;
+package io.massifdb.benchmarks.load;
 
+import io.massifdb.benchmarks.client.Endpoint;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** CREATE TABLE, two CREATE INDEX, INSERT, DROP TABLE, as a migration or a test suite does. */
-final class DefinitionLoad implements Load {
+public final class DefinitionLoad implements Load {
   private final AtomicLong clients = new AtomicLong();
 
   @Override
-  public void prepare(Connection connection) {
+  public String tables() {
+    return "measure_ddl";
+  }
+
+  @Override
+  public void prepare(Endpoint endpoint) {
     // Each unit makes its own table.
   }
 

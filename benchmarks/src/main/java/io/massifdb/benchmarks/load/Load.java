@@ -1,12 +1,16 @@
-package io.massifdb.benchmarks.comparison;
+package io.massifdb.benchmarks.load;
 
+import io.massifdb.benchmarks.client.Endpoint;
 import java.sql.Connection;
 import java.sql.SQLException;
 
 /** What is measured: tables to begin with, and what one client does over and over. */
-interface Load {
+public interface Load {
+  /** Names its tables. Loads that give the same name share them, and one prepares for all. */
+  String tables();
+
   /** Makes the tables anew. */
-  void prepare(Connection connection) throws SQLException;
+  void prepare(Endpoint endpoint) throws SQLException, InterruptedException;
 
   /** The work of one client with a connection of its own. */
   Operation client(Connection connection) throws SQLException;
@@ -17,8 +21,8 @@ interface Load {
   /** One unit of work, whole: its transaction included. */
   interface Operation extends AutoCloseable {
     /**
-     * Does it once and tells how many units it counts for. A failure with SQLSTATE class 40 is
-     * rolled back and tried again by the caller.
+     * Does it once and tells how many units it counts for. A conflict is rolled back and tried
+     * again by the caller.
      */
     int run() throws SQLException;
 

@@ -1,5 +1,6 @@
-package io.massifdb.benchmarks.comparison;
+package io.massifdb.benchmarks.load;
 
+import io.massifdb.benchmarks.client.Endpoint;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -13,14 +14,19 @@ import java.util.concurrent.ThreadLocalRandom;
  *
  * @param serializable false: the isolation level that the server has by default
  */
-record BankLoad(int accounts, boolean serializable) implements Load {
+public record BankLoad(int accounts, boolean serializable) implements Load {
   static final long FIRST_BALANCE = 1000;
 
   @Override
-  public void prepare(Connection connection) throws SQLException {
+  public String tables() {
+    return "measure_bank_" + accounts;
+  }
+
+  @Override
+  public void prepare(Endpoint endpoint) throws SQLException {
     Tables.create(
-        connection,
-        "measure_bank",
+        endpoint,
+        tables(),
         "id bigint PRIMARY KEY, balance bigint NOT NULL",
         accounts,
         id -> "(" + id + ", " + FIRST_BALANCE + ")");
@@ -29,7 +35,7 @@ record BankLoad(int accounts, boolean serializable) implements Load {
   @Override
   public void verify(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
-        ResultSet total = statement.executeQuery("SELECT sum(balance) FROM measure_bank")) {
+        ResultSet total = statement.executeQuery("SELECT sum(balance) FROM " + tables())) {
       total.next();
       Tables.require(
           total.getLong(1) == accounts * FIRST_BALANCE, "the total is " + total.getLong(1));
@@ -42,7 +48,7 @@ record BankLoad(int accounts, boolean serializable) implements Load {
       connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
     }
     connection.setAutoCommit(false);
-    return new Transfer(connection, accounts);
+    return new Transfer(connection, tables(), accounts);
   }
 
   private static final class Transfer implements Operation {
@@ -51,12 +57,12 @@ record BankLoad(int accounts, boolean serializable) implements Load {
     private final PreparedStatement read;
     private final PreparedStatement write;
 
-    Transfer(Connection connection, int accounts) throws SQLException {
+    Transfer(Connection connection, String table, int accounts) throws SQLException {
       this.connection = connection;
       this.accounts = accounts;
       this.read =
-          connection.prepareStatement("SELECT balance FROM measure_bank WHERE id = ? FOR UPDATE");
-      this.write = connection.prepareStatement("UPDATE measure_bank SET balance = ? WHERE id = ?");
+          connection.prepareStatement("SELECT balance FROM " + table + " WHERE id = ? FOR UPDATE");
+      this.write = connection.prepareStatement("UPDATE " + table + " SET balance = ? WHERE id = ?");
     }
 
     @Override

@@ -1,0 +1,157 @@
+package io.massifdb.benchmarks.comparison;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Reads what the servers of one system spend: from Linux's /proc for the processes and their
+ * children, and from the /metrics of MassifDB's nodes.
+ */
+record Meter(List<Long> processes, List<URI> metrics) {
+  static final Meter NONE = new Meter(List.of(), List.of());
+
+  /** Linux reports times in hundredths of a second, whatever its own tick is. */
+  private static final int MICROS_PER_TICK = 10_000;
+
+  private static final int PATIENCE_MILLIS = 10_000;
+
+  /** The counters, and when they were read. */
+  static final class Reading {
+    private final Map<Cost, Double> totals = new EnumMap<>(Cost.class);
+
+    /** By thread, since a thread's count ends with it. */
+    private final Map<Path, Long> wakeUps = new HashMap<>();
+
+    private long metricsNanos;
+    private long processesNanos;
+
+    Map<Cost, Double> since(Reading earlier) {
+      Map<Cost, Double> spent = new EnumMap<>(Cost.class);
+      totals.forEach((cost, total) -> {
+        Double before = earlier.totals.get(cost);
+        if (before != null) {
+          spent.put(cost, total - before);
+        }
+      });
+      wakeUps.forEach((thread, count) ->
+          spent.merge(
+              Cost.WAKE_UPS,
+              (double) count - earlier.wakeUps.getOrDefault(thread, 0L),
+              Double::sum));
+      return spent;
+    }
+
+    /** For clients that go on while the counters are read: the rates of spending, times seconds. */
+    Map<Cost, Double> since(Reading earlier, long seconds) {
+      Map<Cost, Double> spent = since(earlier);
+      long metrics = metricsNanos - earlier.metricsNanos;
+      long processes = processesNanos - earlier.processesNanos;
+      spent.replaceAll(
+          (cost, total) -> total * seconds * 1e9 / (cost.metric == null ? processes : metrics));
+      return spent;
+    }
+  }
+
+  /** The processes last, so that answering for /metrics is not charged to the window. */
+  Reading start() throws IOException {
+    Reading reading = new Reading();
+    readMetrics(reading);
+    readProcesses(reading);
+    return reading;
+  }
+
+  Reading end() throws IOException {
+    Reading reading = new Reading();
+    readProcesses(reading);
+    readMetrics(reading);
+    return reading;
+  }
+
+  private void readMetrics(Reading reading) throws IOException {
+    reading.metricsNanos = System.nanoTime();
+    for (URI node : metrics) {
+      var connection = node.toURL().openConnection(Proxy.NO_PROXY);
+      connection.setConnectTimeout(PATIENCE_MILLIS);
+      connection.setReadTimeout(PATIENCE_MILLIS);
+      try (InputStream page = connection.getInputStream()) {
+        for (String line :
+            new String(page.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
+          for (Cost cost : Cost.values()) {
+            if (cost.metric != null && line.startsWith(cost.metric + " ")) {
+              reading.totals.merge(
+                  cost, Double.valueOf(line.substring(cost.metric.length())), Double::sum);
+            }
+          }
+        }
+      }
+    }
+  }
+
+  private void readProcesses(Reading reading) throws IOException {
+    if (!Files.exists(Path.of("/proc/self/task"))) {
+      return;
+    }
+    reading.processesNanos = System.nanoTime();
+    for (long id : processes) {
+      ProcessHandle server =
+          ProcessHandle.of(id).orElseThrow(() -> new IOException("there is no process " + id));
+      readProcess(id, reading);
+      for (ProcessHandle child : server.children().toList()) {
+        try {
+          readProcess(child.pid(), reading);
+        } catch (IOException e) {
+          if (child.isAlive()) {
+            throw e;
+          }
+        }
+      }
+    }
+  }
+
+  private static void readProcess(long id, Reading reading) throws IOException {
+    Path folder = Path.of("/proc", Long.toString(id));
+    String stat = Files.readString(folder.resolve("stat"));
+    // Fields 14 to 17: user and system time, its own and that of the children that have ended.
+    long ticks =
+        Stream.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1))
+            .skip(11)
+            .limit(4)
+            .mapToLong(Long::parseLong)
+            .sum();
+    reading.totals.merge(Cost.PROCESSOR, (double) ticks * MICROS_PER_TICK, Double::sum);
+    try (Stream<Path> threads = Files.list(folder.resolve("task"))) {
+      for (Path thread : threads.toList()) {
+        readThread(thread, reading);
+      }
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  private static void readThread(Path thread, Reading reading) throws IOException {
+    String field = "voluntary_ctxt_switches:";
+    try {
+      for (String line :
+          Files.readAllLines(thread.resolve("status"), StandardCharsets.ISO_8859_1)) {
+        if (line.startsWith(field)) {
+          reading.wakeUps.put(thread, Long.valueOf(line.substring(field.length()).strip()));
+        }
+      }
+    } catch (IOException e) {
+      if (Files.exists(thread)) {
+        throw e;
+      }
+    }
+  }
+}

@@ -1,0 +1,23 @@
+package io.massifdb.benchmarks.comparison;
+
+import java.util.Map;
+import org.HdrHistogram.Histogram;
+
+/**
+ * What clients did in one stretch of time, and what it cost the servers.
+ *
+ * @param latencyMicros empty if the client does not tell
+ * @param costs without those that cannot be had
+ */
+record Window(
+    double perSecond,
+    double units,
+    double retries,
+    Histogram latencyMicros,
+    Map<Cost, Double> costs) {
+  static final long LATENCY_MICROS_MAX = 600_000_000L;
+
+  static Histogram noLatencies() {
+    return new Histogram(LATENCY_MICROS_MAX, 3);
+  }
+}
