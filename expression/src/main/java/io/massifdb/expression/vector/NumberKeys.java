@@ -6,10 +6,16 @@ import io.massifdb.expression.memory.MemoryAccount;
 /// misses the processor's cache once, where a [KeyTable] does four times.
 
 final class NumberKeys implements RowKeys {
+  private static final int PROBES_MAX = 32;
+
   private final MemoryAccount memory;
 
   /// Pairs of a key and its number plus one; 0 marks a free slot.
   private long[] slots = new long[2 * 32];
+
+  /// One multiplication spreads neighbouring keys with hardly a collision, but heaps up some other
+  /// series. Those are mixed thoroughly.
+  private boolean mixes;
 
   private int ofNull = KeyTable.ABSENT;
   private int size;
@@ -41,7 +47,10 @@ final class NumberKeys implements RowKeys {
     slots[slot + 1] = ++size;
     // Five eighths of the pairs at most.
     if (size * 16L > slots.length * 5L) {
-      grow();
+      rebuild(Math.multiplyExact(slots.length, 2));
+    } else if (!mixes && ((slot - home(key)) & (slots.length - 1)) > 2 * PROBES_MAX) {
+      mixes = true;
+      rebuild(slots.length);
     }
     return size - 1;
   }
@@ -53,21 +62,26 @@ final class NumberKeys implements RowKeys {
         : (int) slots[slotOf(((LongVector) columns[0]).getLong(row)) + 1] - 1;
   }
 
+  private int home(long key) {
+    long hash = mixes ? KeyBytes.mix(KeyBytes.mix(key)) : key * 0x9E3779B97F4A7C15L;
+    return (int) (hash >>> Long.numberOfLeadingZeros(slots.length - 1L)) & ~1;
+  }
+
   private int slotOf(long key) {
     int mask = slots.length - 2;
-    int slot = (int) KeyBytes.mix(KeyBytes.mix(key)) & mask;
+    int slot = home(key);
     while (slots[slot + 1] != 0 && slots[slot] != key) {
       slot = (slot + 2) & mask;
     }
     return slot;
   }
 
-  private void grow() {
+  private void rebuild(int length) {
     long[] old = slots;
-    long bytes = old.length * 2L * Long.BYTES;
+    long bytes = (long) length * Long.BYTES;
     memory.reserve(bytes - reservedBytes);
     reservedBytes = bytes;
-    slots = new long[Math.multiplyExact(old.length, 2)];
+    slots = new long[length];
     for (int i = 0; i < old.length; i += 2) {
       if (old[i + 1] != 0) {
         int slot = slotOf(old[i]);

@@ -24,12 +24,17 @@ final class HashJoinOperator extends PairingOperator {
   private final Expressions rightKeys;
   private final boolean[] nullEqual;
   private @Nullable RowKeys keys;
+
+  /// Numbers the keys in place of the table, if it can.
+  private @Nullable DenseKeys dense;
+
   private int[] firstRow = new int[0];
   private int[] nextRow = new int[0];
   private int[] candidates = new int[0];
   private boolean[] leftNull = new boolean[0];
   private boolean rightEmpty;
   private boolean rightHasNull;
+  private boolean rightIsUnique;
   private long reservedBytes;
 
   HashJoinOperator(HashJoin plan, Operator left, Operator right, ExecutionContext context) {
@@ -56,24 +61,32 @@ final class HashJoinOperator extends PairingOperator {
     RowKeys table =
         RowKeys.of(plan.rightKeys().stream().map(Expression::type).toList(), context.memory());
     keys = table;
-    context.memory().reserve(rows.size() * 8L);
-    reservedBytes = rows.size() * 8L;
     rightEmpty = rows.size() == 0;
     rightHasNull = false;
-    firstRow = new int[rows.size()];
-    nextRow = new int[rows.size()];
-    Arrays.fill(firstRow, END);
+    rightIsUnique = true;
+    dense = null;
     if (rightEmpty) {
       return;
     }
     Vector[] values = rightKeys.evaluate(rows.batch(), context.evaluation());
+    DenseKeys range =
+        values.length == 1 && !nullEqual[0] ? DenseKeys.of(values[0], rows.size()) : null;
+    dense = range;
+    int numbers = range == null ? rows.size() : range.size();
+    long bytes = ((long) numbers + rows.size()) * Integer.BYTES;
+    context.memory().reserve(bytes);
+    reservedBytes = bytes;
+    firstRow = new int[numbers];
+    nextRow = new int[rows.size()];
+    Arrays.fill(firstRow, END);
     // Backwards, so that a chain lists its rows in their order.
     for (int row = rows.size() - 1; row >= 0; row--) {
       if (!canMatch(values, row)) {
         rightHasNull = true;
         continue;
       }
-      int id = table.add(values, row);
+      int id = range == null ? table.add(values, row) : range.number(values[0], row);
+      rightIsUnique &= firstRow[id] == END;
       nextRow[row] = firstRow[id];
       firstRow[id] = row;
     }
@@ -98,16 +111,24 @@ final class HashJoinOperator extends PairingOperator {
       throw new AssertionError("not open");
     }
     Vector[] values = leftKeys.evaluate(batch, context.evaluation());
+    DenseKeys range = dense;
     for (int i = 0; i < candidates.length; i++) {
-      leftNull[i] = !canMatch(values, batch.row(i));
-      int id = leftNull[i] ? KeyTable.ABSENT : table.find(values, batch.row(i));
-      candidates[i] = id == KeyTable.ABSENT ? END : firstRow[id];
+      int row = batch.row(i);
+      leftNull[i] = !canMatch(values, row);
+      candidates[i] =
+          leftNull[i]
+              ? KeyTable.ABSENT
+              : range == null ? table.find(values, row) : range.number(values[0], row);
+    }
+    // In a loop of its own the processor waits for many of these reads at once.
+    for (int i = 0; i < candidates.length; i++) {
+      candidates[i] = candidates[i] == KeyTable.ABSENT ? END : firstRow[candidates[i]];
     }
   }
 
   @Override
   int nextCandidate(int leftIndex, int last) {
-    return last < 0 ? candidates[leftIndex] : nextRow[last];
+    return last < 0 ? candidates[leftIndex] : rightIsUnique ? END : nextRow[last];
   }
 
   @Override

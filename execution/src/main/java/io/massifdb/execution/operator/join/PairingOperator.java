@@ -156,7 +156,7 @@ abstract class PairingOperator implements Operator {
         lastCandidate = candidate;
         lefts[count] = leftIndex;
         rights[count++] = candidate;
-        if (condition == null) {
+        if (condition == null && !kind.showsRight()) {
           leftMatched.set(leftIndex);
         }
       }
@@ -189,7 +189,7 @@ abstract class PairingOperator implements Operator {
       int passed = condition.filter(joined, selection, context.evaluation());
       joined = joined.select(selection, passed);
     }
-    for (int i = 0; i < joined.size(); i++) {
+    for (int i = 0; kind != JoinKind.INNER && i < joined.size(); i++) {
       int pair = joined.row(i);
       leftMatched.set(lefts[pair]);
       if (kind.keepsRight() || kind.marksRight()) {
