@@ -38,6 +38,14 @@ public interface DataAccess {
     return Collections.nCopies(reads.size(), null);
   }
 
+  /// As [#scan] without locks, for entries whose rows are asked for next: they may come along.
+  ///
+  /// @param rowKeys encoded [io.massifdb.expression.program.RowKeyProgram] over the output
+  default Chunks scanForRows(
+      KeySpans spans, boolean reverse, byte[] program, long rowLimit, byte[] rowKeys) {
+    return scan(spans, reverse, program, rowLimit, Locking.NONE);
+  }
+
   /// The flows that would read the spans, not yet started; null when the gateway has to read them.
   default @Nullable FlowSet flows(KeySpans spans) {
     return null;

@@ -28,6 +28,7 @@ import io.massifdb.execution.operator.join.NestedLoopJoinOperator;
 import io.massifdb.execution.operator.join.SpillingHashJoin;
 import io.massifdb.execution.operator.scan.KeyLookupOperator;
 import io.massifdb.execution.operator.scan.LockRowsOperator;
+import io.massifdb.execution.operator.scan.LookupInput;
 import io.massifdb.execution.operator.scan.PointGetOperator;
 import io.massifdb.execution.operator.scan.ScanOperator;
 import io.massifdb.execution.operator.scan.SystemTableOperator;
@@ -177,7 +178,7 @@ public final class OperatorFactory {
           new MergeJoinOperator(join, create(join.left()), create(join.right()), context);
       case NestedLoopJoin join ->
           new NestedLoopJoinOperator(join, create(join.left()), create(join.right()), context);
-      case LookupJoin join -> new LookupJoinOperator(join, create(join.input()), context);
+      case LookupJoin join -> new LookupJoinOperator(join, lookupInput(join), context);
       case Apply apply -> apply(apply);
       case SetOperation operation -> setOperation(operation);
       case Recursion recursion -> recursion(recursion);
@@ -195,6 +196,12 @@ public final class OperatorFactory {
       case Delete delete ->
           new DeleteOperator(delete, create(delete.input()), targets(delete), context);
     };
+  }
+
+  private Operator lookupInput(LookupJoin plan) {
+    Operator entries =
+        given.containsKey(plan.input()) ? null : LookupInput.of(plan, context.data(), evaluation);
+    return entries == null ? create(plan.input()) : measured(plan.input(), entries);
   }
 
   private Operator apply(Apply plan) {

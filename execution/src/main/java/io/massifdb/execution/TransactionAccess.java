@@ -84,6 +84,14 @@ public record TransactionAccess(
     return new CursorChunks(transaction.scan(spec(spans, reverse, program, rowLimit, locking)));
   }
 
+  @Override
+  public Chunks scanForRows(
+      KeySpans spans, boolean reverse, byte[] program, long rowLimit, byte[] rowKeys) {
+    ScanSpec spec = spec(spans, reverse, program, rowLimit, Locking.NONE);
+    // A check reads its rows anew.
+    return new CursorChunks(transaction.scan(guards ? spec : spec.withRowKeys(rowKeys)));
+  }
+
   private ScanSpec spec(
       KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking) {
     return new ScanSpec(

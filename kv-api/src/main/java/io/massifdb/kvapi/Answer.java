@@ -18,9 +18,24 @@ public sealed interface Answer {
    * Of Scan with a program: its encoded output; {@code rows} how many rows passed its filter,
    * {@code visited} how many were looked at for it. The outputs of neighbouring parts, one behind
    * the other, are an output of both. {@code locked}: the keys of those rows, if the scan locks.
+   * {@code rowsBehind}: some of the rows that {@link Request.Scan#rowKeys} names.
    */
-  record Output(byte[] output, long rows, long visited, List<Key> locked, @Nullable Key resume)
-      implements Answer {}
+  record Output(
+      byte[] output,
+      long rows,
+      long visited,
+      List<Key> locked,
+      @Nullable Key resume,
+      List<KeyValue> rowsBehind)
+      implements Answer {
+    public Output(byte[] output, long rows, long visited, List<Key> locked, @Nullable Key resume) {
+      this(output, rows, visited, locked, resume, List.of());
+    }
+
+    public Output withRowsBehind(List<KeyValue> found) {
+      return new Output(output, rows, visited, locked, resume, found);
+    }
+  }
 
   /** The program failed on a row; {@code error} is opaque to the store. */
   record ProgramFailed(byte[] error) implements Answer {}

@@ -71,6 +71,9 @@ public sealed interface Request {
    * end) from which to resume. {@code overlay}: own buffered writes in the spans, sorted by key,
    * merged as if they were versions at S. With a lock, matching rows are locked. Several spans are
    * read in key order only, and lie in one range.
+   *
+   * <p>{@code rowKeys}: a program that makes keys from the output. The node may add the rows of
+   * those keys to its answer, from any range that it leads.
    */
   record Scan(
       KeySpans spans,
@@ -80,13 +83,29 @@ public sealed interface Request {
       long byteLimit,
       LockStrength lock,
       WaitPolicy waitPolicy,
-      List<KeyValue> overlay)
+      List<KeyValue> overlay,
+      byte @Nullable [] rowKeys)
       implements Request {
+    /** The rows behind more entries than these are not added. */
+    public static final int ROW_KEYS_MAX = 128;
+
     /**
      * With more spans than this their hull is latched and noted as read: what lies between them is
      * held up a little, and nobody looks through a thousand spans.
      */
     private static final int GUARDED_MAX = 64;
+
+    public Scan(
+        KeySpans spans,
+        boolean reverse,
+        byte @Nullable [] program,
+        long rowLimit,
+        long byteLimit,
+        LockStrength lock,
+        WaitPolicy waitPolicy,
+        List<KeyValue> overlay) {
+      this(spans, reverse, program, rowLimit, byteLimit, lock, waitPolicy, overlay, null);
+    }
 
     public Scan(
         KeySpan span,

@@ -55,6 +55,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
   private final StoreUpkeep upkeep;
   private final MergeQueue merges;
   private final StrayReplicas strays;
+  private final LocalRows localRows;
   private volatile boolean closed;
 
   private Store(
@@ -80,6 +81,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
             ports.programs(),
             new ClosingTarget(ports.timestamps(), configuration.mvcc().closedLag()),
             new StoreIntents(configuration.mvcc().intents()));
+    localRows = new LocalRows(ports.programs());
     splits = new SplitQueue(services, replicas::values, configuration);
     directory = new DirectoryPublisher(ports.sender(), seams.clock());
     merges =
@@ -169,7 +171,9 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
       return new BatchResult.Unavailable("the node is shutting down");
     }
     Replica replica = replicas.get(request.range());
-    return replica == null ? absent(request.range()) : replica.execute(request);
+    return replica == null
+        ? absent(request.range())
+        : localRows.addTo(replica.execute(request), request);
   }
 
   /** Where to go on when another range took the one that was asked for over. */
@@ -350,6 +354,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
 
     @Override
     public void publish(Replica replica, List<RangeDescriptor> descriptors) {
+      localRows.leads(replica);
       services
           .scheduler()
           .spawn(
@@ -403,6 +408,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     @Override
     public void destroyed(Replica replica) {
       replicas.remove(replica.range(), replica);
+      localRows.destroyed(replica);
     }
   }
 }

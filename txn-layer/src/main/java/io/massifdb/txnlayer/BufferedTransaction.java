@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class BufferedTransaction implements Transaction {
   private final TransactionState state;
   private final PointReads points;
+  private final RowsBehindEntries behind;
   private final SnapshotMover mover;
   private final Committer committer;
   private boolean ended;
@@ -37,6 +38,7 @@ final class BufferedTransaction implements Transaction {
     Refresher refresher = new Refresher(state);
     this.mover = new SnapshotMover(state, refresher);
     this.points = new PointReads(state, mover);
+    this.behind = new RowsBehindEntries(state);
     this.committer = new Committer(state, refresher);
   }
 
@@ -140,6 +142,9 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public List<byte @Nullable []> get(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy) {
+    if (lock == LockStrength.NONE && !behind.isEmpty()) {
+      return behind.get(keys, rest -> points.get(rest, lock, waitPolicy, false));
+    }
     return points.get(keys, lock, waitPolicy, false);
   }
 
@@ -160,7 +165,7 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public ScanCursor scan(ScanSpec spec) {
-    return new RangeScanCursor(state, mover, spec);
+    return new RangeScanCursor(state, mover, behind, spec);
   }
 
   @Override

@@ -31,6 +31,8 @@ final class RangeScanCursor implements ScanCursor {
 
   private final TransactionState state;
   private final SnapshotMover mover;
+  private final RowsBehindEntries behind;
+  private final byte @Nullable [] rowKeys;
   private final ScanSpec spec;
   private final int position;
   private final PagesAhead ahead;
@@ -46,7 +48,10 @@ final class RangeScanCursor implements ScanCursor {
 
   private boolean closed;
 
-  RangeScanCursor(TransactionState state, SnapshotMover mover, ScanSpec spec) {
+  RangeScanCursor(
+      TransactionState state, SnapshotMover mover, RowsBehindEntries behind, ScanSpec spec) {
+    this.behind = behind;
+    this.rowKeys = behind.areOfUse() ? spec.rowKeys() : null;
     this.state = state;
     this.mover = mover;
     this.spec = spec;
@@ -89,6 +94,10 @@ final class RangeScanCursor implements ScanCursor {
   /** Null: try the same rest again. */
   private @Nullable ScanChunk page(KeySpans todo) {
     state.failIfCancelled();
+    ScanChunk first = mayBegin() ? beginWith(todo) : null;
+    if (first != null) {
+      return first;
+    }
     TransactionHeader header = state.header(position);
     EarlyPages.Early early = early(todo.hull().start(), header.readTimestamp());
     if (early != null) {
@@ -130,6 +139,42 @@ final class RangeScanCursor implements ScanCursor {
     };
   }
 
+  private boolean mayBegin() {
+    return state.idIfBegun() == null
+        && spec.lock() == LockStrength.NONE
+        && state.buffer.isEmpty()
+        && !state.gateway.sender().isOracleHere();
+  }
+
+  /**
+   * The first page of a transaction's first read has the leaseholder draw B, as a read by key does.
+   * Null when it is to be read in the usual way.
+   */
+  private @Nullable ScanChunk beginWith(KeySpans todo) {
+    KeySpans part = firstPart(todo, state.deadline());
+    Answer answer;
+    try (var _ = state.gateway.registry().beginning()) {
+      SendOutcome outcome =
+          state
+              .gateway
+              .sender()
+              .sendToOneRange(
+                  TransactionHeader.beginning(state.gateway.self()),
+                  List.of(request(part, pageRows, List.of())),
+                  state.deadline(),
+                  state.cancellation);
+      if (!(outcome
+              instanceof SendOutcome.Answered(List<Answer> answers, boolean _, Timestamp begin))
+          || begin == null) {
+        state.failIfCancelled();
+        return null;
+      }
+      state.begin(begin);
+      answer = answers.getFirst();
+    }
+    return answer instanceof Answer.Refused ? null : answered(part, answer);
+  }
+
   private EarlyPages.@Nullable Early early(Key start, Timestamp snapshot) {
     EarlyPages.Early page = ahead.take(start, snapshot);
     return page != null ? page : rangesAhead.take(start, snapshot);
@@ -144,7 +189,8 @@ final class RangeScanCursor implements ScanCursor {
         spec.chunkBytes() > 0 ? spec.chunkBytes() : state.gateway.limits().pageBytesMax(),
         spec.lock(),
         spec.waitPolicy(),
-        List.copyOf(overlay));
+        List.copyOf(overlay),
+        rowKeys);
   }
 
   /** A scan of everything in a span, by a transaction that wrote nothing. */
@@ -226,6 +272,9 @@ final class RangeScanCursor implements ScanCursor {
     }
     if (answer instanceof Answer.Output page) {
       page.locked().forEach(this::noteRow);
+      if (rowKeys != null) {
+        behind.keep(page.rowsBehind());
+      }
       rangesAhead.learn(page.output().length);
       advance(part, page.resume(), page.rows(), page.visited());
       return new ScanChunk.Output(page.output(), page.rows());

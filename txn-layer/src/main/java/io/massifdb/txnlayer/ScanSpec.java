@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * rowLimit} 0 means all; {@code chunkBytes} is about the size of a chunk (0: a default). {@code
  * seesOwnStatement}: writes of the running statement are visible too (constraint checks); {@code
  * guard}: the spans are validated at commit at every isolation level (R12: constraint checks); a
- * lock guards the rows that are found.
+ * lock guards the rows that are found. {@code rowKeys}: a program that makes, from the output, the
+ * keys that will be read next; their rows may come with the chunk.
  */
 public record ScanSpec(
     KeySpans spans,
@@ -22,7 +23,31 @@ public record ScanSpec(
     LockStrength lock,
     WaitPolicy waitPolicy,
     boolean seesOwnStatement,
-    boolean guard) {
+    boolean guard,
+    byte @Nullable [] rowKeys) {
+  public ScanSpec(
+      KeySpans spans,
+      boolean reverse,
+      byte @Nullable [] program,
+      long rowLimit,
+      long chunkBytes,
+      LockStrength lock,
+      WaitPolicy waitPolicy,
+      boolean seesOwnStatement,
+      boolean guard) {
+    this(
+        spans,
+        reverse,
+        program,
+        rowLimit,
+        chunkBytes,
+        lock,
+        waitPolicy,
+        seesOwnStatement,
+        guard,
+        null);
+  }
+
   /** All raw pairs of a span in key order. */
   public static ScanSpec all(KeySpan span) {
     return new ScanSpec(
@@ -44,7 +69,22 @@ public record ScanSpec(
         lock,
         waitPolicy,
         seesOwnStatement,
-        guard);
+        guard,
+        rowKeys);
+  }
+
+  public ScanSpec withRowKeys(byte[] keys) {
+    return new ScanSpec(
+        spans,
+        reverse,
+        program,
+        rowLimit,
+        chunkBytes,
+        lock,
+        waitPolicy,
+        seesOwnStatement,
+        guard,
+        keys);
   }
 
   public ScanSpec withLimit(long newRowLimit) {
@@ -57,7 +97,8 @@ public record ScanSpec(
         lock,
         waitPolicy,
         seesOwnStatement,
-        guard);
+        guard,
+        rowKeys);
   }
 
   public ScanSpec withLock(LockStrength newLock, WaitPolicy newWaitPolicy) {
@@ -70,12 +111,22 @@ public record ScanSpec(
         newLock,
         newWaitPolicy,
         seesOwnStatement,
-        guard);
+        guard,
+        rowKeys);
   }
 
   public ScanSpec reversed() {
     return new ScanSpec(
-        spans, !reverse, program, rowLimit, chunkBytes, lock, waitPolicy, seesOwnStatement, guard);
+        spans,
+        !reverse,
+        program,
+        rowLimit,
+        chunkBytes,
+        lock,
+        waitPolicy,
+        seesOwnStatement,
+        guard,
+        rowKeys);
   }
 
   /** As a constraint check: sees the running statement's writes and is validated at commit. */

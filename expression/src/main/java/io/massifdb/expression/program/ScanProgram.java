@@ -113,10 +113,7 @@ public record ScanProgram(
   /// All but the aggregation.
   void writeTo(ByteWriter out) {
     out.writeVarint(keyColumns.size());
-    for (KeyColumn column : keyColumns) {
-      DatumCodec.writeType(out, column.type());
-      out.writeByte((column.descending() ? 1 : 0) | (column.nullsFirst() ? 2 : 0));
-    }
+    keyColumns.forEach(column -> writeKeyColumn(out, column));
     out.writeVarint(layout.size());
     for (RowColumn column : layout.columns()) {
       out.writeVarint(column.id());
@@ -133,6 +130,17 @@ public record ScanProgram(
     ExpressionCodec.writeOptional(out, filter);
     ExpressionCodec.writeAll(out, projections);
     out.writeSigned(limit);
+  }
+
+  static void writeKeyColumn(ByteWriter out, KeyColumn column) {
+    DatumCodec.writeType(out, column.type());
+    out.writeByte((column.descending() ? 1 : 0) | (column.nullsFirst() ? 2 : 0));
+  }
+
+  static KeyColumn readKeyColumn(ByteReader in) {
+    SqlType type = DatumCodec.readType(in);
+    int order = in.readByte();
+    return new KeyColumn(type, (order & 1) != 0, (order & 2) != 0);
   }
 
   public static ScanProgram decode(byte[] bytes) {
@@ -157,9 +165,7 @@ public record ScanProgram(
   static ScanProgram readFrom(ByteReader in) {
     List<KeyColumn> keyColumns = new ArrayList<>();
     for (int count = in.readCount(); count > 0; count--) {
-      SqlType type = DatumCodec.readType(in);
-      int order = in.readByte();
-      keyColumns.add(new KeyColumn(type, (order & 1) != 0, (order & 2) != 0));
+      keyColumns.add(readKeyColumn(in));
     }
     List<RowColumn> layout = new ArrayList<>();
     for (int count = in.readCount(); count > 0; count--) {

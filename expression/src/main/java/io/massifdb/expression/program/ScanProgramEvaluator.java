@@ -3,7 +3,9 @@ package io.massifdb.expression.program;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlFailures;
 import io.massifdb.expression.codec.BatchCodec;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.port.ScanEvaluator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Runs [ScanProgram]s at a range: rows are decoded into a batch, and each full batch is filtered,
@@ -23,6 +25,15 @@ public final class ScanProgramEvaluator implements ScanEvaluator {
       return new WriteEvaluation(WriteProgram.decode(program)).change(key, value);
     } catch (SqlException exception) {
       throw SqlFailures.toProgramFailure(exception);
+    }
+  }
+
+  @Override
+  public List<Key> rowKeys(byte[] program, byte[] output) {
+    try {
+      return RowKeyProgram.decode(program).keys(output);
+    } catch (SqlException _) {
+      return List.of(); // the gateway reads the rows itself, and meets the same error if it is one
     }
   }
 

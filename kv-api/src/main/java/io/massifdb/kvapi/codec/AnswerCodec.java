@@ -32,6 +32,7 @@ final class AnswerCodec {
                 .setRows(output.rows())
                 .setVisited(output.visited());
         output.locked().forEach(key -> out.addLocked(PartsCodec.bytes(key)));
+        output.rowsBehind().forEach(row -> out.addRowsBehind(PartsCodec.pair(row)));
         if (output.resume() != null) {
           out.setResume(PartsCodec.bytes(output.resume()));
         }
@@ -96,7 +97,8 @@ final class AnswerCodec {
             output.getRows(),
             output.getVisited(),
             output.getLockedList().stream().map(PartsCodec::key).toList(),
-            output.hasResume() ? PartsCodec.key(output.getResume()) : null);
+            output.hasResume() ? PartsCodec.key(output.getResume()) : null,
+            PartsCodec.pairs(output.getRowsBehindList()));
       }
       case PROGRAM_FAILED -> new Answer.ProgramFailed(answer.getProgramFailed().toByteArray());
       case REWRITTEN ->

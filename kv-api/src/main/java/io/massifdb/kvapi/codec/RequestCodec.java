@@ -279,6 +279,10 @@ final class RequestCodec {
     if (program != null) {
       builder.setProgram(PartsCodec.bytes(program));
     }
+    byte[] rowKeys = scan.rowKeys();
+    if (rowKeys != null) {
+      builder.setRowKeys(PartsCodec.bytes(rowKeys));
+    }
     for (KeyValue pair : scan.overlay()) {
       builder.addOverlay(PartsCodec.pair(pair));
     }
@@ -305,7 +309,8 @@ final class RequestCodec {
         scan.getByteLimit(),
         lock(scan.getLock(), scan.getSpeculative()),
         wait(scan.getWaitPolicy()),
-        PartsCodec.pairs(scan.getOverlayList()));
+        PartsCodec.pairs(scan.getOverlayList()),
+        scan.hasRowKeys() ? scan.getRowKeys().toByteArray() : null);
   }
 
   private static KvProto.Put put(Request.Put put) {

@@ -1,5 +1,7 @@
 package io.massifdb.kvapi.port;
 
+import io.massifdb.kvapi.Key;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Runs opaque scan programs over visible rows beside the data. Implemented in expression. */
@@ -21,6 +23,11 @@ public interface ScanEvaluator {
    * @throws ProgramFailure when the program cannot do it, and the sender must
    */
   RowChange change(byte[] program, byte[] key, byte @Nullable [] value);
+
+  /** The keys of the rows that the output of an index scan refers to; none if it cannot tell. */
+  default List<Key> rowKeys(byte[] program, byte[] output) {
+    return List.of();
+  }
 
   /**
    * What a write program makes of a row.

@@ -132,7 +132,8 @@ final class Samples {
             random.nextLong(999),
             lock,
             wait,
-            list(this::pair));
+            list(this::pair),
+            maybeBytes());
       }
       case 2 -> new Request.Refresh(span(), timestamp(), timestamp());
       case 3 -> new Request.Put(key(), bytes(), sequence, maybeTimestamp());
@@ -206,7 +207,12 @@ final class Samples {
       case 1 -> new Answer.Pairs(list(this::pair), resume);
       case 2 ->
           new Answer.Output(
-              bytes(), random.nextLong(999), random.nextLong(9999), List.of(key(), key()), resume);
+              bytes(),
+              random.nextLong(999),
+              random.nextLong(9999),
+              List.of(key(), key()),
+              resume,
+              list(this::pair));
       case 3 -> new Answer.ProgramFailed(bytes());
       case 4 -> new Answer.Placed(timestamp());
       case 5 -> new Answer.AlreadyCommitted(timestamp());

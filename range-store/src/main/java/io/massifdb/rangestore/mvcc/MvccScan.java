@@ -134,6 +134,9 @@ public final class MvccScan {
 
   /** Scans while the caller holds the latches. */
   public Outcome run(Rows rows) {
+    if (isPlain() && window.isSingle() && window.hull().isPoint()) {
+      return readOne(window.hull().start(), rows);
+    }
     while (true) {
       Outcome ended = scanWindow(reader, rows);
       if (ended != null) {
@@ -146,6 +149,16 @@ public final class MvccScan {
       rest = null;
       collectIntents(2 * intentsSeen);
     }
+  }
+
+  /** As a read by key, which may not need the engine. */
+  private Outcome readOne(Key key, Rows rows) {
+    Version version = reader.newestAtOrBelow(key, spec.at());
+    byte[] value = version == null ? null : version.value();
+    if (value != null && !spec.skipped().test(key)) {
+      rows.accept(key, value);
+    }
+    return new Outcome(null, Map.of());
   }
 
   /** Scans the first window in a snapshot taken since it was read. Needs no latches. */

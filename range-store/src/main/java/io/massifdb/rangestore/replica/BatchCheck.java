@@ -19,7 +19,7 @@ final class BatchCheck {
     }
     TransactionHeader header = batch.transaction();
     if (header != null && header.isBeginning() && !mayBegin(batch)) {
-      return "a transaction can begin at a range with a read by key only";
+      return "a transaction can begin at a range with a read only";
     }
     int ends = 0;
     boolean rewrites = false;
@@ -53,6 +53,9 @@ final class BatchCheck {
 
   /** With plain reads, or one that wants a lock and is ready to wait for it. */
   private static boolean mayBegin(BatchRequest batch) {
+    if (batch.requests().size() == 1 && batch.requests().getFirst() instanceof Request.Scan scan) {
+      return scan.lock() == LockStrength.NONE;
+    }
     return batch.requests().stream()
         .allMatch(it ->
             it instanceof Request.Get get

@@ -26,6 +26,7 @@ import io.massifdb.rangestore.mvcc.RangeHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -253,6 +254,23 @@ public final class Replica {
     }
     concurrency.release(new TransactionId(begin), KeySpan.ALL); // nobody will hear of this B
     return result;
+  }
+
+  /**
+   * Reads on behalf of a scan that this store has served. Waits for no transaction.
+   *
+   * @return no answers when this replica cannot serve the batch
+   */
+  public List<Answer> readUnlessHeldUp(BatchRequest batch) {
+    if (!isLeaseholder()) {
+      return List.of();
+    }
+    batches.increment();
+    origins.note(Objects.requireNonNull(batch.transaction()).gateway());
+    Deadline deadline = Deadline.after(services.clock(), Duration.ofMillis(batch.budgetMillis()));
+    return BatchExecution.beginning(this, batch, deadline).run() instanceof BatchResult.Answers read
+        ? read.answers()
+        : List.of();
   }
 
   private static boolean isOfOneNode(MergeStep step) {

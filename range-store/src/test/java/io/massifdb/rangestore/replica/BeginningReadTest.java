@@ -57,6 +57,17 @@ class BeginningReadTest {
   }
 
   @Test
+  void aScanKeepsWritesAboveItToo() {
+    h.write("a", "1");
+    Client writer = h.begin();
+    BatchResult.Answers scanned =
+        (BatchResult.Answers) begin(new Request.Scan(new KeySpan(key("a"), key("c"))));
+    assertThat(((Answer.Pairs) scanned.answers().getFirst()).pairs()).hasSize(1);
+    Answer answer = writer.onePhase(writer.put("b", "2"));
+    assertThat(((Answer.Committed) answer).at()).isGreaterThan(begin(scanned));
+  }
+
+  @Test
   void keepsWritesAboveIt() {
     h.write("a", "1");
     Client writer = h.begin();
@@ -66,14 +77,15 @@ class BeginningReadTest {
   }
 
   @Test
-  void isRefusedForAnythingButReadsByKeyThatCanWait() {
+  void isRefusedForAnythingButPlainReadsAndLocksByKeyThatCanWait() {
     KeySpan span = new KeySpan(key("a"), key("c"));
     List<Request> others =
         List.of(
             new Request.Get(key("a"), LockStrength.SHARED, WaitPolicy.NO_WAIT),
             new Request.Get(key("a"), LockStrength.SHARED, WaitPolicy.SKIP_LOCKED),
             new Request.Put(key("a"), new byte[0], 1, null),
-            new Request.Scan(span));
+            new Request.Scan(
+                span, false, null, 0, 0, LockStrength.SHARED, WaitPolicy.WAIT, List.of()));
     for (Request other : others) {
       BatchResult.Answers answers = (BatchResult.Answers) begin(other);
       assertThat(answers.answers().getFirst())

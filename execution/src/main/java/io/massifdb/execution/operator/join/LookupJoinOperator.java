@@ -6,6 +6,7 @@ import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.scan.RowFetcher;
 import io.massifdb.execution.operator.scan.ScanOperator;
 import io.massifdb.execution.operator.scan.ScanRestriction;
 import io.massifdb.expression.Expression;
@@ -19,6 +20,7 @@ import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
+import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
 import io.massifdb.planner.plan.PhysicalPlan.LookupJoin;
@@ -34,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 /// scan, filtered beside the data; group and entries are then joined by hash, so that every kind of
 /// join means what it means there.
 ///
+/// A small group with whole keys of a unique index is read by key instead ([RowFetcher]).
+///
 /// Groups are small at first, for the sake of a LIMIT above, and grow as long as the entries of a
 /// group stay few. A group whose entries are more than an operator may hold is halved.
 public final class LookupJoinOperator implements Operator {
@@ -46,20 +50,25 @@ public final class LookupJoinOperator implements Operator {
   private final PhysicalPlan.IndexScan entries;
   private final Operator input;
   private final InputGroups groups;
-  private final JoinRestriction restriction;
+  private final LookupJoin plan;
   private final ScanRestriction tests;
   private final Expressions keys;
   private final boolean findsOne;
   private final OneBatch group = new OneBatch();
-  private final HashJoinOperator join;
+  private final @Nullable RowFetcher fetcher;
   private final ExecutionContext context;
-  private byte[] program = new byte[0];
-  private List<SqlType> types = List.of();
+
+  // Made when they are needed, which for most reads by a secondary index is never.
+  private @Nullable HashJoinOperator join;
+  private byte @Nullable [] program;
+
+  private List<ScanProgram.JoinKey> joinKeys = List.of();
   private final Deque<Batch> halves = new ArrayDeque<>();
   private int groupRows;
   private boolean joining;
 
   public LookupJoinOperator(LookupJoin plan, Operator input, ExecutionContext context) {
+    this.plan = plan;
     this.entries = plan.entries();
     this.index = entries.index();
     this.input = input;
@@ -68,11 +77,10 @@ public final class LookupJoinOperator implements Operator {
     this.keys = new Expressions(plan.keys());
     this.findsOne = index.unique() && plan.keys().size() == index.keyColumns().size();
     this.context = context;
-    HashJoin matching = matching(plan);
-    this.join = new HashJoinOperator(matching, group, group, context);
-    this.restriction =
-        new JoinRestriction(
-            plan.kind(), plan.input().columns().size(), matching.leftKeys(), matching.rightKeys());
+    this.fetcher =
+        RowFetcher.serves(plan)
+            ? new RowFetcher(plan, keys, context.data(), context.evaluation())
+            : null;
   }
 
   /// The join of a group with its entries.
@@ -95,14 +103,16 @@ public final class LookupJoinOperator implements Operator {
 
   @Override
   public void restrict(int column, KeyFilter keys) {
-    restriction.restrict(column, keys, input, tests);
+    HashJoin matching = matching(plan);
+    new JoinRestriction(
+            plan.kind(), plan.input().columns().size(), matching.leftKeys(), matching.rightKeys())
+        .restrict(column, keys, input, tests);
   }
 
   @Override
   public void open() {
-    ScanProgram bound = tests.take(ScanOperator.program(entries, context.evaluation()));
-    types = bound.outputTypes();
-    program = bound.encode();
+    joinKeys = tests.takeKeys();
+    program = null;
     groupRows = FIRST_ROWS;
     halves.clear();
     groups.open();
@@ -116,7 +126,7 @@ public final class LookupJoinOperator implements Operator {
   @Override
   public @Nullable Batch next(int wanted) {
     while (true) {
-      Batch joined = joining ? join.next() : null;
+      Batch joined = joining ? join().next() : null;
       if (joined != null) {
         return joined;
       }
@@ -129,6 +139,14 @@ public final class LookupJoinOperator implements Operator {
         return null;
       }
       context.evaluation().checkCancelled();
+      if (fetcher != null && rows.size() <= RowFetcher.ROWS_MAX && plan.kind() == JoinKind.INNER) {
+        groupRows = growth();
+        Batch pairs = fetcher.pairs(rows);
+        if (pairs.size() > 0) {
+          return pairs;
+        }
+        continue;
+      }
       RowStore found = find(rows);
       if (found == null) {
         halves.addFirst(rows.part(rows.size() / 2, rows.size()));
@@ -139,8 +157,22 @@ public final class LookupJoinOperator implements Operator {
           Math.clamp((long) ENTRIES_MAX * rows.size() / Math.max(1, found.size()), 1, growth());
       group.batch = rows;
       joining = true;
-      join.openWith(found);
+      join().openWith(found);
     }
+  }
+
+  private HashJoinOperator join() {
+    if (join == null) {
+      join = new HashJoinOperator(matching(plan), group, group, context);
+    }
+    return join;
+  }
+
+  private byte[] program() {
+    if (program == null) {
+      program = ScanOperator.program(entries, context.evaluation()).joining(joinKeys).encode();
+    }
+    return program;
   }
 
   private int growth() {
@@ -150,19 +182,24 @@ public final class LookupJoinOperator implements Operator {
   private void endGroup() {
     if (joining) {
       joining = false;
-      join.close();
+      join().close();
     }
   }
 
   /// Null when the rows have too many partners.
   private @Nullable RowStore find(Batch rows) {
+
+    List<SqlType> types = entries.types();
     RowStore found = new RowStore(types, context.memory());
+    if (fetcher != null && rows.size() <= RowFetcher.ROWS_MAX) {
+      return fetched(fetcher, rows, found);
+    }
     List<KeySpan> spans = spans(rows);
     if (spans.isEmpty()) {
       return found;
     }
     try (DataAccess.Chunks chunks =
-        context.data().scan(new KeySpans(spans), false, program, 0, entries.locking())) {
+        context.data().scan(new KeySpans(spans), false, program(), 0, entries.locking())) {
       for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         context.evaluation().checkCancelled();
         byte[] output = chunk.output();
@@ -173,6 +210,19 @@ public final class LookupJoinOperator implements Operator {
           found.close();
           return null;
         }
+      }
+      return found;
+    } catch (RuntimeException | Error failure) {
+      found.close();
+      throw failure;
+    }
+  }
+
+  private static RowStore fetched(RowFetcher fetcher, Batch rows, RowStore found) {
+    try {
+      Batch entries = fetcher.entries(rows);
+      if (entries.size() > 0) {
+        found.append(entries);
       }
       return found;
     } catch (RuntimeException | Error failure) {

@@ -32,6 +32,9 @@ public final class ScanOperator implements Operator {
   /// Null when the scan's rows are delivered.
   private final @Nullable ScanAggregation aggregation;
 
+  /// See [DataAccess#scanForRows]; null when nobody fetches rows for the entries.
+  private byte @Nullable [] rowKeys;
+
   private final ScanRestriction restriction;
   private final DataAccess data;
   private final EvaluationContext context;
@@ -54,6 +57,14 @@ public final class ScanOperator implements Operator {
     this.data = data;
     this.context = context;
     this.profile = null;
+  }
+
+  /// Reads entries whose rows are fetched next.
+  static ScanOperator forRows(
+      IndexScan plan, byte[] rowKeys, DataAccess data, EvaluationContext context) {
+    ScanOperator scan = new ScanOperator(plan, data, context);
+    scan.rowKeys = rowKeys;
+    return scan;
   }
 
   /// Delivers the groups of the scan's rows.
@@ -82,8 +93,7 @@ public final class ScanOperator implements Operator {
     batches.clear();
     lastPageRows = 0;
     SpanEncoder encoder = new SpanEncoder(plan.index(), context);
-    List<KeySpan> all =
-        plan.spans().skips() ? SkipSpans.of(plan, encoder, data) : encoder.spans(plan.spans());
+    List<KeySpan> all = spans(encoder);
     if (plan.reverse()) {
       all.forEach(span -> spans.addFirst(KeySpans.of(span)));
     } else if (!all.isEmpty()) {
@@ -98,6 +108,18 @@ public final class ScanOperator implements Operator {
     }
     types = bound.outputTypes();
     program = bound.encode();
+  }
+
+  private List<KeySpan> spans(SpanEncoder encoder) {
+    if (plan.spans().skips()) {
+      return SkipSpans.of(plan, encoder, data);
+    }
+    if (rowKeys != null
+        && plan.index().unique()
+        && plan.spans().isPoints(plan.index().keyColumns().size())) {
+      return encoder.keys(plan.spans()).stream().map(KeySpan::of).toList();
+    }
+    return encoder.spans(plan.spans());
   }
 
   /// What is done with an entry beside the data, with the parameters of this run in it.
@@ -157,7 +179,11 @@ public final class ScanOperator implements Operator {
         if (next == null) {
           return null;
         }
-        open = data.scan(next, plan.reverse(), program, Math.max(0, rowsLeft), plan.locking());
+        long limit = Math.max(0, rowsLeft);
+        open =
+            rowKeys == null
+                ? data.scan(next, plan.reverse(), program, limit, plan.locking())
+                : data.scanForRows(next, plan.reverse(), program, limit, rowKeys);
         open = profile == null ? open : profile.measured(plan, open);
         chunks = open;
       }

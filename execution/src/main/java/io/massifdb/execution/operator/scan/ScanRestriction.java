@@ -45,6 +45,13 @@ public record ScanRestriction(
     return plan.projections().get(shown) instanceof Column source ? source.index() : ABSENT;
   }
 
+  /// The tests; what comes next starts anew.
+  public List<ScanProgram.JoinKey> takeKeys() {
+    List<ScanProgram.JoinKey> taken = List.copyOf(keys);
+    keys.clear();
+    return taken;
+  }
+
   /// The program with the tests; what comes next starts anew.
   public ScanProgram take(ScanProgram program) {
     ScanProgram tested = keys.isEmpty() ? program : program.joining(keys);

@@ -1,0 +1,62 @@
+package io.massifdb.execution.operator.scan;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.execution.operator.Expressions;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.codec.EntryReader;
+import io.massifdb.expression.eval.CompiledExpression;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.program.ScanProgram;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.kvapi.Key;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Does at the gateway, for entries that were read by key, what a scan's program does at the range:
+/// decodes the wanted columns, filters and projects.
+final class EntryProgram {
+  private final EntryReader reader;
+  private final List<SqlType> types;
+  private final @Nullable CompiledExpression filter;
+  private final @Nullable Expressions projections;
+
+  /// @param projections empty = the wanted columns
+  EntryProgram(
+      IndexLayout index,
+      List<ScanProgram.Source> sources,
+      @Nullable Expression filter,
+      List<Expression> projections) {
+    ScanProgram columns =
+        new ScanProgram(index.keyColumns(), index.valueLayout(), sources, null, List.of(), -1);
+    this.reader = new EntryReader(columns);
+    this.types = columns.columnTypes();
+    this.filter = Expressions.compile(filter);
+    this.projections = projections.isEmpty() ? null : new Expressions(projections);
+  }
+
+  /// The i-th physical row is that of the i-th entry. A batch without living rows is not projected.
+  Batch run(List<Key> keys, List<byte[]> values, EvaluationContext context) {
+    Vector[] columns = Batch.vectors(types, keys.size());
+    for (Vector column : columns) {
+      column.resize(keys.size());
+    }
+    for (int i = 0; i < keys.size(); i++) {
+      reader.read(keys.get(i).bytes(), values.get(i), columns, i);
+    }
+    Batch passed = new Batch(keys.size(), columns);
+    if (filter != null && passed.size() > 0) {
+      int[] selection = new int[passed.size()];
+      passed = passed.select(selection, filter.filter(passed, selection, context));
+    }
+    if (projections == null || passed.size() == 0) {
+      return passed;
+    }
+    return new Batch(
+        passed.rowCount(),
+        projections.evaluate(passed, context),
+        passed.selection(),
+        passed.size());
+  }
+}

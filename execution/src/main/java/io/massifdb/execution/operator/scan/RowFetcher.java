@@ -1,0 +1,83 @@
+package io.massifdb.execution.operator.scan;
+
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.operator.Expressions;
+import io.massifdb.expression.eval.CompiledExpression;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Request;
+import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
+import io.massifdb.planner.plan.PhysicalPlan.LookupJoin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The entries of a [LookupJoin] for few input rows with a whole key each. They are read by key,
+/// from all their ranges in one round, and tested at the gateway.
+public final class RowFetcher {
+  /// For more rows a scan is better: it filters and projects beside the data.
+  public static final int ROWS_MAX = Request.Scan.ROW_KEYS_MAX;
+
+  private final RowLocker reader;
+  private final EntryProgram entries;
+  private final @Nullable CompiledExpression condition;
+  private final EvaluationContext context;
+
+  public RowFetcher(LookupJoin plan, Expressions keys, DataAccess data, EvaluationContext context) {
+    IndexScan scan = plan.entries();
+    this.reader = new RowLocker(scan.index(), keys, scan.locking(), data, context);
+    this.entries =
+        new EntryProgram(scan.index(), scan.sources(), scan.filter(), scan.projections());
+    this.condition = Expressions.compile(plan.condition());
+    this.context = context;
+  }
+
+  public static boolean serves(LookupJoin plan) {
+    IndexScan entries = plan.entries();
+    return entries.index().unique()
+        && plan.keys().size() == entries.index().keyColumns().size()
+        && !entries.locking().locks();
+  }
+
+  /// Each entry that passes the filter, once.
+  public Batch entries(Batch input) {
+    Map<Key, byte[]> found = reader.fetch(reader.keys(input));
+    return entries.run(List.copyOf(found.keySet()), List.copyOf(found.values()), context);
+  }
+
+  /// The inner join, in the order of the input.
+  public Batch pairs(Batch input) {
+    @Nullable Key[] wanted = reader.keys(input);
+    Map<Key, byte[]> found = reader.fetch(wanted);
+    List<Key> keys = new ArrayList<>(wanted.length);
+    List<byte[]> values = new ArrayList<>(wanted.length);
+    int[] inputRows = new int[wanted.length];
+    for (int i = 0; i < wanted.length; i++) {
+      Key key = wanted[i];
+      byte[] value = key == null ? null : found.get(key);
+      if (key != null && value != null) {
+        inputRows[keys.size()] = input.row(i);
+        keys.add(key);
+        values.add(value);
+      }
+    }
+    Batch passed = entries.run(keys, values, context);
+    Vector[] columns = new Vector[input.columnCount() + passed.columnCount()];
+    for (int c = 0; c < input.columnCount(); c++) {
+      columns[c] = Vector.create(input.column(c).type(), keys.size());
+      for (int i = 0; i < keys.size(); i++) {
+        columns[c].appendFrom(input.column(c), inputRows[i]);
+      }
+    }
+    System.arraycopy(passed.columns(), 0, columns, input.columnCount(), passed.columnCount());
+    Batch pairs = new Batch(keys.size(), columns, passed.selection(), passed.size());
+    if (condition == null || pairs.size() == 0) {
+      return pairs;
+    }
+    int[] selection = new int[pairs.size()];
+    return pairs.select(selection, condition.filter(pairs, selection, context));
+  }
+}
