@@ -10,7 +10,10 @@ import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.txnlayer.routing.Deadline;
+import io.massifdb.txnlayer.routing.RangeLocation;
 import io.massifdb.txnlayer.routing.RangeSender;
+import io.massifdb.txnlayer.routing.SendOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +33,8 @@ final class Cleanup {
    * So long the end of a transaction waits for its locks to go; a healthy cluster needs a round.
    */
   private static final Duration RELEASE_WAIT = Duration.ofMillis(200);
+
+  private static final int RESOLVED_WITH_RECORD_MAX = 128;
 
   private final RangeSender sender;
   private final Clock clock;
@@ -60,6 +65,12 @@ final class Cleanup {
     spawn(() -> {
       release(header, locked);
       Key anchor = anchor(header);
+      List<KeySpan> rest =
+          recordForm == null ? null : commitAndResolve(header, recordForm, written);
+      if (rest != null) {
+        resolve(header, at, rest);
+        return;
+      }
       if (recordForm != null) {
         Answer answer =
             sender
@@ -71,6 +82,42 @@ final class Cleanup {
       }
       resolve(header, at, written);
     });
+  }
+
+  /**
+   * The record and the intents of its range in one command: it is written whole, or not at all if
+   * the record is not STAGING any more. Returns what is left to resolve; null when that failed.
+   */
+  private @Nullable List<KeySpan> commitAndResolve(
+      TransactionHeader header, CommitForm.Commit form, List<KeySpan> written) {
+    RangeLocation range = sender.cache().find(anchor(header));
+    if (range == null || written.size() > RESOLVED_WITH_RECORD_MAX) {
+      return null;
+    }
+    List<Request> requests = new ArrayList<>();
+    List<KeySpan> rest = new ArrayList<>();
+    for (KeySpan span : written) {
+      if (span.isPoint() && range.descriptor().span().contains(span)) {
+        requests.add(new Request.ResolveIntent(span, header.id(), form.at()));
+      } else {
+        rest.add(span);
+      }
+    }
+    requests.add(new Request.EndTransaction(anchor(header), form));
+    if (!(sender.sendToOneRange(header, requests, Deadline.in(clock, BUDGET), null)
+        instanceof SendOutcome.Answered answered)) {
+      return null;
+    }
+    List<Answer> answers = answered.answers();
+    if (!(answers.getLast() instanceof Answer.Committed)) {
+      return answers.getLast() instanceof Answer.AlreadyCommitted ? written : null;
+    }
+    for (int i = 0; i < requests.size() - 1; i++) {
+      if (!(answers.get(i) instanceof Answer.Done)) {
+        rest.add(requests.get(i).span());
+      }
+    }
+    return rest;
   }
 
   /** After an abort: the record stays (R10), the intents go. */

@@ -154,6 +154,21 @@ class CostBudgetTest implements InWorld.Inhabited {
     assertThat(cost.rounds()).isEqualTo(2);
   }
 
+  /** The record with the intents of its range, the other range's intents, the record's removal. */
+  @Test
+  void cleanUpAfterAWriteInTwoRanges() {
+    world.ranges.split(key("m"));
+    world.write("x", "1");
+    assertThat(world.read("a")).isNull();
+    world.ranges.log.clear();
+    Transaction transaction = world.begin();
+    transaction.put(key("a"), bytes("2"), null);
+    transaction.put(key("x"), bytes("2"), null);
+    transaction.commit();
+    world.settle();
+    assertThat(world.ranges.log.stream().filter(batch -> !batch.isReadOnly())).hasSize(2 + 3);
+  }
+
   @Test
   void transactionOfThreeReadsAndTwoWrites() {
     Runnable body =

@@ -64,7 +64,9 @@ final class ModelEvaluator {
     try {
       Request last = batch.requests().getLast();
       if (last instanceof Request.EndTransaction end) {
-        return end(batch, end);
+        return batch.requests().getFirst() instanceof Request.ResolveIntent
+            ? endAndResolve(batch, end)
+            : end(batch, end);
       }
       if (isWrite(last)) {
         return writes(batch);
@@ -77,6 +79,20 @@ final class ModelEvaluator {
     } catch (Blocked _) {
       return null;
     }
+  }
+
+  /** The intents stay unless this batch commits the record. */
+  private List<Answer> endAndResolve(BatchRequest batch, Request.EndTransaction end) {
+    BatchRequest alone =
+        new BatchRequest(
+            batch.range(), batch.epoch(), batch.transaction(), List.of(end), batch.budgetMillis());
+    Answer ended = end(alone, end).getFirst();
+    List<Answer> answers = new ArrayList<>();
+    for (Request resolve : batch.requests().subList(0, batch.requests().size() - 1)) {
+      answers.add(ended instanceof Answer.Committed ? single(null, resolve) : new Answer.Done());
+    }
+    answers.add(ended);
+    return answers;
   }
 
   private static boolean isWrite(Request request) {
