@@ -2,6 +2,7 @@ package io.massifdb.execution;
 
 import io.massifdb.execution.flow.FlowSet;
 import io.massifdb.execution.write.DuplicateKeys;
+import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
@@ -9,6 +10,8 @@ import io.massifdb.planner.plan.Locking;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// What the operators need of a transaction: [TransactionAccess] gives it, tests use a sorted map.
@@ -25,6 +28,24 @@ public interface DataAccess {
 
   /// As [#check], for a foreign key, which relies on nothing but the rows being there.
   List<Boolean> arePresent(List<Key> keys);
+
+  /// As [#arePresent]; `missing` gets the index of each key without a row, perhaps later.
+  default void requirePresent(List<Key> keys, IntConsumer missing) {
+    List<Boolean> found = arePresent(keys);
+    for (int i = 0; i < keys.size(); i++) {
+      if (!found.get(i)) {
+        missing.accept(i);
+      }
+    }
+  }
+
+  /// Whether [#readAhead] saves anything.
+  default boolean readsAhead() {
+    return false;
+  }
+
+  /// A hint that these keys are about to be inserted, and those to be required present.
+  default void readAhead(List<Key> inserted, List<Key> parents) {}
 
   /// Reads spans in key order, or one backwards.
   ///
@@ -61,6 +82,14 @@ public interface DataAccess {
   ///   implementation may put the check of an implicit transaction off until the commit, whose
   ///   failure [DuplicateKeys#error] describes.
   @Nullable Key insert(List<KeyValue> entries);
+
+  /// As [#insert(List)]; throws the error for a key that is taken, perhaps later.
+  default void insert(List<KeyValue> entries, Function<Key, SqlException> taken) {
+    Key key = insert(entries);
+    if (key != null) {
+      throw taken.apply(key);
+    }
+  }
 
   void delete(Key key);
 

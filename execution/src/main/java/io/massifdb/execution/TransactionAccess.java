@@ -9,6 +9,7 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.ConditionFailedException;
+import io.massifdb.txnlayer.KeyRead;
 import io.massifdb.txnlayer.ProgramFailedException;
 import io.massifdb.txnlayer.RangePart;
 import io.massifdb.txnlayer.ScanChunk;
@@ -124,6 +125,23 @@ public record TransactionAccess(
       case ScanChunk.Pairs pairs -> new Chunk(null, pairs.pairs().size(), pairs.pairs());
       case ScanChunk.Output output -> new Chunk(output.output(), output.rows(), List.of());
     };
+  }
+
+  @Override
+  public boolean readsAhead() {
+    return true;
+  }
+
+  @Override
+  public void readAhead(List<Key> inserted, List<Key> parents) {
+    List<KeyRead> reads = new ArrayList<>();
+    if (!checksAtCommit) {
+      inserted.forEach(key -> reads.add(KeyRead.ofRow(key, LockStrength.EXCLUSIVE)));
+    }
+    parents.forEach(key -> reads.add(KeyRead.ofPresence(key)));
+    if (reads.size() > 1) {
+      var _ = transaction.readAhead(reads);
+    }
   }
 
   @Override

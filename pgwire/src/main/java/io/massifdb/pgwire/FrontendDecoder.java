@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,7 @@ public final class FrontendDecoder {
   private static final int GSS_REQUEST = 80877104;
   private static final int CANCEL_REQUEST = 80877102;
 
-  private byte[] buffer = new byte[8192];
+  private byte[] buffer;
   private int start;
   private int end;
   private boolean startup = true;
@@ -41,6 +42,20 @@ public final class FrontendDecoder {
   private FrontendMessage.@Nullable Oversized oversized;
   private int bytesToDiscard;
   private TextEncoding encoding = TextEncoding.UTF8;
+
+  public FrontendDecoder() {
+    buffer = new byte[8192];
+  }
+
+  /** A second position in the same bytes. */
+  private FrontendDecoder(FrontendDecoder other) {
+    buffer = other.buffer;
+    start = other.start;
+    end = other.end;
+    startup = other.startup;
+    loggedIn = other.loggedIn;
+    encoding = other.encoding;
+  }
 
   /** Adds received bytes. */
   public void feed(ByteBuffer bytes) {
@@ -76,6 +91,16 @@ public final class FrontendDecoder {
   /** True when the next complete message, if there is one already, is Sync. */
   public boolean isSyncNext() {
     return end - start >= 5 && buffer[start] == 'S' && length(start + 1) == 4;
+  }
+
+  /** True when a message of this type is next, complete or not. */
+  boolean isNext(char type) {
+    return oversized == null && end > start && buffer[start] == type;
+  }
+
+  /** Gives the complete messages, then null, and consumes nothing. Valid until the next change. */
+  Supplier<@Nullable FrontendMessage> peek() {
+    return oversized == null ? new FrontendDecoder(this)::next : () -> null;
   }
 
   /** The next message, or null when more bytes are needed. */

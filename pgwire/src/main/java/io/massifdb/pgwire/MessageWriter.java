@@ -29,6 +29,7 @@ public final class MessageWriter {
   private int messageStart;
   private long handedOver;
   private boolean held;
+  private boolean retained;
   private long rows;
   private TextEncoding encoding = TextEncoding.UTF8;
 
@@ -80,6 +81,11 @@ public final class MessageWriter {
 
   public void release() {
     held = false;
+  }
+
+  /** As {@link #hold}, but across statements. */
+  public void retain(boolean on) {
+    retained = on;
   }
 
   public void flush() {
@@ -456,7 +462,7 @@ public final class MessageWriter {
   private void end() {
     putInt(messageStart, size - messageStart);
     unfinished = false;
-    if (size >= FULL_BYTES && !held) {
+    if (size >= FULL_BYTES && !held && !retained) {
       flush();
     }
   }

@@ -41,6 +41,9 @@ public final class PgConnection {
   private @Nullable SessionPort session;
   private boolean encrypted;
 
+  /** An error now is that of an earlier Execute, not of the message being served. */
+  private boolean settling;
+
   /** The client was told that it may send the next query, and has not begun to. */
   private boolean resting;
 
@@ -71,6 +74,12 @@ public final class PgConnection {
       while (true) {
         decoder.expect(writer.encoding());
         FrontendMessage message = decoder.next();
+        if (message == null && session != null && session.isUnsettled()) {
+          if (decoder.hasBytes()) {
+            return Next.CONTINUE; // the rest of a message is on its way
+          }
+          message = new FrontendMessage.Flush();
+        }
         if (message == null) {
           writer.flush();
           return Next.CONTINUE;
@@ -95,6 +104,9 @@ public final class PgConnection {
       host.loginFailed(parameters, error);
     } else {
       host.statementFailed(error);
+      if (session.isUnsettled()) {
+        session.failed();
+      }
     }
     writer.error("FATAL", error);
     writer.flush();
@@ -238,6 +250,9 @@ public final class PgConnection {
     }
     resting = false;
     if (message instanceof FrontendMessage.Terminate) {
+      if (open.isUnsettled()) {
+        open.failed();
+      }
       return Next.CLOSE;
     }
     boolean simple =
@@ -254,7 +269,7 @@ public final class PgConnection {
       if (round == null) {
         round = new Round(open, writer);
       }
-      round.serve(message, each -> converse(each, open));
+      round.serve(message, (each, rest) -> serve(each, new Upcoming(rest, decoder), open));
     } catch (SqlException e) {
       if (open.mustEnd()) {
         return fatal(e);
@@ -284,7 +299,9 @@ public final class PgConnection {
     writer.error("ERROR", error);
     boolean copyOfQuery = isCopyEnd(message) && !copyOfExecute;
     copyOfExecute = false;
-    if (simple || message instanceof FrontendMessage.Sync || copyOfQuery) {
+    boolean ofEarlier = settling;
+    settling = false;
+    if (message instanceof FrontendMessage.Sync || ((simple || copyOfQuery) && !ofEarlier)) {
       ready(open);
     } else {
       state = State.SKIPPING;
@@ -317,7 +334,33 @@ public final class PgConnection {
     resting = true;
   }
 
-  private void converse(FrontendMessage message, SessionPort open) {
+  private void serve(FrontendMessage message, Upcoming upcoming, SessionPort open) {
+    settling = open.isUnsettled() && !mayComeUnsettled(message);
+    if (settling) {
+      open.settle();
+      settling = false;
+    }
+    try {
+      converse(message, upcoming, open);
+    } catch (SqlException e) {
+      if (open.isUnsettled() && !e.state().equals(SqlState.QUERY_CANCELED) && !open.mustEnd()) {
+        open.settle(); // the error of an earlier statement comes first
+      }
+      throw e;
+    }
+  }
+
+  /** Messages that leave nothing behind when an earlier statement turns out to have failed. */
+  private static boolean mayComeUnsettled(FrontendMessage message) {
+    return switch (message) {
+      case FrontendMessage.Parse parse -> parse.name().isEmpty();
+      case FrontendMessage.Bind bind -> bind.portal().isEmpty();
+      case FrontendMessage.Describe _, FrontendMessage.Execute _, FrontendMessage.Sync _ -> true;
+      default -> false;
+    };
+  }
+
+  private void converse(FrontendMessage message, Upcoming upcoming, SessionPort open) {
     if (open.isCopying() && !mayComeInCopy(message)) {
       throw unexpected(message);
     }
@@ -346,7 +389,7 @@ public final class PgConnection {
         }
       }
       case FrontendMessage.Execute execute -> {
-        open.execute(execute, decoder.isSyncNext());
+        open.execute(execute, upcoming);
         copyOfExecute = open.isCopying();
         if (copyOfExecute) {
           writer.flush();
@@ -379,7 +422,7 @@ public final class PgConnection {
       }
       case FrontendMessage.CopyDone _ -> {
         if (open.isCopying()) {
-          open.copyDone(decoder.isSyncNext());
+          open.copyDone(upcoming.isSyncNext());
           if (!copyOfExecute) {
             ready(open);
           }

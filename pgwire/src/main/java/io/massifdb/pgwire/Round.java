@@ -3,7 +3,7 @@ package io.massifdb.pgwire;
 import io.massifdb.expression.SqlException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * What a client has sent since it was last told that the server is ready: a query text, or the
@@ -30,12 +30,16 @@ final class Round {
     session.beginRound();
   }
 
-  void serve(FrontendMessage message, Consumer<FrontendMessage> server) {
+  /** {@code server} gets each message with those behind it that are served again too. */
+  void serve(FrontendMessage message, BiConsumer<FrontendMessage, List<FrontendMessage>> server) {
     keep(message);
     List<FrontendMessage> due = List.of(message);
     while (true) {
       try {
-        due.forEach(server);
+        for (int i = 0; i < due.size(); i++) {
+          server.accept(
+              due.get(i), i + 1 == due.size() ? List.of() : due.subList(i + 1, due.size()));
+        }
         return;
       } catch (SqlException failure) {
         if (bytes > BYTES_MAX || !session.mayRepeatRound() || !writer.rewind(mark)) {

@@ -52,10 +52,19 @@ public interface SessionPort extends AutoCloseable {
   /**
    * Runs a portal, or its next rows.
    *
-   * @param lastBeforeSync nothing else of this implicit transaction will come: it may be committed,
-   *     and run again on a conflict, as part of this call
+   * @param upcoming if Sync is next, the implicit transaction may be committed, and run again on a
+   *     conflict, as part of this call. If a statement is next, the two may share round trips.
    */
-  void execute(FrontendMessage.Execute message, boolean lastBeforeSync);
+  void execute(FrontendMessage.Execute message, Upcoming upcoming);
+
+  /** Whether statements were answered whose checks are still due. Their answers must not leave. */
+  boolean isUnsettled();
+
+  /**
+   * Makes the checks that are due. If one fails, the answers from its statement on are taken back.
+   * {@link #execute} and {@link #sync} see to that themselves.
+   */
+  void settle();
 
   void closeStatement(String name);
 
@@ -94,7 +103,7 @@ public interface SessionPort extends AutoCloseable {
   void copyData(byte[] content);
 
   /**
-   * @param lastBeforeSync as for {@link #execute}
+   * @param lastBeforeSync nothing else of this implicit transaction will come
    */
   void copyDone(boolean lastBeforeSync);
 

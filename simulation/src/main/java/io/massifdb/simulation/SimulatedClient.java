@@ -17,9 +17,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A PostgreSQL client over a {@link SimulatedSocket}: one statement at a time, answers as text. A
- * broken connection and an answer that takes too long are {@code 08006}, after which the client has
- * to connect again. Confined to one virtual thread.
+ * A PostgreSQL client over a {@link SimulatedSocket}: one statement or pipeline at a time, answers
+ * as text. A broken connection and an answer that takes too long are {@code 08006}, after which the
+ * client has to connect again. Confined to one virtual thread.
  */
 final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -68,15 +68,31 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
       socket.send(message('Q', text(sql)));
       return untilReady(sql);
     }
+    sendWithSync(List.of(Call.of(sql, parameters)));
+    return untilReady(sql + " " + Arrays.toString(parameters));
+  }
+
+  @Override
+  public List<Answer> pipeline(List<Call> calls) {
+    sendWithSync(calls);
+    return allUntilReady(calls.toString());
+  }
+
+  private void sendWithSync(List<Call> calls) {
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
-    messages.writeBytes(message('P', text(""), text(sql), NO_FORMATS));
-    messages.writeBytes(
-        message('B', text(""), text(""), NO_FORMATS, values(parameters), NO_FORMATS));
-    messages.writeBytes(message('D', text("P")));
-    messages.writeBytes(message('E', text(""), new byte[4]));
+    String parsed = null;
+    for (Call call : calls) {
+      if (!call.sql().equals(parsed)) {
+        parsed = call.sql();
+        messages.writeBytes(message('P', text(""), text(parsed), NO_FORMATS));
+      }
+      byte[] values = values(call.parameters().toArray());
+      messages.writeBytes(message('B', text(""), text(""), NO_FORMATS, values, NO_FORMATS));
+      messages.writeBytes(message('D', text("P")));
+      messages.writeBytes(message('E', text(""), new byte[4]));
+    }
     messages.writeBytes(message('S'));
     socket.send(messages.toByteArray());
-    return untilReady(sql + " " + Arrays.toString(parameters));
   }
 
   private static byte[] text(String text) {
@@ -128,13 +144,27 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
   }
 
   private Answer untilReady(String sql) {
-    String tag = "";
+    List<Answer> answers = allUntilReady(sql);
+    return new Answer(
+        answers.isEmpty() ? "" : answers.getLast().tag(),
+        answers.stream().flatMap(it -> it.rows().stream()).toList());
+  }
+
+  private List<Answer> allUntilReady(String sql) {
+    List<Answer> answers = new ArrayList<>();
+    int answered = 0;
     List<List<@Nullable String>> rows = new ArrayList<>();
     SqlException error = null;
     while (true) {
       ByteBuffer message = next(sql);
       switch (message.get(0)) {
-        case 'C' -> tag = text(message.position(HEADER_BYTES));
+        case 'C' -> {
+          answers.add(
+              new Answer(
+                  text(message.position(HEADER_BYTES)),
+                  List.copyOf(rows.subList(answered, rows.size()))));
+          answered = rows.size();
+        }
         case 'D' -> rows.add(row(message.position(HEADER_BYTES)));
         case 'E' -> error = error(message.position(HEADER_BYTES));
         case 'Z' -> {
@@ -142,7 +172,7 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
             throw traced(sql, error);
           }
           timeline.note(name, sql + " = " + rows, 0);
-          return new Answer(tag, rows);
+          return answers;
         }
         default -> {}
       }

@@ -108,7 +108,9 @@ final class BufferedTransaction implements Transaction {
     state.statementHasRead = false;
     state.reads.addUnwritten();
     state.inFirstStatement = !state.hasRead && !hasWrites();
-    state.endSnapshot();
+    if (!state.ahead.statementBegins()) {
+      state.endSnapshot();
+    }
   }
 
   @Override
@@ -160,11 +162,15 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public NewestValue getNewest(Key key, LockStrength lock) {
+    state.ahead.end();
     return points.getNewest(key, lock);
   }
 
   @Override
   public ScanCursor scan(ScanSpec spec) {
+    if (spec.lock() != LockStrength.NONE) {
+      state.ahead.end();
+    }
     return new RangeScanCursor(state, mover, behind, spec);
   }
 
@@ -198,6 +204,21 @@ final class BufferedTransaction implements Transaction {
   @Override
   public void addReads(List<KeySpan> spans, boolean guard) {
     spans.forEach(span -> state.noteRead(span, guard));
+  }
+
+  @Override
+  public boolean readAhead(List<KeyRead> reads) {
+    return state.ahead.fetch(reads);
+  }
+
+  @Override
+  public boolean keepReadAhead() {
+    return state.ahead.keep();
+  }
+
+  @Override
+  public void endReadAhead() {
+    state.ahead.end();
   }
 
   @Override
@@ -306,6 +327,7 @@ final class BufferedTransaction implements Transaction {
   }
 
   private void truncate(int position) {
+    state.ahead.end();
     state.buffer.truncate(position);
     state.writeThrough.trim(position);
   }
@@ -321,6 +343,7 @@ final class BufferedTransaction implements Transaction {
     }
     ended = true;
     try {
+      state.ahead.end();
       if (state.cancellation.isCancelled()) {
         state.writeThrough.abandon();
         state.failIfCancelled();
@@ -354,6 +377,7 @@ final class BufferedTransaction implements Transaction {
   public void rollback() {
     if (!ended) {
       ended = true;
+      state.ahead.end();
       state.writeThrough.abandon();
       releaseLocks();
       deregister();

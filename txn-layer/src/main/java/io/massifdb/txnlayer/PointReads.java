@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads of single keys, one round for all, merged with the write buffer. */
 final class PointReads {
+  private static final byte[] PRESENT = {};
+
   private final TransactionState state;
   private final SnapshotMover mover;
 
@@ -51,7 +53,10 @@ final class PointReads {
       if (own != null) {
         values[i] = own.value();
       }
-      if (own == null || lock != LockStrength.NONE) { // also to lock what was written without one
+      if (own == null && spec.presenceOnly() && state.found.relyOn(keys.get(i))) {
+        values[i] = PRESENT;
+      } else if (own == null
+          || lock != LockStrength.NONE) { // also to lock what was written without one
         LockedRows.Row known = lockedBefore(keys.get(i), lock, check);
         if (known == null) {
           open.add(i);
@@ -179,14 +184,7 @@ final class PointReads {
     for (int i : open) {
       requests.add(new Request.Get(keys.get(i), spec.lock(), spec.waitPolicy()));
     }
-    Answer first = mayBeginWith(requests, spec) ? beginWith(requests.getFirst(), spec) : null;
-    List<RoutedAnswer> answers =
-        first != null
-            ? List.of(new RoutedAnswer(0, requests.getFirst(), first))
-            : state.sendPatiently(
-                state.header(position < 0 ? Integer.MAX_VALUE : position),
-                requests,
-                state.cancellation);
+    List<RoutedAnswer> answers = ask(requests, position < 0 ? Integer.MAX_VALUE : position, spec);
     if (spec.lock() != LockStrength.NONE) {
       // Before a refusal of one range is thrown: the others may have granted theirs.
       requests.forEach(request -> state.noteLocked(request.span()));
@@ -217,12 +215,24 @@ final class PointReads {
       } else {
         present.forEach(key -> state.noteRead(KeySpan.of(key), spec.check() || locks));
       }
+      present.forEach(state.found::add);
       // A row that was left out reads as absent, which nobody relies on.
       if (!locks || spec.waitPolicy() != WaitPolicy.SKIP_LOCKED) {
         absent.forEach(key -> state.noteRead(KeySpan.of(key), spec.check()));
       }
     }
     return again;
+  }
+
+  private List<RoutedAnswer> ask(List<Request> requests, int position, Spec spec) {
+    List<RoutedAnswer> fetched = state.ahead.answer(requests, position);
+    if (fetched != null) {
+      return fetched;
+    }
+    Answer first = mayBeginWith(requests, spec) ? beginWith(requests.getFirst(), spec) : null;
+    return first != null
+        ? List.of(new RoutedAnswer(0, requests.getFirst(), first))
+        : state.sendPatiently(state.header(position), requests, state.cancellation);
   }
 
   private void keepLocked(Key key, byte @Nullable [] found, LockStrength lock) {

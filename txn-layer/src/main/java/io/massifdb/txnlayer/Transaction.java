@@ -123,6 +123,28 @@ public interface Transaction {
   /** Counts spans that another node read for this transaction at {@link #readTimestamp}. */
   void addReads(List<KeySpan> spans, boolean guard);
 
+  // ---- reading ahead
+
+  /**
+   * Fetches in one round what coming reads by key will ask for; they then need no round of their
+   * own. It waits for no lock, and nothing counts as read yet. The answers last until the next
+   * statement begins.
+   *
+   * @return false when it could not be done, and each read asks for itself
+   */
+  boolean readAhead(List<KeyRead> reads);
+
+  /**
+   * Lets the next statement go on with what was read ahead and, at READ COMMITTED, with its
+   * snapshot. Only for a statement that the client had sent before {@link #readAhead}.
+   *
+   * @return false when nothing is left of it
+   */
+  boolean keepReadAhead();
+
+  /** Forgets what was read ahead, and gives back the locks that no read has asked for. */
+  void endReadAhead();
+
   // ---- writes, into the buffer
 
   /** {@code readAt}: S of the read of this row, null for a blind write. */

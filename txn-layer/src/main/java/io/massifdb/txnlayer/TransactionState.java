@@ -51,6 +51,8 @@ final class TransactionState {
   final TreeMap<Key, KeySpan> locked = new TreeMap<>();
 
   final LockedRows lockedRows = new LockedRows();
+  final FoundRows found = new FoundRows(this);
+  final ReadAhead ahead = new ReadAhead(this);
 
   private @Nullable TransactionId id;
   private @Nullable Timestamp snapshot;
@@ -295,6 +297,7 @@ final class TransactionState {
     }
     reads.clear();
     present.clear();
+    found.clear();
     hasRead = false;
     snapshotStale = true;
   }

@@ -23,6 +23,7 @@ final class WriteBuffer {
   private final List<Write> log = new ArrayList<>();
   private int lastSequence;
   private long bytes;
+  private int flushes;
 
   /**
    * One write; {@code value} null deletes. {@code onlyIfAbsent} and {@code readAt} are those of the
@@ -51,6 +52,11 @@ final class WriteBuffer {
 
   long bytes() {
     return bytes;
+  }
+
+  /** How often the buffer was emptied into the ranges. */
+  int flushes() {
+    return flushes;
   }
 
   boolean isEmpty() {
@@ -160,6 +166,7 @@ final class WriteBuffer {
 
   /** All of it was laid as intents; sequences go on. */
   void forgetSent() {
+    flushes++;
     newest.clear();
     log.clear();
     bytes = 0;

@@ -2,15 +2,14 @@ package io.massifdb.execution.operator;
 
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.eval.Evaluator;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.PhysicalPlan.Values;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Rows of expressions.
 public final class ValuesOperator implements Operator {
-  private static final Batch ONE_ROW = new Batch(1);
 
   private final EvaluationContext context;
   private final List<List<Expression>> rows;
@@ -31,10 +30,22 @@ public final class ValuesOperator implements Operator {
   @Override
   public @Nullable Batch next() {
     while (next < rows.size() && !builder.isFull()) {
-      Vector[] values = new Expressions(rows.get(next++)).evaluate(ONE_ROW, context);
-      builder.append(values, 0);
+      List<Expression> row = rows.get(next++);
+      @Nullable Object[] values = new @Nullable Object[row.size()];
+      for (int i = 0; i < values.length; i++) {
+        values[i] = value(row.get(i));
+      }
+      builder.appendDatums(values);
     }
     return builder.takeIfAny();
+  }
+
+  private @Nullable Object value(Expression cell) {
+    return switch (cell) {
+      case Expression.Constant constant -> constant.value();
+      case Expression.Parameter parameter -> context.parameter(parameter.index());
+      default -> Evaluator.evaluateConstant(cell, context);
+    };
   }
 
   @Override

@@ -79,6 +79,7 @@ public final class InsertOperator extends WritingOperator {
       references.written(null, inserted);
       changed.add(table, inserted);
     }
+    references.readAhead(batch, writer);
     writer.flush();
     count(batch.size());
     return batch;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// more go to a spool. Whoever holds the object closes it.
 public final class KeyEvents implements AutoCloseable {
   /// Up to so many keys fit into the parameters of a statement.
-  private static final int FEW_MAX = 256;
+  static final int FEW_MAX = 256;
 
   /// What happened to a key.
   public enum Kind {

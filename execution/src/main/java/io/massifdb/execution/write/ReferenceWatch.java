@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -106,32 +107,70 @@ final class ReferenceWatch {
   ///
   /// @param pairs each new table row followed by its old one, which is all NULL for an inserted row
   void checkChanged(Batch pairs) {
-    int width = table.columns().size();
     for (ReferenceCheck check : checks) {
-      check(
-          check,
-          pairs,
-          row ->
-              check.columns().stream()
-                  .allMatch(i -> Objects.deepEquals(pairs.get(row, i), pairs.get(row, width + i))));
+      check(check, pairs, unchanged(check, pairs));
+    }
+  }
+
+  private IntPredicate unchanged(ReferenceCheck check, Batch pairs) {
+    int width = table.columns().size();
+    return row ->
+        check.columns().stream()
+            .allMatch(i -> Objects.deepEquals(pairs.get(row, i), pairs.get(row, width + i)));
+  }
+
+  /// Lets [#check] share one round trip with the writer's checks of unique keys.
+  void readAhead(Batch rows, RowWriter writer) {
+    readAhead(rows, writer, _ -> _ -> false);
+  }
+
+  /// The same for [#checkChanged].
+  void readAheadChanged(Batch pairs, RowWriter writer) {
+    readAhead(pairs, writer, check -> unchanged(check, pairs));
+  }
+
+  private void readAhead(
+      Batch rows, RowWriter writer, Function<ReferenceCheck, IntPredicate> unchanged) {
+    if (checks.isEmpty() || !context.data().readsAhead()) {
+      return;
+    }
+    List<Key> parents = new ArrayList<>();
+    try {
+      for (ReferenceCheck check : checks) {
+        parents.addAll(parents(check, rows, unchanged.apply(check), context.evaluation()).keySet());
+      }
+    } catch (SqlException _) {
+      return; // raised again by the check, after the errors that come before it
+    }
+    if (!parents.isEmpty()) {
+      context.data().readAhead(writer.pendingKeys(), parents);
     }
   }
 
   private void check(ReferenceCheck check, Batch rows, IntPredicate unchanged) {
-    Vector[] values = new Expressions(check.values()).evaluate(rows, context.evaluation());
-    Map<Key, Integer> wanted = new TreeMap<>();
-    for (int i = 0; i < rows.size(); i++) {
-      if (unchanged.test(i)) {
-        continue;
-      }
-      int nulls = 0;
-      for (int ordinal : check.columns()) {
-        nulls += rows.column(ordinal).isNull(rows.row(i)) ? 1 : 0;
-      }
-      if (check.matchFull() && nulls > 0 && nulls < check.columns().size()) {
+    for (int i = 0; check.matchFull() && i < rows.size(); i++) {
+      int nulls = nulls(check, rows, i);
+      if (nulls > 0 && nulls < check.columns().size() && !unchanged.test(i)) {
         throw mixed(check);
       }
-      if (nulls == 0) {
+    }
+    Map<Key, Integer> wanted = parents(check, rows, unchanged, context.evaluation());
+    if (!wanted.isEmpty()) {
+      List<Integer> firstRows = List.copyOf(wanted.values());
+      context
+          .data()
+          .requirePresent(
+              List.copyOf(wanted.keySet()), i -> missing(check, rows, firstRows.get(i)));
+    }
+  }
+
+  /// The keys that the rows refer to, in order, each with the first such row.
+  static Map<Key, Integer> parents(
+      ReferenceCheck check, Batch rows, IntPredicate unchanged, EvaluationContext evaluation) {
+    Vector[] values = new Expressions(check.values()).evaluate(rows, evaluation);
+    Map<Key, Integer> wanted = new TreeMap<>();
+    for (int i = 0; i < rows.size(); i++) {
+      if (!unchanged.test(i) && nulls(check, rows, i) == 0) {
         List<@Nullable Object> key = new ArrayList<>();
         for (Vector value : values) {
           key.add(value.get(rows.row(i)));
@@ -139,16 +178,15 @@ final class ReferenceWatch {
         wanted.putIfAbsent(check.parent().keyOf(key), i);
       }
     }
-    if (wanted.isEmpty()) {
-      return;
+    return wanted;
+  }
+
+  private static int nulls(ReferenceCheck check, Batch rows, int row) {
+    int nulls = 0;
+    for (int ordinal : check.columns()) {
+      nulls += rows.column(ordinal).isNull(rows.row(row)) ? 1 : 0;
     }
-    List<Key> keys = List.copyOf(wanted.keySet());
-    List<Boolean> found = context.data().arePresent(keys);
-    for (int i = 0; i < keys.size(); i++) {
-      if (!found.get(i)) {
-        missing(check, rows, Objects.requireNonNull(wanted.get(keys.get(i))));
-      }
-    }
+    return nulls;
   }
 
   private void missing(ReferenceCheck check, Batch rows, int row) {

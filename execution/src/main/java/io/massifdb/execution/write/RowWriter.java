@@ -48,15 +48,14 @@ final class RowWriter {
   }
 
   private void insert(IndexLayout index, @Nullable Object[] row) {
-    KeyValue entry = index.entry(row);
     boolean mayBeTaken = index.mayConflict(row) && !(numbered && index.primary());
     if (mayBeTaken) {
-      pending.add(entry);
+      pending.add(index.entry(row));
       if (pending.size() >= PENDING_MAX) {
         flush();
       }
     } else {
-      data.put(entry.key(), index.value(row));
+      data.put(index.key(row), index.value(row));
     }
   }
 
@@ -65,11 +64,14 @@ final class RowWriter {
     if (pending.isEmpty()) {
       return;
     }
-    Key taken = data.insert(List.copyOf(pending));
+    List<KeyValue> entries = List.copyOf(pending);
     pending.clear();
-    if (taken != null) {
-      throw DuplicateKeys.error(table, taken, context);
-    }
+    data.insert(entries, taken -> DuplicateKeys.error(table, taken, context));
+  }
+
+  /// The keys that [#flush] will check.
+  List<Key> pendingKeys() {
+    return pending.stream().map(KeyValue::key).toList();
   }
 
   void delete(@Nullable Object[] row) {

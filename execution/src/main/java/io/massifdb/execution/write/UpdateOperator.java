@@ -81,6 +81,7 @@ public final class UpdateOperator extends WritingOperator {
       references.removed(oldRow, newRow);
       references.written(oldRow, newRow);
     }
+    references.readAheadChanged(pairs, writer);
     writer.flush();
     count(pairs.size());
     returnRows(pairs);

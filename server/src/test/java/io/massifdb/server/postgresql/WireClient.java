@@ -118,6 +118,45 @@ final class WireClient implements AutoCloseable {
     }
   }
 
+  /// Parse of the unnamed statement; then Bind and Execute for each list of parameters. Not
+  /// flushed.
+  void enqueue(String sql, List<List<String>> executions) throws IOException {
+    message(
+        'P',
+        body -> {
+          body.writeByte(0);
+          body.write(sql.getBytes(UTF_8));
+          body.write(new byte[3]);
+        });
+    for (List<String> parameters : executions) {
+      message(
+          'B',
+          body -> {
+            body.write(new byte[4]);
+            body.writeShort(parameters.size());
+            for (String parameter : parameters) {
+              byte[] value = parameter.getBytes(UTF_8);
+              body.writeInt(value.length);
+              body.write(value);
+            }
+            body.writeShort(0);
+          });
+      message('E', body -> body.write(new byte[5]));
+    }
+  }
+
+  /// A Flush message behind what is enqueued.
+  void enqueueFlush() throws IOException {
+    message('H', _ -> {});
+  }
+
+  /// Sends what is enqueued with a Sync.
+  Answer sync() throws IOException {
+    message('S', _ -> {});
+    out.flush();
+    return read(List.of());
+  }
+
   private interface Body {
     void write(DataOutputStream body) throws IOException;
   }

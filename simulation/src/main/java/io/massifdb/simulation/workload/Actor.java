@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,9 +137,18 @@ public final class Actor {
 
   /** Runs a statement as a transaction of its own; the rows go to the consumer. */
   Fate alone(Consumer<Answer> whenDone, String sql, Object... parameters) {
+    return alone(whenDone, () -> query(sql, parameters));
+  }
+
+  /** Runs a pipeline as a transaction of its own. */
+  Fate alone(List<Connection.Call> calls) {
+    return alone(_ -> {}, () -> pipeline(calls).getLast());
+  }
+
+  private Fate alone(Consumer<Answer> whenDone, Supplier<Answer> statement) {
     Answer answer;
     try {
-      answer = query(sql, parameters);
+      answer = statement.get();
     } catch (SqlException e) {
       expectNoBug(e);
       undo();
@@ -195,6 +205,14 @@ public final class Actor {
   // ---- statements
 
   Answer query(String sql, Object... parameters) {
+    return afterThinking().query(sql, parameters);
+  }
+
+  List<Answer> pipeline(List<Connection.Call> calls) {
+    return afterThinking().pipeline(calls);
+  }
+
+  private Connection afterThinking() {
     Connection open = connection;
     if (open == null || open.isBroken()) {
       if (inTransaction) {
@@ -206,7 +224,7 @@ public final class Actor {
     if (inTransaction && thinkMillisMax > 0) {
       sleep(Duration.ofMillis(random.nextInt(thinkMillisMax)));
     }
-    return open.query(sql, parameters);
+    return open;
   }
 
   /** The rows as numbers; null values are not expected. */

@@ -2,13 +2,17 @@ package io.massifdb.simulation.workload;
 
 import io.massifdb.simulation.workload.BankHistory.Snapshot;
 import io.massifdb.simulation.workload.BankHistory.Transfer;
+import io.massifdb.simulation.workload.Connection.Answer;
+import io.massifdb.simulation.workload.Connection.Call;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.Fate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,46 +81,59 @@ final class BankWorkload implements Workload {
   private boolean lay(Actor actor, Transfer transfer) {
     SeededRandom random = actor.random();
     boolean locks = isolation == Isolation.READ_COMMITTED || random.chance(0.6);
-    long available = balance(actor, transfer.source(), locks);
-    long there = balance(actor, transfer.target(), locks);
+    boolean together = random.chance(0.3);
+    List<Answer> balances =
+        run(actor, together, balance(transfer.source(), locks), balance(transfer.target(), locks));
+    long available = only(balances.getFirst(), transfer.source());
+    long there = only(balances.getLast(), transfer.target());
     if (available < transfer.amount()) {
       return false;
     }
-    if (random.chance(0.5)) {
-      change(actor, transfer.source(), "balance + $1", -transfer.amount());
-      change(actor, transfer.target(), "balance + $1", transfer.amount());
-    } else {
-      change(actor, transfer.source(), "$1", available - transfer.amount());
-      change(actor, transfer.target(), "$1", there + transfer.amount());
-    }
-    actor.expectTag(
-        "INSERT 0 1",
-        "INSERT INTO transfers VALUES ($1, $2, $3, $4)",
-        transfer.id(),
-        transfer.source(),
-        transfer.target(),
-        transfer.amount());
+    boolean relative = random.chance(0.5);
+    String balance = relative ? "balance + $1" : "$1";
+    List<Answer> changed =
+        run(
+            actor,
+            together,
+            change(transfer.source(), balance, (relative ? 0 : available) - transfer.amount()),
+            change(transfer.target(), balance, (relative ? 0 : there) + transfer.amount()),
+            Call.of(
+                "INSERT INTO transfers VALUES ($1, $2, $3, $4)",
+                transfer.id(),
+                transfer.source(),
+                transfer.target(),
+                transfer.amount()));
+    changed.subList(0, 2).forEach(Actor.expecting("UPDATE 1"));
+    Actor.expecting("INSERT 0 1").accept(changed.getLast());
     return true;
   }
 
-  private long balance(Actor actor, int account, boolean locks) {
-    List<Long> found =
-        actor.column(
-            "SELECT balance FROM "
-                + banks.table(account)
-                + " WHERE "
-                + banks.where(1)
-                + (locks ? " FOR UPDATE" : ""),
-            banks.parameter(account));
-    if (found.size() != 1) {
-      throw new InvariantViolation("account " + account + " is there " + found.size() + " times");
-    }
-    return found.getFirst();
+  private static List<Answer> run(Actor actor, boolean together, Call... calls) {
+    return together
+        ? actor.pipeline(List.of(calls))
+        : Stream.of(calls).map(it -> actor.query(it.sql(), it.parameters().toArray())).toList();
   }
 
-  private void change(Actor actor, int account, String balance, long amount) {
-    actor.expectTag(
-        "UPDATE 1",
+  private Call balance(int account, boolean locks) {
+    return Call.of(
+        "SELECT balance FROM "
+            + banks.table(account)
+            + " WHERE "
+            + banks.where(1)
+            + (locks ? " FOR UPDATE" : ""),
+        banks.parameter(account));
+  }
+
+  private static long only(Answer found, int account) {
+    if (found.rows().size() != 1) {
+      throw new InvariantViolation(
+          "account " + account + " is there " + found.rows().size() + " times");
+    }
+    return Long.parseLong(Objects.requireNonNull(found.rows().getFirst().getFirst()));
+  }
+
+  private Call change(int account, String balance, long amount) {
+    return Call.of(
         "UPDATE " + banks.table(account) + " SET balance = " + balance + " WHERE " + banks.where(2),
         amount,
         banks.parameter(account));

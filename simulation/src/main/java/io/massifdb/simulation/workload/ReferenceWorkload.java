@@ -1,7 +1,9 @@
 package io.massifdb.simulation.workload;
 
+import io.massifdb.simulation.workload.Connection.Call;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.Fate;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -39,31 +41,44 @@ final class ReferenceWorkload implements Workload {
       var _ = finish(actor);
       return;
     }
+    var _ = actor.tolerating("23503", "23505");
+    if (actor.random().chance(0.15)) {
+      var _ = actor.alone(batch(actor));
+      return;
+    }
     var _ =
-        actor
-            .tolerating("23503")
-            .transact(
-                isolation.begin(),
-                () -> {
-                  do {
-                    change(actor);
-                  } while (actor.random().chance(0.4));
-                  return true;
-                });
+        actor.transact(
+            isolation.begin(),
+            () -> {
+              do {
+                var _ =
+                    actor.pipeline(
+                        actor.random().chance(0.3) ? batch(actor) : List.of(change(actor)));
+              } while (actor.random().chance(0.4));
+              return true;
+            });
   }
 
-  private void change(Actor actor) {
+  /** Now and then with a child that another client may be adding too. */
+  private List<Call> batch(Actor actor) {
+    List<Call> calls = new ArrayList<>(List.of(change(actor), change(actor)));
+    if (actor.random().chance(0.3)) {
+      calls.add(
+          Call.of("INSERT INTO children VALUES ($1, 0)", lastChild - actor.random().nextInt(4)));
+    }
+    return calls;
+  }
+
+  private Call change(Actor actor) {
     int parent = actor.random().nextInt(PARENTS);
-    var _ =
-        switch (actor.random().nextInt(6)) {
-          case 0 -> actor.query("DELETE FROM parents WHERE id = $1", parent);
-          case 1, 2 ->
-              actor.query(
-                  "INSERT INTO parents VALUES ($1, 0) ON CONFLICT (id) DO UPDATE SET n = parents.n"
-                      + " + 1",
-                  parent);
-          default -> actor.query("INSERT INTO children VALUES ($1, $2)", ++lastChild, parent);
-        };
+    return switch (actor.random().nextInt(6)) {
+      case 0 -> Call.of("DELETE FROM parents WHERE id = $1", parent);
+      case 1, 2 ->
+          Call.of(
+              "INSERT INTO parents VALUES ($1, 0) ON CONFLICT (id) DO UPDATE SET n = parents.n + 1",
+              parent);
+      default -> Call.of("INSERT INTO children VALUES ($1, $2)", ++lastChild, parent);
+    };
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.write.KeyEvents;
+import io.massifdb.execution.write.PostponedWrites;
 import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -48,6 +49,7 @@ public final class PlanExecutor {
   private final SessionPlans plans;
   private final InternalExecutor own;
   private final BulkLoads bulk;
+  private boolean followed;
 
   public PlanExecutor(
       SessionContext session,
@@ -136,6 +138,25 @@ public final class PlanExecutor {
     return Executor.execute(plan.plan(), context(evaluation, null, guards));
   }
 
+  /** Opens an INSERT whose writes and checks are only recorded. */
+  public ResultCursor openPostponed(
+      PlannedStatement plan, EvaluationContext evaluation, PostponedWrites writes) {
+    requireRights(plan);
+    requireWritable(plan);
+    transaction.touch(plan.tables(), session.interruption()::check);
+    return Executor.execute(plan.plan(), context(evaluation, null, false).withData(writes));
+  }
+
+  /** Runs a statement. One that others follow does not leave its checks to the commit. */
+  public void whileFollowed(boolean byOthers, Runnable statement) {
+    followed = byOthers;
+    try {
+      statement.run();
+    } finally {
+      followed = false;
+    }
+  }
+
   /** Opens a statement that keeps a constraint and reads the keys as stored rows of that name. */
   ResultCursor openOver(PlannedStatement plan, String name, KeyEvents keys) {
     beginStatement(plan.tables());
@@ -157,7 +178,7 @@ public final class PlanExecutor {
         : context;
   }
 
-  Transaction beginStatement(Set<Long> tables) {
+  public Transaction beginStatement(Set<Long> tables) {
     transaction.noteUse(tables);
     transaction.touch(tables, session.interruption()::check);
     Transaction open = transaction.open();
@@ -168,7 +189,7 @@ public final class PlanExecutor {
 
   private ExecutionContext context(
       EvaluationContext evaluation, @Nullable PlanProfile profile, boolean guards) {
-    boolean alone = transaction.status() == SessionTransaction.Status.IMPLICIT;
+    boolean alone = transaction.status() == SessionTransaction.Status.IMPLICIT && !followed;
     return new ExecutionContext(
         new TransactionAccess(transaction.open(), alone, guards, services.flows()),
         evaluation,

@@ -6,6 +6,7 @@ import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.Upcoming;
 import io.massifdb.sqlengine.copy.CopySubprotocol;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.cursor.Portals;
@@ -38,6 +39,9 @@ public final class ExtendedQueries {
   private final Map<String, PreparedStatement> statements;
   private final Portals portals;
   private final SessionState state;
+  private final PostponedInserts inserts;
+  private final LookAhead lookAhead;
+  private final Pipeline pipeline;
 
   public ExtendedQueries(
       SqlServices services,
@@ -67,6 +71,10 @@ public final class ExtendedQueries {
     this.statements = statements;
     this.portals = portals;
     this.state = state;
+    this.inserts = new PostponedInserts(writer, transaction, executor, lifecycle, statements);
+    this.lookAhead =
+        new LookAhead(writer, transaction, executor, statements, preparer::prepareAhead);
+    this.pipeline = new Pipeline(transaction, executor, inserts, lookAhead);
   }
 
   public void parse(FrontendMessage.Parse message) {
@@ -140,6 +148,11 @@ public final class ExtendedQueries {
   }
 
   private void describe(PreparedStatement statement, short[] formats) {
+    ParsedStatement parsed = statement.parsed();
+    if (parsed != null && !givesRows(parsed.statement())) {
+      writer.noData(); // PgJDBC asks for each statement of a batch; the plan is not needed
+      return;
+    }
     var _ =
         lifecycle.stoppable(
             statement.sql(),
@@ -149,19 +162,26 @@ public final class ExtendedQueries {
             });
   }
 
-  public void execute(FrontendMessage.Execute message, boolean lastBeforeSync) {
+  public void execute(FrontendMessage.Execute message, Upcoming upcoming) {
     Portal portal = portal(message.portal());
     ParsedStatement parsed = portal.statement().parsed();
     if (parsed == null) {
       writer.emptyQueryResponse();
       return;
     }
+    int maxRows = givesRows(parsed.statement()) ? message.maxRows() : 0;
+    boolean pipelined = Pipeline.mayTakePart(portal, parsed, maxRows);
+    if (!pipelined) {
+      lookAhead.end();
+    }
+    if (!pipelined || !(parsed.statement() instanceof Statement.Insert) || inserts.isFull()) {
+      inserts.settle();
+    }
     if (portal.heldColumns() != null) {
       round.giveUp();
     }
-    int maxRows = givesRows(parsed.statement()) ? message.maxRows() : 0;
     boolean alone =
-        lastBeforeSync
+        upcoming.isSyncNext()
             && maxRows == 0
             && portal.cursor() == null
             && transaction.status() == SessionTransaction.Status.IDLE;
@@ -177,8 +197,42 @@ public final class ExtendedQueries {
         again -> {
           ParsedStatement fresh = again ? SqlParser.parseOne(parsed.sql()) : parsed;
           parsed.ignored().forEach(writer::ignored);
-          runner.runPortal(portal, fresh, maxRows);
+          if (pipelined && !alone) {
+            pipeline.run(portal, fresh, upcoming, () -> runner.runPortal(portal, fresh, 0));
+          } else {
+            runner.runPortal(portal, fresh, maxRows);
+          }
         });
+  }
+
+  public boolean isUnsettled() {
+    return !inserts.isEmpty();
+  }
+
+  public void settle() {
+    inserts.settle();
+  }
+
+  /**
+   * Ends the pipeline.
+   *
+   * @param commit ends the implicit transaction, if one is open
+   */
+  public void sync(Runnable commit) {
+    lookAhead.end();
+    inserts.settleAndCommit(commit);
+  }
+
+  /** An error has ended the pipeline. */
+  public void failed() {
+    inserts.discard();
+    lookAhead.end();
+  }
+
+  /** The answers of the round were taken back. */
+  public void undoRound() {
+    inserts.forget();
+    lookAhead.end();
   }
 
   /**

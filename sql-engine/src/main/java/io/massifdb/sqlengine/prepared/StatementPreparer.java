@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.sqlengine.explain.ExplainText;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.plancache.SessionPlans;
@@ -40,10 +41,7 @@ public final class StatementPreparer {
   }
 
   PreparedStatement prepare(String sql, int[] oids) {
-    List<@Nullable SqlType> given = new ArrayList<>();
-    for (int oid : oids) {
-      given.add(oid == 0 || oid == SqlType.UNKNOWN.oid() ? null : type(oid));
-    }
+    List<@Nullable SqlType> given = types(oids);
     List<ParsedStatement> parsed = SqlParser.parse(sql);
     if (parsed.isEmpty()) {
       return new PreparedStatement(sql, null, given, List.of());
@@ -56,6 +54,24 @@ public final class StatementPreparer {
     lifecycle.admit(statement.statement());
     lifecycle.parsedNotices(statement);
     return prepare(statement, given);
+  }
+
+  /** A query or DML in the present, without notices or any other effect; else null. */
+  @Nullable PreparedStatement prepareAhead(FrontendMessage.Parse message) {
+    List<ParsedStatement> parsed = SqlParser.parse(message.sql());
+    return parsed.size() == 1
+            && parsed.getFirst().asOf() == null
+            && StatementKinds.isPlanned(parsed.getFirst().statement())
+        ? prepare(parsed.getFirst(), types(message.parameterOids()))
+        : null;
+  }
+
+  private List<@Nullable SqlType> types(int[] oids) {
+    List<@Nullable SqlType> given = new ArrayList<>();
+    for (int oid : oids) {
+      given.add(oid == 0 || oid == SqlType.UNKNOWN.oid() ? null : type(oid));
+    }
+    return given;
   }
 
   /** Null when there is none: then the statement says which type it is. */

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.SessionPort;
+import io.massifdb.pgwire.Upcoming;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.sqlengine.audit.AuditLog;
 import io.massifdb.sqlengine.audit.SessionAudit;
@@ -192,8 +193,18 @@ public final class Session implements SessionPort {
   }
 
   @Override
-  public void execute(FrontendMessage.Execute message, boolean lastBeforeSync) {
-    extended.execute(message, lastBeforeSync);
+  public void execute(FrontendMessage.Execute message, Upcoming upcoming) {
+    extended.execute(message, upcoming);
+  }
+
+  @Override
+  public boolean isUnsettled() {
+    return extended.isUnsettled();
+  }
+
+  @Override
+  public void settle() {
+    extended.settle();
   }
 
   @Override
@@ -208,7 +219,7 @@ public final class Session implements SessionPort {
 
   @Override
   public void sync() {
-    attempts.commitImplicit();
+    extended.sync(attempts::commitImplicit);
     if (!transaction.inBlock()) {
       portals.closeUnheld();
     }
@@ -217,6 +228,7 @@ public final class Session implements SessionPort {
 
   @Override
   public void failed() {
+    extended.failed();
     copy.endCopy();
     resources.sequences().statementEnded();
     boolean block = transaction.inBlock();
@@ -248,6 +260,7 @@ public final class Session implements SessionPort {
 
   @Override
   public void undoRound() {
+    extended.undoRound();
     portals.closeUnheld();
     transaction.rollback();
     interruption.begin("ROLLBACK");

@@ -102,6 +102,22 @@ public final class StatementLifecycle {
     }
   }
 
+  /** Runs work that is left of statements which have ended, as a statement runs. */
+  public void resume(String sql, Runnable work) {
+    begin(sql);
+    Clock.Timer timeout = startTimeout();
+    try {
+      work.run();
+      tokens.report();
+    } catch (RuntimeException e) {
+      throw attempts.translated(e);
+    } finally {
+      timeout.cancel();
+      interruption.end();
+      activity.rests(transaction.protocolStatus());
+    }
+  }
+
   /** Parsing and planning outside of a running statement obey cancel requests and timeouts too. */
   public <T extends @Nullable Object> T stoppable(String sql, Supplier<T> step) {
     transaction.audit().statementBegins(sql);

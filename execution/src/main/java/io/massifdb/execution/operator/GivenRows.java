@@ -1,0 +1,65 @@
+package io.massifdb.execution.operator;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.PhysicalPlan.Compute;
+import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
+import io.massifdb.planner.plan.PhysicalPlan.Values;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A VALUES list with parameters is planned as a union of one projection for each row. As [Values]
+/// it needs one operator, not two for each row.
+public final class GivenRows {
+  private GivenRows() {}
+
+  /// Null when the plan is anything else.
+  public static @Nullable Values of(PhysicalPlan plan) {
+    if (plan instanceof Values values) {
+      return values;
+    }
+    List<List<Expression>> rows = new ArrayList<>();
+    return add(plan, rows) ? new Values(plan.columns(), rows) : null;
+  }
+
+  private static boolean add(PhysicalPlan plan, List<List<Expression>> rows) {
+    switch (plan) {
+      case Values values -> rows.addAll(values.rows());
+      case SetOperation union when union.all() && union.kind() == SetOperation.Kind.UNION -> {
+        for (PhysicalPlan input : union.inputs()) {
+          if (!add(input, rows)) {
+            return false;
+          }
+        }
+      }
+      case Compute compute when compute.filter() == null && isOneRow(compute.input()) -> {
+        List<Expression> row = compute.projections();
+        if (row == null || hasColumns(row)) {
+          return false;
+        }
+        rows.add(row);
+      }
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isOneRow(PhysicalPlan plan) {
+    return plan instanceof Values values
+        && values.rows().size() == 1
+        && ExpressionTree.areConstants(values.rows().getFirst());
+  }
+
+  private static boolean hasColumns(List<Expression> row) {
+    for (Expression cell : row) {
+      if (!(cell instanceof Expression.Parameter) && ExpressionTree.hasColumns(cell)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

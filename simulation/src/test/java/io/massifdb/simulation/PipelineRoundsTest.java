@@ -1,0 +1,174 @@
+package io.massifdb.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.simulation.workload.Connection.Answer;
+import io.massifdb.simulation.workload.Connection.Call;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What a batch costs in requests to ranges, and which locks it holds while it waits. */
+class PipelineRoundsTest {
+  private static final int SIZE = 128;
+  private static final String CHILD = "INSERT INTO child VALUES ($1, $1, $1 % 100 + 1, 1)";
+  private static final String UPDATE = "UPDATE stock SET n = n + 1 WHERE id = $1";
+
+  private final ScriptedCluster world = new ScriptedCluster();
+  private int lastId;
+
+  @Test
+  void requestsDoNotGrowWithTheBatch() {
+    world.play(() -> {
+      try (SimulatedClient client = withTables()) {
+        for (String level : List.of("SERIALIZABLE", "READ COMMITTED")) {
+          String begin = "BEGIN ISOLATION LEVEL " + level;
+          assertThat(requests(client, begin, batch(CHILD, 1, SIZE))).isOne();
+          assertThat(requests(client, begin, batch(CHILD, 1, 1))).isOne();
+          for (String sql :
+              List.of(
+                  UPDATE,
+                  "DELETE FROM stock WHERE id = $1",
+                  "SELECT n FROM stock WHERE id = $1",
+                  "SELECT n FROM stock WHERE id = $1 FOR UPDATE",
+                  "INSERT INTO stock VALUES ($1, 0) ON CONFLICT (id) DO UPDATE SET n = 1")) {
+            assertThat(requests(client, begin, batch(sql, 1, SIZE))).as(sql).isOne();
+          }
+        }
+        assertThat(committing(client, "INSERT INTO stock VALUES ($1 + 1000, 0)")).isOne();
+        assertThat(committing(client, CHILD)).isEqualTo(2);
+      }
+    });
+  }
+
+  @Test
+  void aParentThatWasReadIsNotLookedForAgain() {
+    world.play(() -> {
+      try (SimulatedClient client = withTables()) {
+        String read = "BEGIN; SELECT * FROM parent WHERE id = 1";
+        assertThat(requests(client, read, batch("INSERT INTO note VALUES ($1)", 1, 1))).isZero();
+      }
+    });
+  }
+
+  @Test
+  void aBatchThatWaitsOrFailsHoldsNoLockOfALaterStatement() {
+    world.play(() -> {
+      try (SimulatedClient holder = withTables();
+          SimulatedClient batcher = world.connect(gateway(), "batcher")) {
+        holder.query("ALTER TABLE stock SPLIT AT VALUES (6)");
+        holder.query("BEGIN ISOLATION LEVEL READ COMMITTED");
+        holder.query(UPDATE, 5);
+        batcher.query("BEGIN ISOLATION LEVEL READ COMMITTED");
+        List<Answer> answers = new ArrayList<>();
+        world.spawn("batch", () -> answers.addAll(batcher.pipeline(batch(UPDATE, 1, 9))));
+        world.sleep(Duration.ofSeconds(2));
+        assertThat(answers).isEmpty();
+        holder.query("UPDATE stock SET n = 10 WHERE id = 8");
+        holder.query("COMMIT");
+        world.sleep(Duration.ofSeconds(2));
+        assertThat(answers).hasSize(9);
+        assertThat(batcher.query("SELECT sum(n) FROM stock").rows()).containsExactly(List.of("20"));
+
+        batcher.query("SAVEPOINT s");
+        String failing = "UPDATE stock SET n = 1 / (id - 21) WHERE id = $1";
+        assertThatThrownBy(() -> batcher.pipeline(batch(failing, 20, 5)))
+            .hasMessageContaining("division by zero");
+        assertThat(holder.query("SELECT id FROM stock WHERE id = 23 FOR UPDATE NOWAIT").rows())
+            .hasSize(1);
+      }
+    });
+  }
+
+  @Test
+  void aBatchWaitsForWhoInsertsTheSameKey() {
+    world.play(() -> {
+      try (SimulatedClient holder = withTables();
+          SimulatedClient batcher = world.connect(gateway(), "batcher")) {
+        holder.query("BEGIN");
+        holder.pipeline(batch(CHILD, 3, 2));
+        batcher.query("BEGIN ISOLATION LEVEL READ COMMITTED");
+        List<String> errors = new ArrayList<>();
+        world.spawn(
+            "batch",
+            () -> {
+              try {
+                batcher.pipeline(batch(CHILD, 1, 9));
+              } catch (SqlException e) {
+                errors.add(e.message());
+              }
+            });
+        world.sleep(Duration.ofSeconds(2));
+        holder.pipeline(batch(CHILD, 7, 2));
+        holder.query("COMMIT");
+        world.sleep(Duration.ofSeconds(2));
+        assertThat(errors).singleElement().asString().contains("(id)=(3) already exists");
+      }
+    });
+  }
+
+  private SimulatedClient withTables() {
+    SimulatedClient client = world.connect(gateway(), "client");
+    client.query(
+        """
+        CREATE TABLE parent (id int PRIMARY KEY);
+        CREATE TABLE stock (id int PRIMARY KEY, n int);
+        CREATE TABLE child (id int PRIMARY KEY, code int UNIQUE,
+          a int REFERENCES parent, b int REFERENCES parent);
+        CREATE TABLE note (parent int REFERENCES parent)\
+        """);
+    client.query("INSERT INTO parent SELECT generate_series(1, 100)");
+    client.query("INSERT INTO stock SELECT generate_series(1, 200), 0");
+    world.sleep(Duration.ofSeconds(1));
+    return client;
+  }
+
+  private static List<Call> batch(String sql, int firstId, int size) {
+    return IntStream.range(firstId, firstId + size).mapToObj(id -> Call.of(sql, id)).toList();
+  }
+
+  /** The least of three tries, since the node's own upkeep sends requests too. */
+  private long requests(SimulatedClient client, String begin, List<Call> calls) {
+    long least = Long.MAX_VALUE;
+    for (int i = 0; i < 3; i++) {
+      client.query(begin);
+      least = Math.min(least, requests(client, calls));
+      client.query("ROLLBACK");
+    }
+    return least;
+  }
+
+  private long committing(SimulatedClient client, String sql) {
+    long least = Long.MAX_VALUE;
+    for (int i = 0; i < 3; i++, lastId += SIZE) {
+      least = Math.min(least, requests(client, batch(sql, lastId + 1, SIZE)));
+    }
+    return least;
+  }
+
+  private long requests(SimulatedClient client, List<Call> calls) {
+    long before = requests();
+    assertThat(client.pipeline(calls)).hasSameSizeAs(calls);
+    return requests() - before;
+  }
+
+  private long requests() {
+    var node = Objects.requireNonNull(Objects.requireNonNull(gateway().sql()).node());
+    String name = "massif_range_requests_total ";
+    return new String(node.services().metrics().text(), UTF_8)
+        .lines()
+        .filter(line -> line.startsWith(name))
+        .mapToLong(line -> (long) Double.parseDouble(line.substring(name.length())))
+        .sum();
+  }
+
+  private SimulatedMachine gateway() {
+    return world.cluster().machines().getFirst();
+  }
+}
