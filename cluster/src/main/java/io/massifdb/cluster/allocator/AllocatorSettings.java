@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param deadAfter a node that was silent for so long loses its replicas
  * @param replicas voters of each range, where there are that many nodes
  * @param movesPerNode changes under way that bring a node a replica, at most
- * @param transfersPerRound leases that move in one round, at most
+ * @param transfersPerRound leases that move in one round for every three nodes, at most
  * @param replicaSlack nodes may differ by so many replicas, or a twentieth of the mean
  * @param leaseSlack nodes may differ by so many leases, or a tenth of the mean
  */

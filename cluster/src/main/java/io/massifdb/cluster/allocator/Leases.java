@@ -38,13 +38,7 @@ final class Leases {
                 range.id(), range.start(), home, "nearly all requests come from " + home));
       }
     }
-    while (mayTransfer(draft)) {
-      Move move = balance(draft);
-      if (move == null) {
-        return;
-      }
-      draft.add(move);
-    }
+    balance(draft);
   }
 
   /** Where requests to the range cost the fewest messages; null: anywhere. */
@@ -53,7 +47,8 @@ final class Leases {
   }
 
   private static boolean mayTransfer(Draft draft) {
-    return draft.transfers() < draft.settings().transfersPerRound();
+    int triples = Math.max(1, draft.live().size() / 3);
+    return draft.transfers() < (long) triples * draft.settings().transfersPerRound();
   }
 
   /** The live voter with the fewest leases. */
@@ -65,22 +60,21 @@ final class Leases {
         .min(Comparator.comparingInt(node -> draft.leases().getOrDefault(node, 0)));
   }
 
-  private static @Nullable Move balance(Draft draft) {
+  private static void balance(Draft draft) {
     Map<NodeId, Integer> counts = draft.leases();
     int sum = counts.values().stream().mapToInt(Integer::intValue).sum();
     int slack = Math.max(draft.settings().leaseSlack(), sum / Math.max(1, counts.size()) / 10);
     for (ClusterView.Range range : draft.free()) {
       NodeId holder = range.leaseholder();
       NodeId heir = heir(draft, range).orElse(null);
-      if (holder != null
+      if (mayTransfer(draft) && holder != null
           && heir != null
           && range.id() != RangeId.SYSTEM.value()
           && !holder.equals(range.wantedBy())
           && counts.getOrDefault(holder, 0) - counts.getOrDefault(heir, 0) > slack) {
-        return new Move.Transfer(
-            range.id(), range.start(), heir, holder + " has more leases than " + heir);
+        draft.add(new Move.Transfer(
+            range.id(), range.start(), heir, holder + " has more leases than " + heir));
       }
     }
-    return null;
   }
 }

@@ -202,6 +202,16 @@ class AllocationTest {
   }
 
   @Test
+  void moreNodesMoveMoreLeasesInARound() {
+    nodes(Health.LIVE, IntStream.rangeClosed(1, 9).toArray());
+    for (int id = 2; id < 92; id++) {
+      int first = 1 + id % 3 * 3;
+      range(id, first, first + 1, first + 2);
+    }
+    assertThat(decide()).hasSize(3 * SETTINGS.transfersPerRound());
+  }
+
+  @Test
   void leasesGoFromWhoHasManyMore() {
     nodes(Health.LIVE, 1, 2, 3);
     for (int id = 1; id <= 9; id++) {
