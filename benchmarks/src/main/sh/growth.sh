@@ -1,0 +1,181 @@
+#!/usr/bin/env bash
+# Processor time of the servers for a read and an update by key, as nodes, rows and connections grow. Writes a table.
+# Needs Linux, psql, pgbench 15 or later and 20 GiB of memory.
+#
+#   benchmarks/src/main/sh/growth.sh [FILE]
+#
+# Nine JVMs on few cores take many minutes to compile their hot code, and until then a comparison measures how far they
+# have got. So all nodes run with the JVM's quick compiler alone, and only three nodes get the large table. FULL=1 lifts
+# both. A short look: ROWS=20000 NODES=3 CONNECTIONS=100 WINDOW=2 WARM_UP=1.
+set -euo pipefail
+# shellcheck source=servers.sh
+. "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
+out=${1:-$root/docs/benchmarks/growth.md}
+rows=${ROWS:-1000000}
+sizes=${NODES:-3 9}
+many_connections=${CONNECTIONS:-1000}
+window=${WINDOW:-5}
+ranges=27
+export MASSIF_MEMORY=2GiB
+# Compiler threads that ended would take their time into the process's.
+export MASSIF_JAVA_OPTS="${MASSIF_JAVA_OPTS:-} -XX:-UseDynamicNumberOfCompilerThreads"
+if [ -n "${FULL:-}" ]; then
+  warm_up=${WARM_UP:-45}
+  compiler="both compilers of the JVM"
+else
+  warm_up=${WARM_UP:-3}
+  compiler="the JVM's quick compiler alone, so the times are higher than in production and only their ratios count"
+  MASSIF_JAVA_OPTS+=' -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m'
+fi
+[ "$(ulimit -n)" -ge 4096 ] || ulimit -n 4096
+
+say() { echo "$SECONDS s: $*" >&2; }
+sql() { psql -XqAt -v ON_ERROR_STOP=1 "postgresql://massif@${hosts%%,*}/massif" "$@"; }
+
+# Of all nodes so far, without their compiler threads.
+processor_micros() {
+  local pid
+  for pid in "${nodes[@]}"; do
+    sed 's/.*) /+ /' "/proc/$pid/stat"
+    { grep -hs 'CompilerThre' "/proc/$pid"/task/*/stat || true; } | sed 's/.*) /- /'
+  done | awk -v hz="$(getconf CLK_TCK)" '{ticks += ($1 "1") * ($13 + $14)} END {printf "%.0f", ticks * 1e6 / hz}'
+}
+
+start() { # NODES
+  say "starting $1 nodes"
+  massif_start "$1"
+  nodes=("${pids[@]}")
+}
+
+load() { # TABLE ROWS
+  say "loading $2 rows"
+  sql -c BEGIN -c "CREATE TABLE $1 (id int PRIMARY KEY, n bigint NOT NULL)" \
+    -c "INSERT INTO $1 SELECT i, 0 FROM generate_series(1, $2) i" -c COMMIT -c "ANALYZE $1"
+  sql -c "ALTER TABLE $1 SPLIT AT VALUES $(seq -s , -f '(%.0f)' 1 $(($2 / ranges + 1)) "$2")"
+  printf '\\set id random(1, %d)\nSELECT n FROM %s WHERE id = :id;\n' "$2" "$1" >"$work/$1.read"
+  printf '\\set id random(1, %d)\nUPDATE %s SET n = n + 1 WHERE id = :id;\n' "$2" "$1" >"$work/$1.update"
+}
+
+placement() { # TABLE
+  sql -c "SELECT range_id, leaseholder, replicas FROM massif_internal.massif_ranges WHERE table_name = 'public.$1' ORDER BY 1"
+}
+
+# Until the allocator, which looks every 3 s or after a calm every 15 s, has left the table alone for one look.
+await_placement() { # TABLE
+  local limit=$((SECONDS + 45)) before='' now
+  while now=$(placement "$1") && [ "$SECONDS" -lt "$limit" ] &&
+    { [ "$now" != "$before" ] || [ "$(leaseholders "$1")" -lt $((${#nodes[@]} * 2 / 3)) ]; }; do
+    before=$now
+    sleep 4
+  done
+}
+
+leaseholders() { # TABLE
+  placement "$1" | cut -d '|' -f 2 | sort -u | grep -c .
+}
+
+# Sets 'micros' and 'rate' for a window that begins when all connections are at work.
+run() { # SCRIPT CONNECTIONS SECONDS-BEFORE SECONDS
+  local addresses i share ready clients=() limit=$((SECONDS + 120)) from to used count
+  IFS=, read -ra addresses <<<"$hosts"
+  rm -rf "$work/run" && mkdir "$work/run"
+  for i in "${!addresses[@]}"; do
+    share=$((($2 + ${#addresses[@]} - 1 - i) / ${#addresses[@]}))
+    [ "$share" -gt 0 ] || continue
+    pgbench -n -M prepared -c "$share" -T 3600 -f "$work/$1" -l --log-prefix "$work/run/$i" \
+      "postgresql://massif@${addresses[i]}/massif?sslmode=disable" >"$work/pgbench$i.log" 2>&1 &
+    clients+=($!)
+  done
+  pids=("${nodes[@]}" "${clients[@]}")
+  # A client that has logged something has connected and prepared. It waits, or the others would hardly get that far.
+  for ((ready = 0; ready < ${#clients[@]}; )); do
+    [ "$SECONDS" -lt "$limit" ] || { echo "the clients do not get going" >&2; exit 1; }
+    sleep 0.2
+    ready=0
+    for i in "${!clients[@]}"; do
+      if [ -s "$work/run/$i.${clients[i]}" ]; then
+        kill -STOP "${clients[i]}"
+        ready=$((ready + 1))
+      fi
+    done
+  done
+  kill -CONT "${clients[@]}"
+  sleep "$3"
+  used=$(processor_micros) from=$(date +%s%6N)
+  sleep "$4"
+  used=$(($(processor_micros) - used)) to=$(date +%s%6N)
+  kill -ALRM "${clients[@]}" # as at the end of -T
+  for i in "${clients[@]}"; do wait "$i"; done
+  pids=("${nodes[@]}")
+  count=$(cat "$work"/run/* | awk -v from="$from" -v to="$to" \
+    '$3 ~ /^[0-9]+$/ && $5 * 1e6 + $6 >= from && $5 * 1e6 + $6 < to {n++} END {print n + 0}')
+  [ "$count" -gt 0 ] || { echo "no statement ended within the window" >&2; exit 1; }
+  micros=$((used / count)) rate=$((count * 1000000 / (to - from)))
+}
+
+ratio() { awk -v a="$1" -v b="$2" 'BEGIN {printf "%.2f", a / b}'; }
+
+measure() { # TABLE ROWS
+  local connections kind line used idle
+  say "warming up"
+  # The nodes share the cores, so more of them take longer to see as many statements.
+  run "$1.update" $((8 * ${#nodes[@]})) 0 $((warm_up * ${#nodes[@]}))
+  run "$1.read" $((8 * ${#nodes[@]})) 0 $(((warm_up * ${#nodes[@]} + 1) / 2))
+  say "waiting for the leases to spread"
+  await_placement "$1"
+  say "measuring"
+  used=$(processor_micros)
+  sleep 3
+  idle=$((($(processor_micros) - used) / 3000 / ${#nodes[@]}))
+  for connections in 8 "$many_connections"; do
+    line="| ${#nodes[@]} | $2 | $connections |"
+    for kind in read update; do
+      run "$1.$kind" "$connections" 1 "$window"
+      : "${first[$kind]:=$micros}"
+      line+=" $micros | $(ratio "$micros" "${first[$kind]}") | $rate |"
+    done
+    echo "$line $idle | $(leaseholders "$1") |" | tee -a "$work/table" >&2
+    write
+  done
+}
+
+# Nothing of it is needed again, so the leases are not handed over.
+stop() {
+  kill -KILL "${nodes[@]}"
+  wait "${nodes[@]}" 2>/dev/null || true
+  pids=()
+}
+
+# After each line, so that a run that is cut short leaves what it has.
+write() {
+  {
+    echo "# Growth"
+    echo
+    echo "Made by \`benchmarks/src/main/sh/growth.sh\` on $(date -u +%F), $(massif_version). Machine: $(machine)."
+    echo
+    echo "pgbench reads or updates random rows by key, with prepared statements and its connections spread over all nodes."
+    echo "Each table is split into $ranges ranges. Each figure is one window of $window s."
+    echo "Times are the processor time of all nodes together for one statement, idle work included, without the JVM's compiler threads."
+    echo "The nodes ran with $compiler."
+    echo
+    echo "| nodes | rows | connections | read, µs | to the first line | reads a second | update, µs | to the first line | updates a second | idle node, ms a second | nodes with leases |"
+    echo "|---|---|---|---|---|---|---|---|---|---|---|"
+    cat "$work/table"
+    echo
+    echo "All nodes share the machine's cores, so the rates say nothing of how throughput grows with nodes."
+    echo "[Large clusters](../operations/large-clusters.md) has the messages behind these times."
+  } >"$out"
+}
+
+declare -A first
+for size in $sizes; do
+  start "$size"
+  load small "$rows"
+  measure small "$rows"
+  if [ "$size" = 3 ] || [ -n "${FULL:-}" ]; then
+    load large $((10 * rows))
+    measure large $((10 * rows))
+  fi
+  stop
+done
+say "wrote $out"
