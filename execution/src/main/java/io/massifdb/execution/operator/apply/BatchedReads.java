@@ -196,6 +196,14 @@ public final class BatchedReads extends SubQueryAccess {
   }
 
   @Override
+  public Chunks scanForRows(
+      KeySpans spans, boolean reverse, byte[] program, long rowLimit, byte[] rowKeys) {
+    return pages.isEmpty()
+        ? data.scanForRows(spans, reverse, program, rowLimit, rowKeys)
+        : scan(spans, reverse, program, rowLimit, Locking.NONE);
+  }
+
+  @Override
   public @Nullable FlowSet flows(KeySpans spans) {
     return data.flows(spans);
   }
