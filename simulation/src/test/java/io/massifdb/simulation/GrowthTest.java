@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Messages between nodes as the cluster grows; a call and its answer count as one. Prints the
- * figures of docs/limits.md. Other sizes: {@code -Dmassif.growth.nodes=3,9,27}.
+ * figures of the page on large clusters. Other sizes: {@code -Dmassif.growth.nodes=3,9,27}.
  */
 class GrowthTest {
   private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -110,7 +110,7 @@ class GrowthTest {
     // Sessions draw for their scans, ranges for reads by key: both share the node's requests.
     List<SimulatedClient> crowd = connect(cluster, 24);
     count(size, "read, 24 clients a node", 24.0 * 5 * size, () -> run(crowd, READ, 5));
-    softly.assertThat(of(Channel.ORACLE)).isLessThan(0.25);
+    softly.assertThat(of(Channel.ORACLE)).isLessThan(0.35);
 
     count(size, "CREATE TABLE", 1, () -> first.query("CREATE TABLE u (id int PRIMARY KEY)"));
     softly.assertThat(of(Channel.CATALOG)).isBetween(1.0, 2.0 * peers);

@@ -67,13 +67,15 @@ final class Leases {
     for (ClusterView.Range range : draft.free()) {
       NodeId holder = range.leaseholder();
       NodeId heir = heir(draft, range).orElse(null);
-      if (mayTransfer(draft) && holder != null
+      if (mayTransfer(draft)
+          && holder != null
           && heir != null
           && range.id() != RangeId.SYSTEM.value()
           && !holder.equals(range.wantedBy())
           && counts.getOrDefault(holder, 0) - counts.getOrDefault(heir, 0) > slack) {
-        draft.add(new Move.Transfer(
-            range.id(), range.start(), heir, holder + " has more leases than " + heir));
+        draft.add(
+            new Move.Transfer(
+                range.id(), range.start(), heir, holder + " has more leases than " + heir));
       }
     }
   }
