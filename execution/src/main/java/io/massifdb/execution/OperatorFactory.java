@@ -2,6 +2,7 @@ package io.massifdb.execution;
 
 import io.massifdb.execution.flow.BroadcastOperator;
 import io.massifdb.execution.flow.GatherOperator;
+import io.massifdb.execution.flow.ShuffledGatherOperator;
 import io.massifdb.execution.operator.ComputeOperator;
 import io.massifdb.execution.operator.CteRows;
 import io.massifdb.execution.operator.FunctionScanOperator;
@@ -84,6 +85,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -164,6 +166,7 @@ public final class OperatorFactory {
       case PartialAggregate partial ->
           new PartialAggregateOperator(partial, create(partial.input()), context);
       case PhysicalPlan.Gather gather -> gather(gather);
+      case PhysicalPlan.Shuffle shuffle -> create(shuffle.input());
       case PhysicalPlan.Broadcast broadcast ->
           new BroadcastOperator(measured(broadcast, create(broadcast.input())), broadcast.types());
       case Sort sort -> new SortOperator(sort, create(sort.input()), context);
@@ -280,14 +283,19 @@ public final class OperatorFactory {
   }
 
   private Operator gather(PhysicalPlan.Gather plan) {
-    List<BroadcastOperator> broadcasts = new ArrayList<>();
-    for (PhysicalPlan stage : plan.stages().reversed()) {
-      if (stage instanceof HashJoin join) {
-        broadcasts.add((BroadcastOperator) operator(join.right()));
-        give(join.right(), broadcasts.getLast());
-      }
+    List<PhysicalPlan.Broadcast> nodes = plan.broadcasts();
+    IdentityHashMap<PhysicalPlan, BroadcastOperator> broadcasts = new IdentityHashMap<>();
+    for (PhysicalPlan node : nodes) {
+      BroadcastOperator rows = (BroadcastOperator) operator(node);
+      broadcasts.put(node, rows);
+      give(node, rows);
     }
-    return new GatherOperator(plan, create(plan.input()), broadcasts, context);
+    Function<PhysicalPlan, BroadcastOperator> broadcastOf =
+        node -> Objects.requireNonNull(broadcasts.get(node));
+    Operator whole = create(plan.input());
+    return plan.stages().getLast() instanceof PhysicalPlan.Shuffle
+        ? new ShuffledGatherOperator(plan, whole, broadcastOf, context)
+        : new GatherOperator(plan, whole, nodes.stream().map(broadcastOf).toList(), context);
   }
 
   private @Nullable ConflictUpdate onConflict(Insert insert) {

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class NodeAddresses implements AddressBook {
   private final ConcurrentSkipListMap<NodeId, NodeDescriptor> members =
       new ConcurrentSkipListMap<>();
+  private volatile int hosts;
 
   @Override
   public Optional<String> rpcAddress(NodeId node) {
@@ -33,6 +34,18 @@ public final class NodeAddresses implements AddressBook {
 
   public void learn(Collection<NodeDescriptor> nodes) {
     nodes.forEach(node -> members.put(node.id(), node));
+    hosts = (int) members.values().stream().map(NodeAddresses::hostOf).distinct().count();
+  }
+
+  /** The different hosts in the members' addresses; all of loopback is one. */
+  public int hosts() {
+    return hosts;
+  }
+
+  private static String hostOf(NodeDescriptor node) {
+    String address = node.rpcAddress();
+    String host = address.contains(":") ? address.substring(0, address.lastIndexOf(':')) : address;
+    return host.startsWith("127.") || host.equals("[::1]") ? "localhost" : host;
   }
 
   /** In the order of their numbers. */

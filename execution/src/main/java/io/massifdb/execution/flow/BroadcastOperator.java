@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// The right side of a join in flows. Its rows are collected for them; when they turn out too many,
 /// the join runs at the gateway and gets those that were collected, then the rest.
 public final class BroadcastOperator implements Operator {
+  private static final long BYTES_MAX = 4 << 20;
+
   private final Operator input;
   private final List<SqlType> types;
   private final Deque<byte[]> collected = new ArrayDeque<>();
@@ -24,8 +26,17 @@ public final class BroadcastOperator implements Operator {
     this.types = types;
   }
 
+  /// False when they are too large together.
+  static boolean collectAll(List<BroadcastOperator> broadcasts) {
+    long left = BYTES_MAX;
+    for (int i = 0; i < broadcasts.size() && left >= 0; i++) {
+      left = broadcasts.get(i).collect(left);
+    }
+    return left >= 0;
+  }
+
   /// @return what is left of the bytes; negative when they did not suffice
-  long collect(long bytesMax) {
+  private long collect(long bytesMax) {
     open();
     long left = bytesMax;
     while (left >= 0 && !exhausted) {

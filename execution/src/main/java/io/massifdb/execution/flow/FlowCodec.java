@@ -6,6 +6,7 @@ import io.massifdb.execution.proto.FlowProto;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Priority;
@@ -23,7 +24,12 @@ final class FlowCodec {
             .setNumber(request.flow().number());
     switch (request.action()) {
       case FlowRequest.Open open -> out.setOpen(open(open));
-      case FlowRequest.Pull(int frame) -> out.setPull(frame);
+      case FlowRequest.Pull(int partition, int frame) -> {
+        out.setPull(frame);
+        if (partition != FlowRequest.Pull.FOR_GATEWAY) {
+          out.setPartition(partition);
+        }
+      }
       case FlowRequest.Keep _ -> out.setKeep(true);
       case FlowRequest.Close _ -> out.setClose(true);
     }
@@ -55,8 +61,15 @@ final class FlowCodec {
             .setLimitBytes(open.limitBytes())
             .setMeasured(open.measured())
             .setLockTimeoutMillis(open.lockTimeout().toMillis())
-            .setPriority(open.priority().encode());
-    for (KeySpan span : open.spans().all()) {
+            .setPriority(open.priority().encode())
+            .setPartitions(open.wiring().partitions())
+            .setPartition(open.wiring().partition());
+    for (List<FlowRequest.Address> sources : open.wiring().inputs()) {
+      var input = out.addInputsBuilder();
+      sources.forEach(source ->
+          input.addSourcesBuilder().setNode(source.node().value()).setNumber(source.id().number()));
+    }
+    for (KeySpan span : open.spans() == null ? List.<KeySpan>of() : open.spans().all()) {
       out.addSpans(
           FlowProto.Span.newBuilder()
               .setStart(ByteString.copyFrom(span.start().bytes()))
@@ -65,7 +78,15 @@ final class FlowCodec {
     return out;
   }
 
-  private static FlowRequest.Open open(FlowProto.Open in) {
+  private static List<FlowRequest.Address> sources(FlowProto.Input in, TransactionId transaction) {
+    return in.getSourcesList().stream()
+        .map(source ->
+            new FlowRequest.Address(
+                new NodeId(source.getNode()), new FlowRequest.Id(transaction, source.getNumber())))
+        .toList();
+  }
+
+  private static FlowRequest.Open open(FlowProto.Open in, TransactionId transaction) {
     List<KeySpan> spans =
         in.getSpansList().stream()
             .map(span ->
@@ -75,7 +96,11 @@ final class FlowCodec {
     return new FlowRequest.Open(
         new Timestamp(in.getSnapshot()),
         in.getFragment().toByteArray(),
-        new KeySpans(spans),
+        spans.isEmpty() ? null : new KeySpans(spans),
+        new FlowRequest.Wiring(
+            in.getPartitions(),
+            in.getPartition(),
+            in.getInputsList().stream().map(input -> sources(input, transaction)).toList()),
         in.getCreditBytes(),
         in.getOperatorBytes(),
         in.getLimitBytes(),
@@ -87,17 +112,19 @@ final class FlowCodec {
   static FlowRequest decodeRequest(byte[] bytes) {
     try {
       var in = FlowProto.FlowRequest.parseFrom(bytes);
+      TransactionId transaction = new TransactionId(new Timestamp(in.getTransaction()));
       FlowRequest.Action action =
           switch (in.getKindCase()) {
-            case OPEN -> open(in.getOpen());
-            case PULL -> new FlowRequest.Pull(in.getPull());
+            case OPEN -> open(in.getOpen(), transaction);
+            case PULL ->
+                new FlowRequest.Pull(
+                    in.hasPartition() ? in.getPartition() : FlowRequest.Pull.FOR_GATEWAY,
+                    in.getPull());
             case KEEP -> new FlowRequest.Keep();
             case CLOSE -> new FlowRequest.Close();
             case KIND_NOT_SET -> throw new IllegalArgumentException("unknown request to a flow");
           };
-      return new FlowRequest(
-          new FlowRequest.Id(new TransactionId(new Timestamp(in.getTransaction())), in.getNumber()),
-          action);
+      return new FlowRequest(new FlowRequest.Id(transaction, in.getNumber()), action);
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException("malformed request to a flow", e);
     }

@@ -31,14 +31,44 @@ final class FlowOutbox {
   void add(byte[] batch) {
     lock.lock();
     try {
-      batches.add(batch);
-      bytes += batch.length;
-      answer(false);
+      put(batch);
       while (bytes >= creditBytes && !failed) {
         try (var _ = Work.waiting()) {
           taken.awaitUninterruptibly();
         }
       }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// As [#add], for one who has asked [#hasCredit].
+  void put(byte[] batch) {
+    change(
+        () -> {
+          if (!failed) {
+            batches.add(batch);
+            bytes += batch.length;
+          }
+        },
+        false);
+  }
+
+  boolean hasCredit() {
+    lock.lock();
+    try {
+      return failed || bytes < creditBytes;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Lets a pull go for which there are rows; true when one is left waiting for its first row.
+  boolean starves() {
+    lock.lock();
+    try {
+      answer(!batches.isEmpty());
+      return pull != null;
     } finally {
       lock.unlock();
     }

@@ -4,6 +4,7 @@ import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.admission.Priority;
@@ -11,7 +12,6 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.txnlayer.RangePart;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.routing.RequestCost;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -29,7 +29,6 @@ public final class FlowSet implements AutoCloseable {
   private static final int CREDIT_BYTES = 256 << 10;
   private static final int FLOWS_PER_NODE = 2;
   private static final int WINDOW_MAX = 32;
-  private static final Duration LOOK_FOR_CANCEL = Duration.ofMillis(20);
 
   private record Started(RangePart part, FlowRequest.Id id) {}
 
@@ -56,6 +55,11 @@ public final class FlowSet implements AutoCloseable {
             Math.min(parts.size(), WINDOW_MAX));
   }
 
+  /// In place of these flows, those of a plan with Shuffles over the scans; see [ShuffleSet#of].
+  @Nullable ShuffleSet shuffling(List<KeySpans> scans) {
+    return ShuffleSet.of(flows, transaction, scans);
+  }
+
   /// Ends the flow that was read last and turns to the next; null when there is none.
   @Nullable RangePart advance(byte[] fragment, ExecutionContext context) {
     if (!started.isEmpty()) {
@@ -76,6 +80,7 @@ public final class FlowSet implements AutoCloseable {
                 transaction.readTimestamp(),
                 fragment,
                 part.spans(),
+                FlowRequest.Wiring.NONE,
                 CREDIT_BYTES,
                 Math.min(memory.operatorBytes(), memory.limitBytes() / window / 4),
                 memory.limitBytes() / window,
@@ -95,7 +100,12 @@ public final class FlowSet implements AutoCloseable {
     FlowFrame frame =
         shunned.contains(part.node())
             ? null
-            : await(flows.pull(part.node(), flow.id(), frames++), context.evaluation());
+            : await(
+                flows.pull(
+                    part.node(),
+                    flow.id(),
+                    new FlowRequest.Pull(FlowRequest.Pull.FOR_GATEWAY, frames++)),
+                context.evaluation());
     if (frame == null) {
       shunned.add(part.node());
       tell(flow, new FlowRequest.Close());
@@ -117,14 +127,7 @@ public final class FlowSet implements AutoCloseable {
   }
 
   private @Nullable FlowFrame await(CompletableFuture<FlowFrame> frame, EvaluationContext session) {
-    try {
-      do {
-        session.checkCancelled();
-      } while (!flows.clock().await(frame, LOOK_FOR_CANCEL));
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return null;
-    }
+    flows.await(frame, session);
     return frame.isCompletedExceptionally() ? null : frame.resultNow();
   }
 

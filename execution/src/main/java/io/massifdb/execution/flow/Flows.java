@@ -2,6 +2,9 @@ package io.massifdb.execution.flow;
 
 import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
@@ -19,6 +22,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The flows that run on this node, and the way to those of others (ADR 0038). Thread-safe.
@@ -37,11 +41,17 @@ import org.jspecify.annotations.Nullable;
 /// gateway would, so a range that splits or moves is followed from the key that was reached. It has
 /// one way to fail, whatever the cause: pulls get no frame. Then the gateway computes that part
 /// itself ([GatherOperator]), and meets the error if it is one of the query.
+///
+/// The flows of a shuffle pull from each other in the same way ([ShuffleSet], ADR 0063).
 public final class Flows implements AutoCloseable {
+  /// The format version that has shuffles.
+  public static final int SHUFFLE_FORMAT = 4;
+
   /// Either side shows so often that it is alive.
   static final Duration BEAT = Duration.ofMillis(500);
 
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration LOOK_FOR_CANCEL = Duration.ofMillis(20);
   private static final Duration ORPHAN_AFTER = Duration.ofSeconds(15);
 
   /// A node that runs so many leaves further ones to their gateways.
@@ -54,9 +64,11 @@ public final class Flows implements AutoCloseable {
   private final TransactionCoordinator transactions;
   private final MemoryPool memory;
   private final SpillSpace spill;
+  private final IntSupplier machines;
   private final Map<FlowRequest.Id, Flow> running = new ConcurrentHashMap<>();
   private final AtomicLong numbers = new AtomicLong();
 
+  /// @param machines see [#machines]
   public Flows(
       Transport transport,
       Clock clock,
@@ -64,7 +76,8 @@ public final class Flows implements AutoCloseable {
       Admission admission,
       TransactionCoordinator transactions,
       MemoryPool memory,
-      SpillSpace spill) {
+      SpillSpace spill,
+      IntSupplier machines) {
     this.transport = transport;
     this.clock = clock;
     this.scheduler = scheduler;
@@ -72,6 +85,12 @@ public final class Flows implements AutoCloseable {
     this.transactions = transactions;
     this.memory = memory;
     this.spill = spill;
+    this.machines = machines;
+  }
+
+  /// On so many machines the cluster runs; 0 while one of its nodes may not know shuffles.
+  public int machines() {
+    return machines.getAsInt();
   }
 
   public NodeId self() {
@@ -88,23 +107,39 @@ public final class Flows implements AutoCloseable {
 
   /// For all requests but pulls; may be lost.
   void tell(NodeId node, FlowRequest request) {
+    // A mere message would be dropped behind a large one.
+    var _ = call(node, request);
+  }
+
+  /// As [#tell]; completes normally when the node has heard it.
+  CompletableFuture<?> call(NodeId node, FlowRequest request) {
     if (node.equals(self())) {
       hear(node, request);
-    } else {
-      // A mere message would be dropped behind a large one.
-      var _ =
-          transport.call(node, Transport.Channel.FLOW, FlowCodec.encode(request), ANSWER_TIMEOUT);
+      return CompletableFuture.completedFuture(true);
+    }
+    return transport.call(node, Transport.Channel.FLOW, FlowCodec.encode(request), ANSWER_TIMEOUT);
+  }
+
+  /// Returns when the future is done, and throws when the statement is to end.
+  void await(CompletableFuture<?> future, EvaluationContext statement) {
+    try {
+      do {
+        statement.checkCancelled();
+      } while (!clock.await(future, LOOK_FOR_CANCEL));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new SqlException(SqlState.ADMIN_SHUTDOWN, "the node is stopping");
     }
   }
 
-  CompletableFuture<FlowFrame> pull(NodeId node, FlowRequest.Id flow, int frame) {
+  CompletableFuture<FlowFrame> pull(NodeId node, FlowRequest.Id flow, FlowRequest.Pull pull) {
     return node.equals(self())
-        ? pullHere(flow, frame)
+        ? pullHere(flow, pull)
         : transport
             .call(
                 node,
                 Transport.Channel.FLOW,
-                FlowCodec.encode(new FlowRequest(flow, new FlowRequest.Pull(frame))),
+                FlowCodec.encode(new FlowRequest(flow, pull)),
                 ANSWER_TIMEOUT)
             .thenApply(FlowCodec::decodeFrame);
   }
@@ -120,8 +155,8 @@ public final class Flows implements AutoCloseable {
         return;
       }
       hear(from, request);
-      if (request.action() instanceof FlowRequest.Pull(int number)) {
-        var _ = pullHere(request.flow(), number).whenComplete((frame, _) -> answer(reply, frame));
+      if (request.action() instanceof FlowRequest.Pull pull) {
+        var _ = pullHere(request.flow(), pull).whenComplete((frame, _) -> answer(reply, frame));
       } else {
         reply.ok(new byte[0]);
       }
@@ -136,11 +171,11 @@ public final class Flows implements AutoCloseable {
     }
   }
 
-  private CompletableFuture<FlowFrame> pullHere(FlowRequest.Id id, int frame) {
+  private CompletableFuture<FlowFrame> pullHere(FlowRequest.Id id, FlowRequest.Pull pull) {
     Flow flow = running.get(id);
     return flow == null
         ? CompletableFuture.failedFuture(new CancellationException())
-        : flow.outbox.pull(frame);
+        : flow.pull(pull);
   }
 
   private void hear(NodeId gateway, FlowRequest request) {
@@ -168,7 +203,7 @@ public final class Flows implements AutoCloseable {
           "flow",
           () -> {
             try (Work _ = admission.begin(new Account(task.priority()), StopSignal.NEVER)) {
-              flow.run(memory, spill, clock);
+              flow.run(this, memory, spill);
             }
           });
       clock.schedule(BEAT, () -> beat(id));
@@ -180,7 +215,7 @@ public final class Flows implements AutoCloseable {
     if (flow == null || clock.monotonicNanos() - flow.heardNanos > ORPHAN_AFTER.toNanos()) {
       stop(id);
     } else {
-      flow.outbox.flush();
+      flow.flush();
       clock.schedule(BEAT, () -> beat(id));
     }
   }

@@ -4,29 +4,50 @@ import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.OperatorFactory;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.profile.PlanProfile;
+import io.massifdb.expression.Expression;
 import io.massifdb.expression.program.ScanProgram;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.planner.plan.Distribution;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/// What stands below a Gather, as another node gets it: without parameters, session or catalog.
+/// What stands below a Gather or a Shuffle, down to a scan and the next Shuffles, as another node
+/// gets it: without parameters, session or catalog.
 ///
 /// @param root its leaves tell nothing but their columns
-/// @param broadcasts the batches of the right sides of the joins, from the lowest to the highest
-record Fragment(PhysicalPlan root, ScanProgram scan, List<List<byte[]>> broadcasts) {
-  /// The operators for some of the scan's spans.
-  Operator over(KeySpans spans, ExecutionContext context) {
+/// @param scan null when there is a Shuffle in its place
+/// @param broadcasts the batches of the right sides of joins, from the lowest to the highest
+/// @param keys of the Shuffle above it; empty below a Gather
+record Fragment(
+    PhysicalPlan root,
+    @Nullable ScanProgram scan,
+    List<List<byte[]>> broadcasts,
+    List<Expression> keys) {
+  /// The operators for some of the scan's spans, and for one partition of the Shuffles.
+  ///
+  /// @param inputs for each of [Distribution#shuffles]
+  Operator over(@Nullable KeySpans spans, List<Operator> inputs, ExecutionContext context) {
     OperatorFactory factory = new OperatorFactory(context);
     List<PhysicalPlan> stages = Distribution.stages(root).reversed();
-    factory.give(
-        stages.getFirst(),
-        new FragmentScan(scan, spans, !stages.getFirst().columns().isEmpty(), context));
+    if (scan != null) {
+      factory.give(
+          stages.getFirst(),
+          new FragmentScan(
+              scan,
+              Objects.requireNonNull(spans),
+              !stages.getFirst().columns().isEmpty(),
+              context));
+    }
+    Iterator<Operator> shuffled = inputs.iterator();
+    Distribution.shuffles(root).forEach(shuffle -> factory.give(shuffle, shuffled.next()));
     Iterator<List<byte[]>> rows = broadcasts.iterator();
     for (PhysicalPlan stage : stages) {
-      if (stage instanceof HashJoin join) {
+      if (stage instanceof HashJoin join && !(join.right() instanceof PhysicalPlan.Shuffle)) {
         factory.give(join.right(), new EncodedRows(rows.next(), join.right().types()));
       }
     }
@@ -38,5 +59,14 @@ record Fragment(PhysicalPlan root, ScanProgram scan, List<List<byte[]>> broadcas
     return Distribution.stages(root).stream()
         .map(stage -> profile.measure(stage).toEffort())
         .toList();
+  }
+
+  /// The same, after what the Shuffle above did.
+  List<FlowFrame.Effort> efforts(PlanProfile profile, long spilledBytes) {
+    List<FlowFrame.Effort> efforts = new ArrayList<>(efforts(profile));
+    FlowFrame.Effort top = efforts.getFirst();
+    efforts.addFirst(
+        new FlowFrame.Effort(top.rows(), top.nanosToFirst(), top.nanos(), spilledBytes));
+    return efforts;
   }
 }

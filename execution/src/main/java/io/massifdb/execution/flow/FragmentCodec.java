@@ -9,14 +9,17 @@ import io.massifdb.expression.codec.ExpressionCodec;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.program.ScanAggregation;
 import io.massifdb.expression.program.ScanProgram;
+import io.massifdb.planner.plan.AggregateCall;
 import io.massifdb.planner.plan.Distribution;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
 import io.massifdb.planner.plan.PhysicalPlan.PartialAggregate;
+import io.massifdb.planner.plan.PhysicalPlan.Shuffle;
 import io.massifdb.planner.plan.PhysicalPlan.Sort;
 import io.massifdb.planner.plan.PhysicalPlan.TopN;
 import io.massifdb.planner.plan.SortKey;
@@ -24,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The bytes of a [Fragment].
@@ -39,9 +43,10 @@ final class FragmentCodec {
   /// @param session gives the values of all that has no column in it
   static byte[] encode(Fragment fragment, EvaluationContext session) {
     FragmentCodec codec = new FragmentCodec(fragment, session);
-    var out =
-        FlowProto.Fragment.newBuilder()
-            .setScanProgram(ByteString.copyFrom(fragment.scan().encode()));
+    var out = FlowProto.Fragment.newBuilder().addAllKeys(codec.bytesOfAll(fragment.keys()));
+    if (fragment.scan() != null) {
+      out.setScanProgram(ByteString.copyFrom(fragment.scan().encode()));
+    }
     Distribution.stages(fragment.root())
         .reversed()
         .forEach(stage -> out.addStages(codec.stage(stage)));
@@ -52,6 +57,8 @@ final class FragmentCodec {
     var out = FlowProto.Stage.newBuilder().addAllColumns(columnsOf(plan));
     return switch (plan) {
       case IndexScan _ -> out.setScan(true);
+      case Shuffle _ -> out.setShuffle(true);
+      case Aggregate aggregate -> out.setGrouping(grouping(aggregate));
       case Compute compute ->
           out.setCompute(
               FlowProto.Compute.newBuilder()
@@ -69,14 +76,49 @@ final class FragmentCodec {
                   .setCondition(bytes(join.condition()))
                   .setNullAware(join.nullAware())
                   .addAllRightColumns(columnsOf(join.right()))
+                  .setRightShuffled(join.right() instanceof Shuffle)
                   .addAllRightBatches(
-                      broadcasts.next().stream().map(ByteString::copyFrom).toList()));
+                      join.right() instanceof Shuffle
+                          ? List.of()
+                          : broadcasts.next().stream().map(ByteString::copyFrom).toList()));
       case PartialAggregate partial ->
           out.setAggregation(ByteString.copyFrom(partial.aggregation().encode()));
       case Sort sort -> out.setOrder(order(sort.keys()));
       case TopN top -> out.setOrder(order(top.keys()).setLimit(bytes(top.limit())));
       default -> throw new AssertionError("no stage of a flow: " + plan);
     };
+  }
+
+  private static FlowProto.Grouping.Builder grouping(Aggregate aggregate) {
+    var out = FlowProto.Grouping.newBuilder();
+    List<ScanAggregation.Call> calls = new ArrayList<>();
+    for (AggregateCall call : aggregate.calls()) {
+      calls.add(
+          new ScanAggregation.Call(
+              call.function(), call.arguments(), call.filterColumn(), call.type()));
+      out.addDistinct(call.distinct()).addMerges(call.merges());
+    }
+    return out.setAggregation(
+        ByteString.copyFrom(new ScanAggregation(aggregate.groups(), calls).encode()));
+  }
+
+  private static Aggregate grouping(
+      List<OutputColumn> columns, PhysicalPlan input, FlowProto.Grouping in) {
+    ScanAggregation aggregation = ScanAggregation.decode(in.getAggregation().toByteArray());
+    List<AggregateCall> calls = new ArrayList<>();
+    for (ScanAggregation.Call call : aggregation.calls()) {
+      calls.add(
+          new AggregateCall(
+              call.function(),
+              call.arguments(),
+              call.type(),
+              in.getDistinct(calls.size()),
+              call.filterColumn(),
+              List.of(),
+              in.getMerges(calls.size())));
+    }
+    List<Integer> places = IntStream.range(0, aggregation.groups().size()).boxed().toList();
+    return new Aggregate(columns, input, aggregation.groups(), List.of(places), calls);
   }
 
   private static FlowProto.Order.Builder order(List<SortKey> keys) {
@@ -112,16 +154,21 @@ final class FragmentCodec {
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException("malformed fragment", e);
     }
-    PhysicalPlan root = leaf(in.getStages(0).getColumnsList());
+    boolean shuffled = in.getStages(0).hasShuffle();
+    PhysicalPlan root = source(in.getStages(0).getColumnsList(), shuffled);
     List<List<byte[]>> broadcasts = new ArrayList<>();
     for (FlowProto.Stage stage : in.getStagesList().subList(1, in.getStagesCount())) {
       root = above(root, stage);
-      if (stage.hasJoin()) {
+      if (stage.hasJoin() && !stage.getJoin().getRightShuffled()) {
         broadcasts.add(
             stage.getJoin().getRightBatchesList().stream().map(ByteString::toByteArray).toList());
       }
     }
-    return new Fragment(root, ScanProgram.decode(in.getScanProgram().toByteArray()), broadcasts);
+    return new Fragment(
+        root,
+        shuffled ? null : ScanProgram.decode(in.getScanProgram().toByteArray()),
+        broadcasts,
+        expressions(in.getKeysList()));
   }
 
   private static PhysicalPlan above(PhysicalPlan input, FlowProto.Stage stage) {
@@ -140,7 +187,7 @@ final class FragmentCodec {
         yield new HashJoin(
             columns,
             input,
-            leaf(in.getRightColumnsList()),
+            source(in.getRightColumnsList(), in.getRightShuffled()),
             JoinKind.valueOf(in.getKind()),
             expressions(in.getLeftKeysList()),
             expressions(in.getRightKeysList()),
@@ -159,8 +206,13 @@ final class FragmentCodec {
         Expression limit = optional(stage.getOrder().getLimit());
         yield limit == null ? new Sort(input, keys) : new TopN(input, keys, limit, null);
       }
-      case SCAN, KIND_NOT_SET -> throw new IllegalArgumentException("unknown stage");
+      case GROUPING -> grouping(columns, input, stage.getGrouping());
+      case SCAN, SHUFFLE, KIND_NOT_SET -> throw new IllegalArgumentException("unknown stage");
     };
+  }
+
+  private static PhysicalPlan source(List<ByteString> columns, boolean shuffled) {
+    return shuffled ? new Shuffle(leaf(columns), List.of()) : leaf(columns);
   }
 
   private static PhysicalPlan leaf(List<ByteString> columns) {

@@ -29,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 /// No row of a flow is passed on before its last frame has come; more than one frame waits on disk.
 /// So the part of a flow that fails can be computed again, and no row is lost or doubled.
 public final class GatherOperator implements Operator {
-  private static final long BROADCAST_BYTES_MAX = 4 << 20;
-
   private final PhysicalPlan.Gather plan;
   private final Operator whole;
   private final List<BroadcastOperator> broadcasts;
@@ -71,7 +69,7 @@ public final class GatherOperator implements Operator {
     FlowSet possible =
         restricted || spans.isEmpty() ? null : context.data().flows(new KeySpans(spans));
     restricted = false;
-    if (possible == null || !collectBroadcasts() || joinsNothing()) {
+    if (possible == null || !BroadcastOperator.collectAll(broadcasts) || joinsNothing()) {
       whole.open();
       return;
     }
@@ -81,20 +79,13 @@ public final class GatherOperator implements Operator {
             new Fragment(
                 plan.input(),
                 ScanOperator.program(scan, context.evaluation()),
-                broadcasts.stream().map(BroadcastOperator::collected).toList()),
+                broadcasts.stream().map(BroadcastOperator::collected).toList(),
+                List.of()),
             context.evaluation());
     broadcasts.forEach(Operator::close);
     if (plan.input() instanceof Sort sort) {
       mergeAll(possible, sort);
     }
-  }
-
-  private boolean collectBroadcasts() {
-    long left = BROADCAST_BYTES_MAX;
-    for (int i = 0; i < broadcasts.size() && left >= 0; i++) {
-      left = broadcasts.get(i).collect(left);
-    }
-    return left >= 0;
   }
 
   /// Such a join does not even begin its scan.
@@ -149,7 +140,8 @@ public final class GatherOperator implements Operator {
     Operator rows = received(from);
     if (rows == null) {
       closePart();
-      rows = FragmentCodec.decode(fragment).over(next.spans(), context.withProfile(null));
+      rows =
+          FragmentCodec.decode(fragment).over(next.spans(), List.of(), context.withProfile(null));
     }
     part = rows;
     rows.open();

@@ -3,7 +3,6 @@ package io.massifdb.expression.vector;
 import io.massifdb.expression.memory.MemoryAccount;
 
 /// Keys of any types, by their [KeyBytes].
-
 final class EncodedKeys implements RowKeys {
   private final KeyBytes key = new KeyBytes();
   private final KeyTable table;

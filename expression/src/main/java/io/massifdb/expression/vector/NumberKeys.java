@@ -4,7 +4,6 @@ import io.massifdb.expression.memory.MemoryAccount;
 
 /// Keys of one whole number, date or time. They lie in the slots themselves, so that a look-up
 /// misses the processor's cache once, where a [KeyTable] does four times.
-
 final class NumberKeys implements RowKeys {
   private static final int PROBES_MAX = 32;
 

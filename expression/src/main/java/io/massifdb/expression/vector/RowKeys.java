@@ -6,7 +6,6 @@ import io.massifdb.expression.type.TypeKind;
 import java.util.List;
 
 /// Numbers the distinct keys of rows densely from 0; NULL equals NULL.
-
 public sealed interface RowKeys extends AutoCloseable permits NumberKeys, EncodedKeys {
   /// @param types of the key's columns
   static RowKeys of(List<SqlType> types, MemoryAccount memory) {

@@ -78,6 +78,7 @@ final class ColumnOrigins {
           column < window.input().columns().size() ? column(window.input(), column) : null;
       case PhysicalPlan.Gather gather -> column(gather.input(), column);
       case PhysicalPlan.Broadcast broadcast -> column(broadcast.input(), column);
+      case PhysicalPlan.Shuffle shuffle -> column(shuffle.input(), column);
       case Sort sort -> column(sort.input(), column);
       case TopN top -> column(top.input(), column);
       case Limit limit -> column(limit.input(), column);

@@ -9,7 +9,7 @@ public final class JoinCosts {
   public static final double BUILD = 1;
 
   /// A row looked up in one.
-  static final double PROBE = 0.5;
+  public static final double PROBE = 0.5;
 
   /// A row of which it is found out beside the data that it has no partner.
   static final double TEST = 0.1;

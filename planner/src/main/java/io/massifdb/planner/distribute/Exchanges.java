@@ -12,6 +12,7 @@ import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.Gather;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
+import io.massifdb.planner.plan.PhysicalPlan.Shuffle;
 import io.massifdb.planner.plan.PhysicalPlan.Sort;
 import io.massifdb.planner.plan.PhysicalPlan.TopN;
 import java.util.List;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Likewise below a sort and, by [PartialAggregates], below an aggregation. All three take their
 /// whole input before they deliver a row, so that no flow waits for a client.
+///
+/// A join of two large inputs gets a Shuffle over each in place of the Broadcast (ADR 0063).
 public final class Exchanges {
   /// Each range gets them and hashes them anew.
   private static final double BROADCAST_ROWS_MAX = 50_000;
@@ -39,10 +42,16 @@ public final class Exchanges {
 
   private final CardinalityEstimator estimator;
   private final PlannerSettings settings;
+  private final ShuffleCosts shuffles;
 
   public Exchanges(CardinalityEstimator estimator, PlannerSettings settings) {
     this.estimator = estimator;
     this.settings = settings;
+    this.shuffles = new ShuffleCosts(estimator, settings);
+  }
+
+  ShuffleCosts shuffles() {
+    return shuffles;
   }
 
   /// Whether flows are wanted wherever they can be.
@@ -57,7 +66,7 @@ public final class Exchanges {
           new Compute(
               compute.columns(), sorted(compute.input()), compute.filter(), compute.projections());
       case Sort sort -> {
-        PhysicalPlan rows = spread(sort.input());
+        PhysicalPlan rows = anywhere(sort.input());
         yield rows == null || estimator.rows(rows) < settings.flowRowsMin()
             ? sort
             : new Gather(new Sort(rows, sort.keys()));
@@ -68,7 +77,7 @@ public final class Exchanges {
   }
 
   private PhysicalPlan first(TopN top) {
-    PhysicalPlan rows = spread(top.input());
+    PhysicalPlan rows = anywhere(top.input());
     if (rows == null) {
       return top;
     }
@@ -80,6 +89,47 @@ public final class Exchanges {
             top.keys(),
             top.limit(),
             top.offset());
+  }
+
+  /// The same rows, spread in whichever way is best; null when they stay at the gateway.
+  @Nullable PhysicalPlan anywhere(PhysicalPlan plan) {
+    PhysicalPlan spread = spread(plan);
+    if (!shuffles.mayPay() || (spread != null && !shuffles.areForced())) {
+      return spread;
+    }
+    PhysicalPlan shuffled = shuffled(plan);
+    return shuffled != null && Distribution.of(shuffled) == Distribution.PARTITIONS
+        ? shuffled
+        : spread;
+  }
+
+  private @Nullable PhysicalPlan shuffled(PhysicalPlan plan) {
+    return switch (plan) {
+      case Gather(PhysicalPlan.Aggregate aggregate) -> aggregate;
+      case Compute compute -> {
+        PhysicalPlan input = shuffled(compute.input());
+        yield input == null
+            ? null
+            : new Compute(compute.columns(), input, compute.filter(), compute.projections());
+      }
+      case HashJoin join -> shuffledJoin(join);
+      default -> null;
+    };
+  }
+
+  private @Nullable PhysicalPlan shuffledJoin(HashJoin join) {
+    PhysicalPlan left = anywhere(join.left());
+    if (left == null) {
+      return null;
+    }
+    PhysicalPlan right = !join.nullAware() && shuffles.pays(join) ? anywhere(join.right()) : null;
+    if (right != null) {
+      return with(join, new Shuffle(left, join.leftKeys()), new Shuffle(right, join.rightKeys()));
+    }
+    return join.right().isReadOnly()
+            && (areForced() || estimator.rows(join.right()) <= BROADCAST_ROWS_MAX)
+        ? with(join, left, new PhysicalPlan.Broadcast(join.right()))
+        : null;
   }
 
   /// The same rows in [Distribution#SPANS]; null when that cannot be or does not pay.
@@ -111,17 +161,22 @@ public final class Exchanges {
               compute.projections());
       case HashJoin join
           when join.right().isReadOnly() && estimator.rows(join.right()) <= rowsMax ->
-          new HashJoin(
-              join.columns(),
-              withBroadcasts(join.left(), rowsMax),
-              new PhysicalPlan.Broadcast(join.right()),
-              join.kind(),
-              join.leftKeys(),
-              join.rightKeys(),
-              join.nullEqual(),
-              join.condition(),
-              join.nullAware());
+          with(
+              join, withBroadcasts(join.left(), rowsMax), new PhysicalPlan.Broadcast(join.right()));
       default -> plan;
     };
+  }
+
+  private static HashJoin with(HashJoin join, PhysicalPlan left, PhysicalPlan right) {
+    return new HashJoin(
+        join.columns(),
+        left,
+        right,
+        join.kind(),
+        join.leftKeys(),
+        join.rightKeys(),
+        join.nullEqual(),
+        join.condition(),
+        join.nullAware());
   }
 }

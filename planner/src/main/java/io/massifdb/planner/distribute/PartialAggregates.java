@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///
 /// when the ranges then send at most half of the rows, and the answer is the same in each digit
-/// ([io.massifdb.expression.function.Function.Flag#MERGEABLE]).
+/// ([io.massifdb.expression.function.Function.Flag#MERGEABLE]). Many groups are shuffled, so that
+/// each node finishes a share of them.
 public final class PartialAggregates {
   private static final double GAIN_MIN = 2;
 
@@ -43,6 +44,10 @@ public final class PartialAggregates {
 
   /// The plan itself when it has to stay whole.
   public PhysicalPlan split(Aggregate plan) {
+    Aggregate shuffled = exchanges.shuffles().mayPay() ? shuffled(plan) : null;
+    if (shuffled != null) {
+      return new PhysicalPlan.Gather(shuffled);
+    }
     if (!allowed || !isSplittable(plan)) {
       return plan;
     }
@@ -56,9 +61,48 @@ public final class PartialAggregates {
         : plan;
   }
 
+  private @Nullable Aggregate shuffled(Aggregate plan) {
+    if (plan.groups().isEmpty()
+        || !plan.groupSets().equals(List.of(places(plan)))
+        || !RowOrderEffects.areHidden(plan)) {
+      return null;
+    }
+    PhysicalPlan rows = exchanges.anywhere(plan.input());
+    if (rows == null) {
+      return null;
+    }
+    ShuffleCosts costs = exchanges.shuffles();
+    IndexScan scan = allowed && isSplittable(plan) ? scan(plan.input()) : null;
+    if (scan != null) {
+      PartialAggregate partial = partial(plan, scan);
+      if (costs.areForced() || estimator.rows(partial) * GAIN_MIN <= estimator.rows(scan)) {
+        return costs.pays(estimator.rows(partial), estimator.rows(plan))
+            ? merging(plan, by(partial, places(plan)))
+            : null;
+      }
+    }
+    return costs.pays(estimator.rows(rows), estimator.rows(plan))
+        ? new Aggregate(
+            plan.columns(), by(rows, plan.groups()), plan.groups(), plan.groupSets(), plan.calls())
+        : null;
+  }
+
+  private static PhysicalPlan by(PhysicalPlan rows, List<Integer> columns) {
+    List<SqlType> types = rows.types();
+    return new PhysicalPlan.Shuffle(
+        rows, Each.map(columns, column -> new Expression.Column(column, types.get(column))));
+  }
+
+  private static List<Integer> places(Aggregate plan) {
+    return IntStream.range(0, plan.groups().size()).boxed().toList();
+  }
+
   /// With joins below it, the lower phase is more than the program of a scan can do.
   private PhysicalPlan inFlows(Aggregate plan) {
-    PhysicalPlan rows = exchanges.spread(plan.input());
+    PhysicalPlan rows =
+        exchanges.shuffles().mayPay() && RowOrderEffects.areHidden(plan)
+            ? exchanges.anywhere(plan.input())
+            : exchanges.spread(plan.input());
     return rows != null
             && (exchanges.areForced()
                 || estimator.rows(plan) * GAIN_MIN * GAIN_MIN <= estimator.rows(rows))
@@ -130,11 +174,6 @@ public final class PartialAggregates {
     for (AggregateCall call : plan.calls()) {
       calls.add(AggregateCall.merging(call.function(), groups + calls.size(), call.type()));
     }
-    return new Aggregate(
-        plan.columns(),
-        partial,
-        IntStream.range(0, groups).boxed().toList(),
-        plan.groupSets(),
-        calls);
+    return new Aggregate(plan.columns(), partial, places(plan), plan.groupSets(), calls);
   }
 }

@@ -96,12 +96,15 @@ final class ExplainTree {
       case Aggregate aggregate ->
           (aggregate.input() instanceof PartialAggregate
                       || aggregate.input() instanceof PhysicalPlan.Gather(PartialAggregate _)
+                      || aggregate.input()
+                          instanceof PhysicalPlan.Shuffle(PartialAggregate _, var _)
                   ? "Finalize "
                   : "")
               + grouping(aggregate.groups(), aggregate.calls());
       case PartialAggregate(var _, var _, ScanAggregation aggregation) ->
           "Partial " + grouping(aggregation.groups(), aggregation.calls());
       case PhysicalPlan.Gather gather -> gather.input() instanceof Sort ? "Gather Merge" : "Gather";
+      case PhysicalPlan.Shuffle _ -> "Shuffle";
       case PhysicalPlan.Broadcast _ -> "Broadcast";
       case Sort _ -> "Sort";
       case TopN _ -> "Top-N Sort";
@@ -188,6 +191,10 @@ final class ExplainTree {
       case Aggregate aggregate -> addGroups(found, aggregate.groups(), names(aggregate.input()));
       case PartialAggregate partial ->
           addGroups(found, partial.aggregation().groups(), names(partial.input()));
+      case PhysicalPlan.Shuffle shuffle ->
+          found.add(
+              new Property(
+                  "Hash Key", new ExpressionPrinter(names(shuffle)).join(shuffle.keys(), ", ")));
       case Sort sort -> found.add(new Property("Sort Key", keys(sort.keys(), names(sort))));
       case TopN top -> {
         found.add(new Property("Sort Key", keys(top.keys(), names(top))));

@@ -4,6 +4,7 @@ import io.massifdb.expression.Expression;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
+import io.massifdb.planner.plan.PhysicalPlan.Shuffle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,6 +18,8 @@ public enum Distribution {
   /// Piece by piece, wherever the spans of the scan at its bottom are: the rows of the pieces
   /// together are the rows of the whole.
   SPANS,
+  /// Piece by piece, for the partitions of the [Shuffle] at its bottom.
+  PARTITIONS,
   /// All rows are wherever they are needed.
   BROADCAST;
 
@@ -24,39 +27,68 @@ public enum Distribution {
       Set.of(JoinKind.INNER, JoinKind.LEFT, JoinKind.SEMI, JoinKind.ANTI);
 
   public static Distribution of(PhysicalPlan plan) {
-    if (plan instanceof PhysicalPlan.Broadcast) {
-      return BROADCAST;
-    }
-    boolean spread =
-        switch (plan) {
-          case IndexScan scan ->
-              scan.limit() == null
-                  && !scan.reverse()
-                  && !scan.locking().locks()
-                  && !scan.spans().skips();
-          case Compute compute ->
-              travels(compute.filter())
-                  && travel(compute.projections())
-                  && of(compute.input()) == SPANS;
-          case HashJoin join ->
-              BY_LEFT_ROW.contains(join.kind())
-                  && travel(join.leftKeys())
-                  && travel(join.rightKeys())
-                  && travels(join.condition())
-                  && of(join.right()) == BROADCAST
-                  && of(join.left()) == SPANS;
-          default -> false;
-        };
-    return spread ? SPANS : SINGLE;
+    return switch (plan) {
+      case PhysicalPlan.Broadcast _ -> BROADCAST;
+      case IndexScan scan
+          when scan.limit() == null
+              && !scan.reverse()
+              && !scan.locking().locks()
+              && !scan.spans().skips() ->
+          SPANS;
+      case Compute compute when travels(compute.filter()) && travel(compute.projections()) ->
+          of(compute.input());
+      case HashJoin join
+          when travel(join.leftKeys()) && travel(join.rightKeys()) && travels(join.condition()) ->
+          ofJoin(join);
+      case Shuffle(PhysicalPlan.PartialAggregate partial, var _)
+          when of(partial.input()).isSpread() ->
+          PARTITIONS;
+      case Shuffle shuffle when of(shuffle.input()).isSpread() -> PARTITIONS;
+      case PhysicalPlan.Aggregate aggregate when aggregate.input() instanceof Shuffle ->
+          of(aggregate.input());
+      default -> SINGLE;
+    };
   }
 
-  /// The node, its first input, and so on down to a leaf.
+  private static Distribution ofJoin(HashJoin join) {
+    if (join.left() instanceof Shuffle && join.right() instanceof Shuffle) {
+      // NOT IN must know whether there is a NULL in any partition.
+      return !join.nullAware() && of(join.right()) == PARTITIONS ? of(join.left()) : SINGLE;
+    }
+    return BY_LEFT_ROW.contains(join.kind()) && of(join.right()) == BROADCAST
+        ? of(join.left())
+        : SINGLE;
+  }
+
+  public boolean isSpread() {
+    return this == SPANS || this == PARTITIONS;
+  }
+
+  /// The node, its first input, and so on down to a leaf or a [Shuffle].
   public static List<PhysicalPlan> stages(PhysicalPlan plan) {
     List<PhysicalPlan> stages = new ArrayList<>(List.of(plan));
-    while (!stages.getLast().children().isEmpty()) {
+    while (!stages.getLast().children().isEmpty() && !(stages.getLast() instanceof Shuffle)) {
       stages.add(stages.getLast().children().getFirst());
     }
     return stages;
+  }
+
+  /// The Shuffles that the [#stages] read, from the lowest to the highest.
+  public static List<Shuffle> shuffles(PhysicalPlan plan) {
+    return sources(plan, Shuffle.class);
+  }
+
+  /// Likewise.
+  public static List<PhysicalPlan.Broadcast> broadcasts(PhysicalPlan plan) {
+    return sources(plan, PhysicalPlan.Broadcast.class);
+  }
+
+  private static <T> List<T> sources(PhysicalPlan plan, Class<T> kind) {
+    return stages(plan).reversed().stream()
+        .map(stage -> stage instanceof HashJoin join ? join.right() : stage)
+        .filter(kind::isInstance)
+        .map(kind::cast)
+        .toList();
   }
 
   private static boolean travels(@Nullable Expression expression) {

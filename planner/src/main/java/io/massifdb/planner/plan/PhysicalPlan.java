@@ -435,11 +435,13 @@ public sealed interface PhysicalPlan {
 
   /// Runs its input once for each range of the scan at its bottom, at the same time and on the
   /// nodes of the ranges. Delivers their rows one range after the other; those of a [Sort] merged.
+  /// With a [Shuffle] in place of the scan, the input runs once for each partition.
   ///
-  /// @param input a [Sort], [TopN] or [PartialAggregate] of rows in [Distribution#SPANS]
+  /// @param input a [Sort], [TopN] or [PartialAggregate] of spread rows, or an [Aggregate] of a
+  ///   [Shuffle]
   record Gather(Unary input) implements Unary {
     public Gather {
-      if (Distribution.of(input.input()) != Distribution.SPANS) {
+      if (!Distribution.of(input.input()).isSpread()) {
         throw new AssertionError("not spread over ranges: " + input);
       }
     }
@@ -452,6 +454,35 @@ public sealed interface PhysicalPlan {
     /// What runs at the ranges, from the input down to the scan.
     public List<PhysicalPlan> stages() {
       return Distribution.stages(input);
+    }
+
+    /// The inputs of all Shuffles below it, each after those below itself, and then its own.
+    public List<PhysicalPlan> fragments() {
+      return fragments(input);
+    }
+
+    private static List<PhysicalPlan> fragments(PhysicalPlan root) {
+      List<PhysicalPlan> all = new ArrayList<>();
+      Distribution.shuffles(root).forEach(shuffle -> all.addAll(fragments(shuffle.input())));
+      all.add(root);
+      return all;
+    }
+
+    public List<Broadcast> broadcasts() {
+      return fragments().stream().flatMap(root -> Distribution.broadcasts(root).stream()).toList();
+    }
+  }
+
+  /// Sends each row of its spread input to the partition of its keys' hash. What stands above it
+  /// runs once for each partition, on different nodes.
+  record Shuffle(PhysicalPlan input, List<Expression> keys) implements Unary {
+    public Shuffle {
+      keys = List.copyOf(keys);
+    }
+
+    @Override
+    public List<OutputColumn> columns() {
+      return input.columns();
     }
   }
 

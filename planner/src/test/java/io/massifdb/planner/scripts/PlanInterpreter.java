@@ -22,8 +22,8 @@ import java.util.Set;
 /// - `stats TABLE rows=N`: replaces what is known of a table ([ScriptStatistics]).
 /// - `import FILE`: the `ddl` and `stats` of another file.
 /// - `plan [SETTING=VALUE...]`: what EXPLAIN says of its input. The settings are those of a session
-///   (`enable_hashjoin=off`, `join_reorder_limit=2`, `flow_min_rows=0`) and hold for this
-///   statement.
+///   (`enable_hashjoin=off`, `join_reorder_limit=2`, `flow_min_rows=0`, `machines=3`) and hold for
+///   this statement.
 /// - `rules`: the same, after a line for each rule that changed the algebra.
 /// - `tpch N`: the plan of that query of TPC-H.
 ///
@@ -85,15 +85,19 @@ final class PlanInterpreter {
   private static PlannerSettings settings(Directive directive) {
     int reorderLimit = PlannerSettings.DEFAULT.joinReorderLimit();
     int flowRows = PlannerSettings.DEFAULT.flowRowsMin();
+    int shuffleRows = PlannerSettings.DEFAULT.shuffleRowsMin();
+    int machines = PlannerSettings.DEFAULT.machines();
     Set<Technique> forbidden = EnumSet.noneOf(Technique.class);
     for (Directive.Argument setting : directive.arguments()) {
       switch (setting.key()) {
         case "join_reorder_limit" -> reorderLimit = Integer.parseInt(setting.values().getFirst());
         case "flow_min_rows" -> flowRows = Integer.parseInt(setting.values().getFirst());
+        case "shuffle_min_rows" -> shuffleRows = Integer.parseInt(setting.values().getFirst());
+        case "machines" -> machines = Integer.parseInt(setting.values().getFirst());
         default -> forbidden.add(switchedOff(setting));
       }
     }
-    return new PlannerSettings(reorderLimit, flowRows, forbidden);
+    return new PlannerSettings(reorderLimit, flowRows, shuffleRows, machines, forbidden);
   }
 
   private static Technique switchedOff(Directive.Argument setting) {

@@ -259,7 +259,7 @@ public final class Node implements ClusterService, AutoCloseable {
             seams.clock(),
             seams.scheduler());
     this.backends = new ClusterBackends(transport, seams.clock(), seams.scheduler(), addresses);
-    this.services = services(metrics, settings);
+    this.services = services(metrics, settings, addresses);
     this.statistics =
         new StatisticsCollection(services.statistics(), services.sampler(), catalog, seams.clock());
     this.indexJobs = new IndexJobs(services, localRanges);
@@ -331,7 +331,8 @@ public final class Node implements ClusterService, AutoCloseable {
         settings.rows());
   }
 
-  private SqlServices services(Metrics metrics, NodeSettings settings) throws IOException {
+  private SqlServices services(Metrics metrics, NodeSettings settings, NodeAddresses addresses)
+      throws IOException {
     PlanCache plans = new PlanCache(metrics);
     StatisticsStore statistics = new StatisticsStore(catalog.entries(), plans::clear);
     MemoryPool memory = new MemoryPool(settings.queryMemoryBytes());
@@ -360,7 +361,8 @@ public final class Node implements ClusterService, AutoCloseable {
             admission,
             transactions,
             memory,
-            spill),
+            spill,
+            () -> version.isActive(Flows.SHUFFLE_FORMAT) ? addresses.hosts() : 0),
         admission,
         seams.clock(),
         seams.random().split("sql"));

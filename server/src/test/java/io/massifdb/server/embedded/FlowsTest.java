@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -25,6 +26,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class FlowsTest {
   private static final String SORTED = "SELECT id, s FROM facts ORDER BY s";
+
+  private static final Pattern IN_PARTITIONS =
+      Pattern.compile("Hash .*(Join|Aggregate|Distinct).*loops=[23]");
 
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
 
@@ -41,6 +45,12 @@ class FlowsTest {
           "INSERT INTO kinds SELECT i % 80, (ARRAY['z', 'a'])[1 + i % 2]::mood, to_timestamp(i *"
               + " 3600) FROM generate_series(1, 100) i",
           "ALTER TABLE facts SPLIT AT VALUES (100), (10000), (20000), (40000)",
+          // Each value in two forms that are equal, and not the same.
+          "CREATE TABLE forms AS SELECT i AS id, nullif(i / 2, 3) AS small, (i / 2)::bigint AS big,"
+              + " round(i / 2, i % 2 * 20) AS n, rpad('k' || i / 2, 6 + i % 2)::bpchar AS c, (i /"
+              + " 2)::float8 * CASE i WHEN 0 THEN -1 ELSE 1 END AS f, CASE i % 2 WHEN 0 THEN i / 2"
+              + " * interval '1 day' ELSE i / 2 * interval '24 hours' END AS span FROM"
+              + " generate_series(0, 199) i",
           "ANALYZE");
     }
     try (Connection two = CLUSTER.connect(1)) {
@@ -52,10 +62,17 @@ class FlowsTest {
   void nothingIsLeft() throws InterruptedException {
     for (NodeProcess node : CLUSTER.running().nodes()) {
       SqlServices services = Objects.requireNonNull(node.node()).services();
-      for (int i = 0; i < 300 && services.flows().size() + services.memory().usedBytes() > 0; i++) {
+      for (int i = 0;
+          i < 300
+              && services.flows().size()
+                      + services.memory().usedBytes()
+                      + services.spill().usedBytes()
+                  > 0;
+          i++) {
         Thread.sleep(10);
       }
       assertThat(services.flows().size()).isZero();
+      assertThat(services.spill().usedBytes()).isZero();
       assertThat(services.memory().usedBytes()).isZero();
     }
   }
@@ -210,6 +227,128 @@ class FlowsTest {
       run(one, "SET work_mem = '128kB'");
       assertThat(compare(one, query)).containsPattern("Offset: .*\\s+Disk");
       assertThat(rows(one, query)).hasSize(1500).isEqualTo(inMemory);
+    }
+  }
+
+  private static Connection shuffling(int node) throws SQLException {
+    Connection connection = forcing(node);
+    run(
+        connection,
+        "SET shuffle_min_rows = 0",
+        "SET enable_mergejoin = off",
+        "SELECT FROM kinds, forms LIMIT 1");
+    return connection;
+  }
+
+  /** One of two gateways does not lead all ranges, and so has somebody to shuffle with. */
+  private static String shuffled(String query, String... settings) throws SQLException {
+    String plan = "";
+    for (int node = 0; node < 2 && !IN_PARTITIONS.matcher(plan).find(); node++) {
+      try (Connection connection = shuffling(node)) {
+        run(connection, settings);
+        plan = compare(connection, query);
+      }
+    }
+    assertThat(plan).contains("Shuffle").containsPattern(IN_PARTITIONS);
+    return plan;
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT count(*), sum(a.n), max(b.s) FROM facts a JOIN facts b ON a.id = b.id + b.k",
+        "SELECT a.id, b.id FROM facts a JOIN facts b USING (s) WHERE a.id < b.id ORDER BY 1, 2",
+        "SELECT a.id, b.id FROM forms a FULL JOIN forms b ON a.small = b.small + 5 ORDER BY 1, 2",
+        "SELECT count(*), count(m) FROM facts LEFT JOIN kinds USING (k)",
+        "SELECT count(*), count(id) FROM kinds LEFT JOIN facts USING (k)",
+        "SELECT sum(n), count(*) FROM facts f WHERE EXISTS (SELECT FROM kinds WHERE k = f.k)",
+        "SELECT sum(n), count(*) FROM facts f WHERE NOT EXISTS (SELECT FROM kinds WHERE k = f.k)",
+        "SELECT count(*) FROM kinds f WHERE EXISTS (SELECT FROM facts WHERE k = f.k)",
+        "SELECT count(*) FROM kinds f WHERE NOT EXISTS (SELECT FROM facts WHERE k = f.k)",
+        "SELECT count(*) FROM kinds WHERE k NOT IN (SELECT small FROM forms)",
+        "SELECT count(*) FROM forms a JOIN forms b ON a.small IS NOT DISTINCT FROM b.small",
+        "SELECT count(*) FROM facts JOIN kinds USING (k) WHERE kinds.k + 1 < 0",
+        "SELECT k, count(*), avg(n), min(s) FROM facts GROUP BY k ORDER BY k",
+        "SELECT k, count(DISTINCT s) FILTER (WHERE id > 9) FROM facts GROUP BY k ORDER BY k",
+        "SELECT s FROM facts GROUP BY s HAVING sum(n) > 7 ORDER BY sum(n), s LIMIT 5 OFFSET 2",
+        "SELECT m, sum(c) FROM (SELECT k, count(*) c FROM facts GROUP BY k) g JOIN kinds USING (k)"
+            + " GROUP BY m ORDER BY m",
+        "SELECT i, count(*) FROM facts a JOIN facts b USING (id) LEFT JOIN generate_series(1, 9) i"
+            + " ON i = a.k + b.k GROUP BY i ORDER BY i"
+      })
+  void shuffledAnswersAreThoseOfTheGateway(String query) throws SQLException {
+    shuffled(query);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "a.small = b.big",
+        "a.n = b.n",
+        "a.n = b.big",
+        "a.c = b.c",
+        "a.f = b.f",
+        "a.span = b.span"
+      })
+  void equalKeysOfDifferentFormsMeet(String condition) throws SQLException {
+    shuffled("SELECT a.id, b.id FROM forms a JOIN forms b ON " + condition + " ORDER BY 1, 2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT n FROM forms GROUP BY n",
+        "SELECT c FROM forms GROUP BY c",
+        "SELECT small, min(f), max(span) FROM forms GROUP BY small",
+        "SELECT small, sum(f), array_agg(id) FROM forms GROUP BY small"
+      })
+  void whatAShuffleWouldChangeGetsNone(String query) throws SQLException {
+    try (Connection one = shuffling(0)) {
+      assertThat(compare(one, query)).doesNotContain("Shuffle");
+    }
+  }
+
+  @Test
+  void nodesOfOneMachineDoNotShuffleUnasked() throws SQLException {
+    try (Connection one = CLUSTER.connect(0)) {
+      run(one, "SET shuffle_min_rows = 1");
+      assertThat(rows(one, "EXPLAIN SELECT count(*) FROM facts a JOIN facts b USING (s)"))
+          .noneMatch(line -> line.contains("Shuffle"));
+    }
+  }
+
+  @Test
+  void partitionsThatDoNotFitGoThroughTheDisk() throws SQLException {
+    assertThat(
+            shuffled(
+                "SELECT count(*), sum(b.n) FROM facts a JOIN facts b USING (s)",
+                "SET work_mem = '128kB'"))
+        .contains("Disk");
+  }
+
+  @Test
+  void aShuffleEndsWithTheErrorOrTheTimeoutOfItsQuery() throws SQLException {
+    for (int node = 0; node < 2; node++) {
+      try (Connection one = shuffling(node)) {
+        fails(one, "SELECT sum(kinds.k / (id - 15050)) FROM facts JOIN kinds USING (k)", "22012");
+        run(one, "SET work_mem = '128kB'", "SET statement_timeout = 400");
+        fails(
+            one,
+            "SELECT max(md5(a.s || b.s)) FROM facts a JOIN facts b ON a.id % 2 = b.id % 2",
+            "57014");
+      }
+    }
+  }
+
+  @Test
+  void whatAShuffleReadsIsValidatedAtTheCommit() throws SQLException {
+    String query = "SELECT count(*) FROM facts JOIN kinds USING (k)";
+    try (Connection one = shuffling(0);
+        Connection two = shuffling(1)) {
+      run(one, "BEGIN", query);
+      run(two, "BEGIN", query);
+      run(one, "UPDATE facts SET n = n + 1 WHERE id = 1", "COMMIT");
+      fails(two, "UPDATE facts SET n = n + 1 WHERE id = 25000; COMMIT", "40001");
     }
   }
 

@@ -182,7 +182,7 @@ final class BankWorkload implements Workload {
                     .forEach(row -> balances.put(row.getFirst().intValue(), row.get(1)));
               }
               actor
-                  .numbers("SELECT id, source, target, amount FROM transfers" + inFlows(actor))
+                  .numbers(transfersQuery(actor))
                   .forEach(row ->
                       transfers.add(
                           new Transfer(
@@ -203,12 +203,19 @@ final class BankWorkload implements Workload {
   @Override
   public void judge() {}
 
-  /** Sometimes an order that the nodes of the ranges are to produce. */
-  private static String inFlows(Actor actor) {
+  /** Sometimes in a form that the nodes of the ranges compute: sorted, or with two shuffles. */
+  private static String transfersQuery(Actor actor) {
+    String all = "SELECT id, source, target, amount FROM transfers";
     if (actor.random().chance(0.7)) {
-      return "";
+      return all;
     }
     actor.expectTag("SET", "SET LOCAL flow_min_rows = 0");
-    return " ORDER BY amount";
+    if (actor.random().chance(0.5)) {
+      return all + " ORDER BY amount";
+    }
+    actor.expectTag("SET", "SET LOCAL shuffle_min_rows = 0");
+    // A row that is lost or doubled on either side changes the answer.
+    return "SELECT a.id, min(a.source), min(b.target), sum(b.amount) FROM transfers a"
+        + " FULL JOIN transfers b ON -a.id = -b.id GROUP BY a.id";
   }
 }

@@ -122,14 +122,15 @@ public final class SessionPlans {
 
   private PlannerSettings limits() {
     SessionSettings settings = session.settings();
-    if (limitsVersion != settings.version()) {
-      limits = limitsOf(settings);
+    int machines = services.flows().machines();
+    if (limitsVersion != settings.version() || limits.machines() != machines) {
+      limits = limitsOf(settings, machines);
       limitsVersion = settings.version();
     }
     return limits;
   }
 
-  private static PlannerSettings limitsOf(SessionSettings settings) {
+  private static PlannerSettings limitsOf(SessionSettings settings, int machines) {
     Set<Technique> forbidden = EnumSet.noneOf(Technique.class);
     for (Technique technique : Technique.values()) {
       if (!settings.get(technique.setting()).equals("on")) {
@@ -139,6 +140,8 @@ public final class SessionPlans {
     return new PlannerSettings(
         Integer.parseInt(settings.get("join_reorder_limit")),
         Integer.parseInt(settings.get("flow_min_rows")),
+        Integer.parseInt(settings.get("shuffle_min_rows")),
+        machines,
         forbidden);
   }
 

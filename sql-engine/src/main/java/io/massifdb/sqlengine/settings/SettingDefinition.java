@@ -227,6 +227,13 @@ public record SettingDefinition(
         "Joins, sorts and aggregations may run on the nodes of a scan");
     define("flow_min_rows", Kind.INTEGER, "10000", false, null, "Scans of fewer rows get no flows");
     define(
+        "shuffle_min_rows",
+        Kind.INTEGER,
+        "50000",
+        false,
+        null,
+        "Joins with a side of fewer rows, and fewer groups, get no shuffle");
+    define(
         "auto_parameterize",
         Kind.BOOLEAN,
         "on",

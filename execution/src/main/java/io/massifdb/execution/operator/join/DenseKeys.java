@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Join keys that are whole numbers close together, as serial keys are. A key's distance from the
 /// smallest one is its number, so no hash table is needed.
-
 record DenseKeys(long minimum, long maximum) {
   /// An int for each number of the range is then no more memory than a hash table.
   private static final int RANGE_PER_ROW_MAX = 8;

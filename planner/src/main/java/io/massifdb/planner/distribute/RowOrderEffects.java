@@ -1,0 +1,46 @@
+package io.massifdb.planner.distribute;
+
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.plan.AggregateCall;
+import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
+import java.util.List;
+
+/// The rows of a shuffle come in no order. An aggregation may read them only if that cannot show.
+final class RowOrderEffects {
+  private RowOrderEffects() {}
+
+  static boolean areHidden(Aggregate plan) {
+    List<SqlType> types = plan.input().types();
+    return hasOneForm(plan.groups(), types)
+        && Each.all(plan.calls(), call -> areHidden(call, types));
+  }
+
+  private static boolean areHidden(AggregateCall call, List<SqlType> types) {
+    return call.function().isMergeable()
+        && call.order().isEmpty()
+        && switch (call.function().name()) {
+          case "count" -> true;
+          case "any_value" -> false;
+          case "min", "max" -> hasOneForm(call.arguments(), types);
+          default -> !call.distinct() || hasOneForm(call.arguments(), types);
+        };
+  }
+
+  /// Of equal values that look different, such as 1.0 and 1.00, the order chooses the one shown.
+  private static boolean hasOneForm(List<Integer> columns, List<SqlType> types) {
+    return Each.all(columns, column -> hasOneForm(types.get(column)));
+  }
+
+  private static boolean hasOneForm(SqlType type) {
+    return switch (type.kind()) {
+      case NUMERIC, CHAR -> type.precision() >= 0;
+      case JSONB -> false;
+      default ->
+          switch (type.kind().representation()) {
+            case LONG, BYTES -> true;
+            case DOUBLE, OBJECT -> false;
+          };
+    };
+  }
+}
