@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The extended query protocol: Parse, Bind, Describe and Execute on statements and portals. */
 public final class ExtendedQueries {
-  private final SqlServices services;
+  private static final long NOWHERE = -1;
+
+ private final SqlServices services;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final StatementRunner runner;
@@ -42,6 +44,9 @@ public final class ExtendedQueries {
   private final PostponedInserts inserts;
   private final LookAhead lookAhead;
   private final Pipeline pipeline;
+
+/** Where the answers of a statement begin that may have left its unique keys to the commit. */
+ private long uncheckedFrom = NOWHERE;
 
   public ExtendedQueries(
       SqlServices services,
@@ -185,7 +190,9 @@ public final class ExtendedQueries {
             && maxRows == 0
             && portal.cursor() == null
             && transaction.status() == SessionTransaction.Status.IDLE;
-    lifecycle.admit(parsed.statement());
+    boolean last = pipelined && !alone && upcoming.isSyncNext() && !transaction.inBlock();
+uncheckedFrom = last && !(parsed.statement() instanceof Statement.Query) ? writer.mark() : NOWHERE;
+lifecycle.admit(parsed.statement());
     if (parsed.statement() instanceof Statement.Copy from && from.from()) {
       copy.begin(parsed, from, true);
       portal.finish();
@@ -220,11 +227,16 @@ public final class ExtendedQueries {
    */
   public void sync(Runnable commit) {
     lookAhead.end();
-    inserts.settleAndCommit(commit);
+    long mark = inserts.isEmpty() ? uncheckedFrom : NOWHERE;
+uncheckedFrom = NOWHERE;
+try { inserts.settleAndCommit(commit); } catch (SqlException e) {
+if (e.state().equals(SqlState.UNIQUE_VIOLATION)) { var _ = writer.rewind(mark); }
+throw e;
+}
   }
 
   /** An error has ended the pipeline. */
-  public void failed() {
+  public void failed() { uncheckedFrom = NOWHERE;
     inserts.discard();
     lookAhead.end();
   }
