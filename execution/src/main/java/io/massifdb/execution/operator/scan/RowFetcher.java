@@ -39,7 +39,8 @@ public final class RowFetcher {
     IndexScan entries = plan.entries();
     return entries.index().unique()
         && plan.keys().size() == entries.index().keyColumns().size()
-        && !entries.locking().locks();
+        && !entries.locking().locks()
+        && !entries.locking().skips(); // a read by key would be validated at the commit
   }
 
   /// Each entry that passes the filter, once.
