@@ -1,5 +1,6 @@
 package io.massifdb.execution;
 
+import io.massifdb.execution.operator.GivenRows;
 import io.massifdb.execution.flow.BroadcastOperator;
 import io.massifdb.execution.flow.GatherOperator;
 import io.massifdb.execution.flow.ShuffledGatherOperator;
@@ -147,7 +148,9 @@ public final class OperatorFactory {
 
   private Operator operator(PhysicalPlan plan) {
     EvaluationContext scope = evaluation;
-    return switch (plan) {
+Values rows = context.profile() == null && given.isEmpty() ? GivenRows.of(plan) : null;
+if (rows != null) { return new ValuesOperator(rows, scope); }
+return switch (plan) {
       case IndexScan scan -> new ScanOperator(scan, context.data(), scope);
       case PointGet get -> new PointGetOperator(get, context.data(), scope);
       case KeyLookup lookup ->
