@@ -1,12 +1,12 @@
 package io.massifdb.execution;
 
-import io.massifdb.execution.operator.GivenRows;
 import io.massifdb.execution.flow.BroadcastOperator;
 import io.massifdb.execution.flow.GatherOperator;
 import io.massifdb.execution.flow.ShuffledGatherOperator;
 import io.massifdb.execution.operator.ComputeOperator;
 import io.massifdb.execution.operator.CteRows;
 import io.massifdb.execution.operator.FunctionScanOperator;
+import io.massifdb.execution.operator.GivenRows;
 import io.massifdb.execution.operator.LimitOperator;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ProjectSetOperator;
@@ -148,9 +148,11 @@ public final class OperatorFactory {
 
   private Operator operator(PhysicalPlan plan) {
     EvaluationContext scope = evaluation;
-Values rows = context.profile() == null && given.isEmpty() ? GivenRows.of(plan) : null;
-if (rows != null) { return new ValuesOperator(rows, scope); }
-return switch (plan) {
+    Values rows = context.profile() == null && given.isEmpty() ? GivenRows.of(plan) : null;
+    if (rows != null) {
+      return new ValuesOperator(rows, scope);
+    }
+    return switch (plan) {
       case IndexScan scan -> new ScanOperator(scan, context.data(), scope);
       case PointGet get -> new PointGetOperator(get, context.data(), scope);
       case KeyLookup lookup ->

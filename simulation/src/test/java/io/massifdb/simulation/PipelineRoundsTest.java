@@ -104,29 +104,41 @@ class PipelineRoundsTest {
   }
 
   @Test
-void aBatchThatIsRunAgainStaysOneTransaction() {
-world.play(() -> {
-try (SimulatedClient holder = withTables(); SimulatedClient batcher = world.connect(gateway(), "batcher")) {
-batcher.query("SET default_transaction_isolation = 'repeatable read'");
-holder.query("BEGIN");
-holder.query(UPDATE, 2);
-List<String> errors = spawn(batcher, batch("UPDATE stock SET n = 5 / (1 - n) WHERE id = $1", 1, 2));
-holder.query("COMMIT");
-world.sleep(Duration.ofSeconds(2));
-assertThat(errors).containsExactly("division by zero");
-assertThat(holder.query("SELECT n FROM stock WHERE id = 1").rows()).containsExactly(List.of("0"));
-}});
-}
+  void aBatchThatIsRunAgainStaysOneTransaction() {
+    world.play(() -> {
+      try (SimulatedClient holder = withTables();
+          SimulatedClient batcher = world.connect(gateway(), "batcher")) {
+        batcher.query("SET default_transaction_isolation = 'repeatable read'");
+        holder.query("BEGIN");
+        holder.query(UPDATE, 2);
+        List<String> errors =
+            spawn(batcher, batch("UPDATE stock SET n = 5 / (1 - n) WHERE id = $1", 1, 2));
+        holder.query("COMMIT");
+        world.sleep(Duration.ofSeconds(2));
+        assertThat(errors).containsExactly("division by zero");
+        assertThat(holder.query("SELECT n FROM stock WHERE id = 1").rows())
+            .containsExactly(List.of("0"));
+      }
+    });
+  }
 
-/** Lets the pipeline run until it waits. Its error will be added to the result. */
-private List<String> spawn(SimulatedClient client, List<Call> calls) {
-List<String> errors = new ArrayList<>();
-world.spawn("batch", () -> { try { client.pipeline(calls); } catch (SqlException e) { errors.add(e.message()); } });
-world.sleep(Duration.ofSeconds(2));
-return errors;
-}
+  /** Lets the pipeline run until it waits. Its error will be added to the result. */
+  private List<String> spawn(SimulatedClient client, List<Call> calls) {
+    List<String> errors = new ArrayList<>();
+    world.spawn(
+        "batch",
+        () -> {
+          try {
+            client.pipeline(calls);
+          } catch (SqlException e) {
+            errors.add(e.message());
+          }
+        });
+    world.sleep(Duration.ofSeconds(2));
+    return errors;
+  }
 
-private SimulatedClient withTables() {
+  private SimulatedClient withTables() {
     SimulatedClient client = world.connect(gateway(), "client");
     client.query(
         """

@@ -1,10 +1,5 @@
 package io.massifdb.server.postgresql;
 
-import org.junit.jupiter.api.AutoClose;
-import java.sql.SQLException;
-import java.sql.PreparedStatement;
-import java.sql.DriverManager;
-import java.sql.Connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,9 +7,14 @@ import io.massifdb.server.embedded.EmbeddedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /// Pipelines get PostgreSQL's answers, each error behind the same results.
@@ -27,32 +27,42 @@ class PipelineAnswersTest {
 
   @AutoClose private static final EmbeddedCluster CLUSTER = EmbeddedCluster.start(1, 0, 0, null);
 
-@Test
-void aJdbcBatchNamesItsFailedEntry() throws SQLException {
-try (Connection connection = DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + CLUSTER.sqlPort(0) + "/massif", "massif", "");
- PreparedStatement create = connection.prepareStatement("CREATE TEMP TABLE t (id int PRIMARY KEY, pad text); INSERT INTO t VALUES (150)");
- PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES (?, ?)")) {
-create.execute();
-for (boolean autoCommit : List.of(true, false)) {
-connection.setAutoCommit(autoCommit);
-for (int id = 0; id < 200; id++) {
-insert.setInt(1, id);
-insert.setString(2, "x".repeat(1000)); // so that the batch arrives in pieces
-insert.addBatch();
-}
-assertThatThrownBy(insert::executeBatch).hasMessageStartingWith("Batch entry 150 ").hasMessageContaining("(id)=(150) already exists");
-}}}
+  @Test
+  void aJdbcBatchNamesItsFailedEntry() throws SQLException {
+    try (Connection connection =
+            DriverManager.getConnection(
+                "jdbc:postgresql://127.0.0.1:" + CLUSTER.sqlPort(0) + "/massif", "massif", "");
+        PreparedStatement create =
+            connection.prepareStatement(
+                "CREATE TEMP TABLE t (id int PRIMARY KEY, pad text); INSERT INTO t VALUES (150)");
+        PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES (?, ?)")) {
+      create.execute();
+      for (boolean autoCommit : List.of(true, false)) {
+        connection.setAutoCommit(autoCommit);
+        for (int id = 0; id < 200; id++) {
+          insert.setInt(1, id);
+          insert.setString(2, "x".repeat(1000)); // so that the batch arrives in pieces
+          insert.addBatch();
+        }
+        assertThatThrownBy(insert::executeBatch)
+            .hasMessageStartingWith("Batch entry 150 ")
+            .hasMessageContaining("(id)=(150) already exists");
+      }
+    }
+  }
 
-@Test
+  @Test
   void areThoseOfPostgresql() throws IOException {
     Integer postgres = Integer.getInteger("massif.postgres.port");
     if (postgres != null) {
       Files.writeString(SCRIPT, play(postgres, "postgres", "read committed"));
     }
     for (String isolation : List.of("serializable", "repeatable read", "read committed")) {
-        assertThat(play(CLUSTER.sqlPort(0), "massif", isolation).split("\n\n"))
-            .as(isolation)
-            .containsExactly(Files.readString(SCRIPT).split("\n\n")); } }
+      assertThat(play(CLUSTER.sqlPort(0), "massif", isolation).split("\n\n"))
+          .as(isolation)
+          .containsExactly(Files.readString(SCRIPT).split("\n\n"));
+    }
+  }
 
   private static String play(int port, String database, String isolation) throws IOException {
     List<String> paragraphs = new ArrayList<>();

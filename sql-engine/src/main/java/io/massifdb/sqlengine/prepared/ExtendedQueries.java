@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class ExtendedQueries {
   private static final long NOWHERE = -1;
 
- private final SqlServices services;
+  private final SqlServices services;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final StatementRunner runner;
@@ -45,8 +45,8 @@ public final class ExtendedQueries {
   private final LookAhead lookAhead;
   private final Pipeline pipeline;
 
-/** Where the answers of a statement begin that may have left its unique keys to the commit. */
- private long uncheckedFrom = NOWHERE;
+  /** Where the answers of a statement begin that may have left its unique keys to the commit. */
+  private long uncheckedFrom = NOWHERE;
 
   public ExtendedQueries(
       SqlServices services,
@@ -191,8 +191,9 @@ public final class ExtendedQueries {
             && portal.cursor() == null
             && transaction.status() == SessionTransaction.Status.IDLE;
     boolean last = pipelined && !alone && upcoming.isSyncNext() && !transaction.inBlock();
-uncheckedFrom = last && !(parsed.statement() instanceof Statement.Query) ? writer.mark() : NOWHERE;
-lifecycle.admit(parsed.statement());
+    uncheckedFrom =
+        last && !(parsed.statement() instanceof Statement.Query) ? writer.mark() : NOWHERE;
+    lifecycle.admit(parsed.statement());
     if (parsed.statement() instanceof Statement.Copy from && from.from()) {
       copy.begin(parsed, from, true);
       portal.finish();
@@ -228,15 +229,20 @@ lifecycle.admit(parsed.statement());
   public void sync(Runnable commit) {
     lookAhead.end();
     long mark = inserts.isEmpty() ? uncheckedFrom : NOWHERE;
-uncheckedFrom = NOWHERE;
-try { inserts.settleAndCommit(commit); } catch (SqlException e) {
-if (e.state().equals(SqlState.UNIQUE_VIOLATION)) { var _ = writer.rewind(mark); }
-throw e;
-}
+    uncheckedFrom = NOWHERE;
+    try {
+      inserts.settleAndCommit(commit);
+    } catch (SqlException e) {
+      if (e.state().equals(SqlState.UNIQUE_VIOLATION)) {
+        var _ = writer.rewind(mark);
+      }
+      throw e;
+    }
   }
 
   /** An error has ended the pipeline. */
-  public void failed() { uncheckedFrom = NOWHERE;
+  public void failed() {
+    uncheckedFrom = NOWHERE;
     inserts.discard();
     lookAhead.end();
   }
