@@ -1,5 +1,6 @@
 package io.massifdb.planner.decorrelate;
 
+import org.apache.calcite.rel.core.Sort;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.cost.JoinCosts;
 import java.math.BigDecimal;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// - What [Lifting] can take the correlated conditions out of is joined on them.
 /// - An aggregate without keys has one row for every outer row. It is grouped and then joined
 ///   ([KeyedGroups]), or joined and then grouped ([GroupedCorrelations]).
-/// - ORDER BY with LIMIT 1 is ranked and then joined ([KeyedRanks]), if the outer rows are many.
+/// - ORDER BY with LIMIT is ranked and then joined ([KeyedRanks]), if the outer rows are many.
 final class Decorrelation {
   private static final Set<String> SMALL = Set.of("count", "sum", "avg", "min", "max");
 
@@ -47,7 +48,7 @@ final class Decorrelation {
     this.left = correlate.getLeft();
     this.outer = correlate.getCorrelationId();
     this.builder = correlate.getCluster().getRexBuilder();
-    this.lifting = new Lifting(outer, builder, this::isWorthRanking);
+    this.lifting = new Lifting(outer, builder, (sort, inner) -> !needsOrder(sort) && isWorthRanking(inner));
   }
 
   /// Null for another form.
@@ -109,6 +110,20 @@ final class Decorrelation {
   private boolean hasFewOuterRows(Uncorrelated inner) {
     RelMetadataQuery metadata = correlate.getCluster().getMetadataQuery();
     return metadata.getRowCount(left) * JoinCosts.SEEK < metadata.getRowCount(inner.node());
+  }
+
+  /// Whether something in the sub-query, as `ARRAY(…)`, may rely on the order of the sort's rows.
+  private boolean needsOrder(Sort sort) {
+    return Trees.count(sort.fetch) != 1
+        && Trees.anyNode(
+            Trees.detached(correlate.getRight()),
+            node ->
+                switch (node) {
+                  case Aggregate groups ->
+                      !groups.getAggCallList().stream().allMatch(Decorrelation::isSmall);
+                  case Sort above -> Trees.anyNode(above.getInput(), Sort.class::isInstance);
+                  default -> false;
+                });
   }
 
   /// Whether sorting all inner rows costs less than a scan for each outer row.

@@ -1,5 +1,6 @@
 package io.massifdb.planner.decorrelate;
 
+import org.apache.calcite.sql.SqlOperator;
 import com.google.common.collect.ImmutableList;
 import io.massifdb.planner.algebra.Trees;
 import java.math.BigDecimal;
@@ -28,13 +29,13 @@ import org.jspecify.annotations.Nullable;
 final class KeyedRanks {
   private KeyedRanks() {}
 
-  /// Null for other conditions, and unless one row is wanted: a join does not keep the order of
-  /// several.
+  /// Null for other conditions, and unless LIMIT and OFFSET are numbers.
   ///
   /// @param input of the sort
   static @Nullable Uncorrelated of(Sort sort, Uncorrelated input) {
     long offset = sort.offset == null ? 0 : Trees.count(sort.offset);
-    if (Trees.count(sort.fetch) != 1 || offset < 0 || offset == Long.MAX_VALUE) {
+    long limit = Trees.count(sort.fetch);
+    if (limit < 1 || offset < 0 || offset > Long.MAX_VALUE - limit) {
       return null;
     }
     List<RexNode> keys = new ArrayList<>();
@@ -50,12 +51,16 @@ final class KeyedRanks {
     List<RexNode> columns = Trees.columns(rows);
     columns.add(rowNumber(rows, keys, sort));
     RelNode numbered = Trees.project(rows, columns);
-    RexNode isWanted =
-        builder.makeCall(
-            SqlStdOperatorTable.EQUALS,
-            RexInputRef.of(columns.size() - 1, numbered.getRowType()),
-            builder.makeBigintLiteral(BigDecimal.valueOf(offset + 1)));
+    RexNode rank = RexInputRef.of(columns.size() - 1, numbered.getRowType());
+    RexNode isWanted = compared(builder, rank, SqlStdOperatorTable.LESS_THAN_OR_EQUAL, offset + limit);
+    if (offset > 0) {
+      isWanted = Trees.and(builder, List.of(isWanted, compared(builder, rank, SqlStdOperatorTable.GREATER_THAN, offset)));
+    }
     return new Uncorrelated(LogicalFilter.create(numbered, isWanted), input.conditions());
+  }
+
+  private static RexNode compared(RexBuilder builder, RexNode rank, SqlOperator how, long bound) {
+    return builder.makeCall(how, rank, builder.makeBigintLiteral(BigDecimal.valueOf(bound)));
   }
 
   private static RexNode rowNumber(RelNode rows, List<RexNode> keys, Sort sort) {

@@ -5,7 +5,7 @@ import io.massifdb.planner.algebra.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
 final class Lifting {
   private final CorrelationId outer;
   private final RexBuilder builder;
-  private final Predicate<RelNode> worthRanking;
+  private final BiPredicate<Sort, RelNode> mayRank;
 
-  /// @param worthRanking whether it pays to sort all rows of a relation
-  Lifting(CorrelationId outer, RexBuilder builder, Predicate<RelNode> worthRanking) {
-    this.worthRanking = worthRanking;
+  /// @param mayRank whether a sort may and should be done for all rows of its lifted input
+  Lifting(CorrelationId outer, RexBuilder builder, BiPredicate<Sort, RelNode> mayRank) {
+    this.mayRank = mayRank;
     this.outer = outer;
     this.builder = builder;
   }
@@ -54,7 +54,7 @@ final class Lifting {
       // Ranked, it is computed for rows that no outer row asks for.
       case Sort sort when !Failures.mayFail(sort) -> {
         Uncorrelated input = of(sort.getInput());
-        yield input != null && worthRanking.test(input.node()) ? KeyedRanks.of(sort, input) : null;
+        yield input != null && mayRank.test(sort, input.node()) ? KeyedRanks.of(sort, input) : null;
       }
       default -> null;
     };

@@ -186,25 +186,34 @@ class BatchedSubQueriesTest {
   }
 
   @Test
-  void forManyOuterRowsTheFirstRowIsFoundByRank() throws SQLException {
+  void forManyOuterRowsTheFirstRowsAreFoundByRank() throws SQLException {
     run(
         sql,
-        "CREATE TABLE many AS SELECT i AS id FROM generate_series(1, 2500) i",
+        "CREATE TABLE many AS SELECT i AS id FROM generate_series(1, 2100) i",
         "CREATE TABLE event AS SELECT nullif(i % 2000, 7) AS owner, nullif(i, 9) AS at"
             + " FROM generate_series(1, 5000) i",
         "CREATE INDEX ON event (owner)",
         "ANALYZE many",
         "ANALYZE event");
-    for (String order : List.of("at", "at DESC", "at NULLS FIRST", "at DESC NULLS LAST OFFSET 2")) {
-      String query =
-          "SELECT id, (SELECT at FROM event WHERE owner = id ORDER BY %s LIMIT 1) FROM many"
-                  .formatted(order)
-              + " ORDER BY id";
-      assertThat(rows(sql, "EXPLAIN " + query)).noneMatch(line -> line.contains("Apply"));
+    String events = "SELECT at FROM event WHERE owner = id ORDER BY ";
+    for (String rest :
+        List.of(
+            "(%s at LIMIT 1) FROM many",
+            "(%s at DESC LIMIT 1) FROM many",
+            "(%s at NULLS FIRST LIMIT 1) FROM many",
+            "(%s at DESC NULLS LAST OFFSET 2 LIMIT 1) FROM many",
+            "(SELECT sum(at) FROM (%s at DESC LIMIT 2) e) FROM many",
+            "array_agg(at) FROM many, LATERAL (%s at DESC LIMIT 2) e GROUP BY id",
+            "array_agg(at) FROM many LEFT JOIN LATERAL (%s at OFFSET 1 LIMIT 5) e ON true GROUP BY id")) {
+      String query = "SELECT id, " + rest.formatted(events) + " ORDER BY id";
+      assertThat(rows(sql, "EXPLAIN " + query)).as(query).noneMatch(line -> line.contains("Apply"));
       List<String> ranked = rows(sql, query);
       run(sql, "SET enable_decorrelation = off");
-      assertThat(ranked).isEqualTo(rows(sql, query));
+      assertThat(ranked).as(query).isEqualTo(rows(sql, query));
       run(sql, "RESET enable_decorrelation");
     }
+    assertThat(rows(sql, "EXPLAIN SELECT ARRAY(" + events + "at LIMIT 2) FROM many"))
+        .as("an array keeps its order")
+        .anyMatch(line -> line.contains("Apply"));
   }
 }
