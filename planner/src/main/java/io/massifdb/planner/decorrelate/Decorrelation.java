@@ -1,6 +1,5 @@
 package io.massifdb.planner.decorrelate;
 
-import org.apache.calcite.rel.core.Sort;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.cost.JoinCosts;
 import java.math.BigDecimal;
@@ -13,6 +12,7 @@ import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
@@ -48,7 +48,8 @@ final class Decorrelation {
     this.left = correlate.getLeft();
     this.outer = correlate.getCorrelationId();
     this.builder = correlate.getCluster().getRexBuilder();
-    this.lifting = new Lifting(outer, builder, (sort, inner) -> !needsOrder(sort) && isWorthRanking(inner));
+    this.lifting =
+        new Lifting(outer, builder, (sort, inner) -> !needsOrder(sort) && isWorthRanking(inner));
   }
 
   /// Null for another form.

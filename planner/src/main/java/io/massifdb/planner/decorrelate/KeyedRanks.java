@@ -1,6 +1,5 @@
 package io.massifdb.planner.decorrelate;
 
-import org.apache.calcite.sql.SqlOperator;
 import com.google.common.collect.ImmutableList;
 import io.massifdb.planner.algebra.Trees;
 import java.math.BigDecimal;
@@ -20,6 +19,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexWindowBounds;
 import org.apache.calcite.rex.RexWindowExclusion;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
@@ -52,9 +52,13 @@ final class KeyedRanks {
     columns.add(rowNumber(rows, keys, sort));
     RelNode numbered = Trees.project(rows, columns);
     RexNode rank = RexInputRef.of(columns.size() - 1, numbered.getRowType());
-    RexNode isWanted = compared(builder, rank, SqlStdOperatorTable.LESS_THAN_OR_EQUAL, offset + limit);
+    RexNode isWanted =
+        compared(builder, rank, SqlStdOperatorTable.LESS_THAN_OR_EQUAL, offset + limit);
     if (offset > 0) {
-      isWanted = Trees.and(builder, List.of(isWanted, compared(builder, rank, SqlStdOperatorTable.GREATER_THAN, offset)));
+      isWanted =
+          Trees.and(
+              builder,
+              List.of(isWanted, compared(builder, rank, SqlStdOperatorTable.GREATER_THAN, offset)));
     }
     return new Uncorrelated(LogicalFilter.create(numbered, isWanted), input.conditions());
   }

@@ -204,7 +204,8 @@ class BatchedSubQueriesTest {
             "(%s at DESC NULLS LAST OFFSET 2 LIMIT 1) FROM many",
             "(SELECT sum(at) FROM (%s at DESC LIMIT 2) e) FROM many",
             "array_agg(at) FROM many, LATERAL (%s at DESC LIMIT 2) e GROUP BY id",
-            "array_agg(at) FROM many LEFT JOIN LATERAL (%s at OFFSET 1 LIMIT 5) e ON true GROUP BY id")) {
+            "array_agg(at) FROM many LEFT JOIN LATERAL (%s at OFFSET 1 LIMIT 5) e ON true GROUP BY"
+                + " id")) {
       String query = "SELECT id, " + rest.formatted(events) + " ORDER BY id";
       assertThat(rows(sql, "EXPLAIN " + query)).as(query).noneMatch(line -> line.contains("Apply"));
       List<String> ranked = rows(sql, query);
