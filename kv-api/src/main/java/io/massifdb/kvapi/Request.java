@@ -87,7 +87,7 @@ public sealed interface Request {
       byte @Nullable [] rowKeys)
       implements Request {
     /** The rows behind more entries than these are not added. */
-    public static final int ROW_KEYS_MAX = 128;
+    public static final int ROW_KEYS_MAX = 32;
 
     /**
      * With more spans than this their hull is latched and noted as read: what lies between them is

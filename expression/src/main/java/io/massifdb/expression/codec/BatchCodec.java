@@ -30,7 +30,35 @@ public final class BatchCodec {
 
   /// Encodes the living rows.
   public static byte[] encode(Batch batch) {
-    ByteWriter out = new ByteWriter(64 + batch.size() * batch.columnCount() * 8);
+    ByteWriter out = new ByteWriter(estimate(batch));
+    write(out, batch);
+    return out.toBytes();
+  }
+
+  /// Adds a length of four bytes, and the living rows.
+  public static void writeFrame(ByteWriter out, Batch batch) {
+    out.need(estimate(batch));
+    int start = out.size();
+    out.writeInt(0);
+    write(out, batch);
+    out.setInt(start, out.size() - start - Integer.BYTES);
+  }
+
+  /// So that the buffer seldom grows on the way.
+  private static int estimate(Batch batch) {
+    long bytes = 64 + (long) batch.size() * batch.columnCount() * 8;
+    for (Vector column : batch.columns()) {
+      if (column instanceof BytesVector vector) {
+        for (int i = 0; i < batch.size(); i++) {
+          int row = batch.row(i);
+          bytes += vector.isNull(row) ? 0 : vector.length(row);
+        }
+      }
+    }
+    return Math.toIntExact(bytes);
+  }
+
+  private static void write(ByteWriter out, Batch batch) {
     out.writeByte(VERSION);
     out.writeVarint(batch.size());
     out.writeVarint(batch.columnCount());
@@ -44,12 +72,21 @@ public final class BatchCodec {
         case ObjectVector vector -> writeObjects(out, batch, vector);
       }
     }
-    return out.toBytes();
   }
 
   /// Decodes one batch; the types are those of the encoded columns.
   public static Batch decode(byte[] bytes, List<SqlType> types) {
-    ByteReader in = new ByteReader(bytes);
+    return read(new ByteReader(bytes), types);
+  }
+
+  /// Decodes what [#writeFrame] added.
+  public static Batch readFrame(ByteReader in, List<SqlType> types) {
+    int length = in.readInt();
+    int start = in.skip(length);
+    return read(new ByteReader(in.buffer(), start, start + length), types);
+  }
+
+  private static Batch read(ByteReader in, List<SqlType> types) {
     if (in.readByte() != VERSION) {
       throw ByteReader.corrupted();
     }
@@ -166,9 +203,15 @@ public final class BatchCodec {
 
   private static void readBytes(ByteReader in, BytesVector vector) {
     int[] lengths = new int[vector.size()];
+    long total = 0;
     for (int row = 0; row < lengths.length; row++) {
       lengths[row] = in.readCount();
+      total += lengths[row];
     }
+    if (total > in.remaining()) {
+      throw ByteReader.corrupted();
+    }
+    vector.reserveBytes((int) total);
     for (int row = 0; row < lengths.length; row++) {
       int at = in.skip(lengths[row]);
       vector.setBytes(row, in.buffer(), at, at + lengths[row]);

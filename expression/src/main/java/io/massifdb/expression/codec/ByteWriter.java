@@ -32,7 +32,7 @@ public final class ByteWriter {
     return Arrays.copyOf(buffer, size);
   }
 
-  private void need(int count) {
+  void need(int count) {
     if (buffer.length - size < count) {
       buffer = Arrays.copyOf(buffer, Math.max(Math.addExact(size, count), buffer.length * 2));
     }
@@ -53,6 +53,11 @@ public final class ByteWriter {
     need(4);
     INT.set(buffer, size, value);
     size += 4;
+  }
+
+  /// Overwrites what was written there.
+  void setInt(int at, int value) {
+    INT.set(buffer, at, value);
   }
 
   public void writeLong(long value) {

@@ -24,7 +24,7 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
   private final long rowLimit;
   private final CompiledExpression[] projections;
   private final EntryBatch batch;
-  private final ByteWriter output = new ByteWriter(1024);
+  private final ByteWriter output = new ByteWriter(0);
   private final boolean filters;
 
   /// Null when rows are tested in batches, or not at all.
@@ -144,9 +144,7 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
   }
 
   private void write(Batch rows) {
-    byte[] bytes = BatchCodec.encode(rows);
-    output.writeInt(bytes.length);
-    output.writeBytes(bytes);
+    BatchCodec.writeFrame(output, rows);
   }
 
   private Batch projected(Batch passed) {

@@ -18,7 +18,7 @@ public final class ScanOutput {
     List<Batch> batches = new ArrayList<>();
     ByteReader in = new ByteReader(output);
     while (!in.atEnd()) {
-      batches.add(BatchCodec.decode(in.readBytes(in.readInt()), types));
+      batches.add(BatchCodec.readFrame(in, types));
     }
     return batches;
   }

@@ -214,13 +214,15 @@ public record ScanProgram(
 
   /// Types of the wanted columns.
   public List<SqlType> columnTypes() {
-    return columns.stream()
-        .map(source ->
-            switch (source) {
-              case Source.KeyPart part -> keyColumns.get(part.index()).type();
-              case Source.ValuePart part -> layout.columns().get(part.index()).type();
-            })
-        .toList();
+    SqlType[] types = new SqlType[columns.size()];
+    for (int i = 0; i < types.length; i++) {
+      types[i] =
+          switch (columns.get(i)) {
+            case Source.KeyPart part -> keyColumns.get(part.index()).type();
+            case Source.ValuePart part -> layout.columns().get(part.index()).type();
+          };
+    }
+    return List.of(types);
   }
 
   /// Types of the columns of the batches that come out.

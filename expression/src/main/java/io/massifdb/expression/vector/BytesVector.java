@@ -56,13 +56,18 @@ public final class BytesVector extends Vector {
     return new String(data, starts[row], ends[row] - starts[row], StandardCharsets.UTF_8);
   }
 
-  public void setBytes(int row, byte[] source, int from, int to) {
-    int length = to - from;
+  /// Makes room for values of so many more bytes.
+  public void reserveBytes(int length) {
     if (data.length - used < length) {
       int capacity = Math.max(Math.addExact(used, length), data.length * 2);
       Headroom.require(capacity);
       data = Arrays.copyOf(data, capacity);
     }
+  }
+
+  public void setBytes(int row, byte[] source, int from, int to) {
+    int length = to - from;
+    reserveBytes(length);
     System.arraycopy(source, from, data, used, length);
     starts[row] = used;
     used += length;

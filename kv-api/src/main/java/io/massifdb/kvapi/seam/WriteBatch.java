@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WriteBatch {
   private static final int HEADER_BYTES = 12;
+  private static final int FIRST_BYTES = 256;
   private static final int DELETE = 0x4;
   private static final int PUT = 0x5;
   private static final int DELETE_RANGE = 0xE;
@@ -20,7 +21,7 @@ public final class WriteBatch {
   private int count;
 
   public WriteBatch() {
-    buffer = new byte[256];
+    buffer = new byte[HEADER_BYTES]; // that of a read stays empty
     size = HEADER_BYTES;
   }
 
@@ -192,7 +193,8 @@ public final class WriteBatch {
 
   private void ensure(int more) {
     if (size + more > buffer.length) {
-      buffer = Arrays.copyOf(buffer, Math.max(buffer.length * 2, size + more));
+      buffer =
+          Arrays.copyOf(buffer, Math.max(Math.max(FIRST_BYTES, buffer.length * 2), size + more));
     }
   }
 

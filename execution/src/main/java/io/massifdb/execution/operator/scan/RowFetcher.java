@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// The entries of a [LookupJoin] for few input rows with a whole key each. They are read by key,
 /// from all their ranges in one round, and tested at the gateway.
 public final class RowFetcher {
-  /// For more rows a scan is better: it filters and projects beside the data.
+  /// Whole rows come to the gateway, however wide. For more of them a scan is better: it filters
+  /// and projects beside the data, and its pages are bounded.
   public static final int ROWS_MAX = Request.Scan.ROW_KEYS_MAX;
 
   private final RowLocker reader;
