@@ -11,6 +11,7 @@ import io.massifdb.benchmarks.tpcc.Terminal;
 import io.massifdb.benchmarks.tpcc.Transaction;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ class TpccTest {
         Statement statement = connection.createStatement()) {
       assertThat(tpcc("--init --warehouses 2 --shrink 100 --connections 3 --seconds 1")).isZero();
       runOneDeck();
+      joinsUseWholeKeys(connection);
       assertThat(Consistency.violations(connection)).isEmpty();
 
       statement.execute("UPDATE tpcc_warehouse SET w_ytd = w_ytd + 0.01 WHERE w_id = 2");
@@ -46,6 +48,38 @@ class TpccTest {
           """);
       assertThat(broken(connection)).containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
     }
+  }
+
+  private static void joinsUseWholeKeys(Connection connection) throws SQLException {
+    String allLines =
+        """
+        EXPLAIN SELECT o_c_id, ol_amount FROM tpcc_orders
+        JOIN tpcc_order_line ON ol_w_id = o_w_id AND ol_d_id = o_d_id AND ol_o_id = o_id
+        """;
+    assertThat(column(connection, allLines)).noneMatch(line -> line.contains("Join Filter"));
+
+    String stock =
+        """
+        SELECT s_data FROM tpcc_order_line JOIN tpcc_stock ON s_i_id = ol_i_id
+        WHERE ol_w_id = 1 AND ol_d_id = 1 AND ol_o_id = 1 AND ol_number <= 5 AND %s = 2
+        ORDER BY ol_number
+        """;
+    assertThat(column(connection, "EXPLAIN " + stock.formatted("s_w_id")))
+        .anyMatch(line -> line.contains("Lookup Join using tpcc_stock_pkey"));
+    assertThat(column(connection, stock.formatted("s_w_id")))
+        .hasSize(5)
+        .isEqualTo(column(connection, stock.formatted("abs(s_w_id)")));
+  }
+
+  private static List<String> column(Connection connection, String sql) throws SQLException {
+    List<String> values = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      while (rows.next()) {
+        values.add(rows.getString(1));
+      }
+    }
+    return values;
   }
 
   /** A second on a slow machine may not reach every kind. */

@@ -31,6 +31,7 @@ import io.massifdb.planner.translate.RowOrders;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Chooses the algorithm of one join of two pieces that count their columns alike.
@@ -178,8 +179,11 @@ final class JoinBuilder {
         equalShare(left, right, equalities)
             * estimator.pairShare(left, right, ExpressionTree.and(pairs.map(rest)));
     double rows = CardinalityEstimator.joinRows(kind, left.rows(), right.rows(), share);
+    // Equalities that are no keys are tested for each pair that the keys put together.
+    double rejected =
+        left.rows() * right.rows() * (equalShare(left, right, keys) - equalShare(left, right, equalities));
     boolean isCheaper =
-        JoinCosts.merge(left.rows(), right.rows())
+        JoinCosts.merge(left.rows(), right.rows()) + rejected * JoinCosts.OUTPUT
             <= JoinCosts.hash(left.rows(), right.rows(), rows);
     return isCheaper || !settings.allows(Technique.HASH_JOIN)
         ? new Piece(join, shape.positions(), rows)
@@ -396,7 +400,8 @@ final class JoinBuilder {
       }
       Equality found = keyEquality(target, ordinal, equalities);
       if (found == null) {
-        throw new AssertionError("no value for key column " + ordinal);
+        keys.add(Objects.requireNonNull(LookupPaths.fixed(target, ordinal), "a key has no value"));
+        continue;
       }
       used.add(found);
       keys.add(left.map(found.left()));

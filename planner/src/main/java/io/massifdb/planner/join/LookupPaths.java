@@ -57,15 +57,38 @@ public final class LookupPaths {
   /// Whether an equality with a value of some type gives a column of the table, that is, whether
   /// the value has the column's key form.
   static boolean isKey(Expression side, SqlType value, LookupTarget target, int ordinal) {
-    Expression bare =
-        side instanceof Cast cast
-                && cast.type().kind().isText()
-                && isPlainText(cast.operand().type())
-            ? cast.operand()
-            : side;
-    return bare instanceof Column column
+    return bare(side) instanceof Column column
         && Objects.equals(target.ordinals().get(column.index()), ordinal)
         && isFormOf(value, column.type());
+  }
+
+  private static Expression bare(Expression side) {
+    return side instanceof Cast cast
+            && cast.type().kind().isText()
+            && isPlainText(cast.operand().type())
+        ? cast.operand()
+        : side;
+  }
+
+  /// The value that the table's own conditions demand of a column, as `tenant = $1` does; null when
+  /// there is none. It can stand in a key beside the values that the join gives.
+  static @Nullable Expression fixed(LookupTarget target, int ordinal) {
+    for (Expression conjunct : target.read().conjuncts()) {
+      if (conjunct instanceof Expression.Call call
+          && call.function().name().equals("=")
+          && call.arguments().size() == 2) {
+        for (int side = 0; side < 2; side++) {
+          Expression value = call.arguments().get(1 - side);
+          if (bare(call.arguments().get(side)) instanceof Column column
+              && column.index() == ordinal
+              && (value instanceof Expression.Constant || value instanceof Expression.Parameter)
+              && isFormOf(value.type(), column.type())) {
+            return value;
+          }
+        }
+      }
+    }
+    return null;
   }
 
   /// Not char(n), which is compared without its padding.
@@ -84,16 +107,20 @@ public final class LookupPaths {
   private @Nullable Path path(LookupTarget target, IndexLayout index, IntPredicate given) {
     List<ColumnSpan> known = new ArrayList<>();
     HashShards shards = HashShards.of(index, target.read().generated());
+    boolean joined = false;
     for (int i = 0; i < index.keyOrdinals().size(); i++) {
-      boolean shard = i == 0 && shards != null && shards.isGiven(given);
-      if (!shard && !given.test(index.keyOrdinals().get(i))) {
+      int ordinal = index.keyOrdinals().get(i);
+      boolean shard = i == 0 && shards != null;
+      if ((i == 0 && shards != null && shards.isGiven(given)) || given.test(ordinal)) {
+        joined = true;
+      } else if (shard || fixed(target, ordinal) == null) {
         break;
       }
       // Some value that nobody knows yet.
       Expression value = new Expression.Parameter(0, index.keyColumns().get(i).type());
       known.add(new ColumnSpan.Points(List.of(value)));
     }
-    if (known.isEmpty()) {
+    if (!joined) {
       return null;
     }
     double entries = estimator.spanRows(index, SpanTemplate.of(known));
