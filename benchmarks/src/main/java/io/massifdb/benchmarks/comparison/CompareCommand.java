@@ -88,13 +88,13 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "MS",
       description =
           "length of a window; whole seconds for pgbench and sysbench (default ${DEFAULT-VALUE})")
-  private long windowMillis = 2000;
+  private long windowMillis = 1500;
 
   @Option(
       names = "--warm-up-millis",
       paramLabel = "MS",
       description = "of MassifDB with each load (default ${DEFAULT-VALUE})")
-  private long warmUpMillis = 9000;
+  private long warmUpMillis = 8000;
 
   @Option(
       names = "--settle-millis",

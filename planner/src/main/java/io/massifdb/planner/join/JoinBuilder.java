@@ -181,7 +181,9 @@ final class JoinBuilder {
     double rows = CardinalityEstimator.joinRows(kind, left.rows(), right.rows(), share);
     // Equalities that are no keys are tested for each pair that the keys put together.
     double rejected =
-        left.rows() * right.rows() * (equalShare(left, right, keys) - equalShare(left, right, equalities));
+        left.rows()
+            * right.rows()
+            * (equalShare(left, right, keys) - equalShare(left, right, equalities));
     boolean isCheaper =
         JoinCosts.merge(left.rows(), right.rows()) + rejected * JoinCosts.OUTPUT
             <= JoinCosts.hash(left.rows(), right.rows(), rows);
