@@ -77,6 +77,10 @@ abstract class Tool implements Subject {
       var _ = process.next(progress());
     }
     Meter.Reading start = meter.start();
+    // Seconds in which a process had the servers to itself, while others still started.
+    for (Running process : processes) {
+      process.skipPrinted();
+    }
     double done = 0;
     double retries = 0;
     for (long second = 0; second < seconds; second++) {
@@ -117,6 +121,12 @@ abstract class Tool implements Subject {
         }
       }
       throw new IOException(name + " ended early: " + last);
+    }
+
+    void skipPrinted() throws IOException {
+      while (output.ready() && read() != null) {
+        // Only trouble is of interest.
+      }
     }
 
     void finish() throws IOException, InterruptedException {
