@@ -48,6 +48,23 @@ class PipelineRoundsTest {
   }
 
   @Test
+  void aBatchReservesItsSerialNumbersAtOnce() {
+    world.play(() -> {
+      try (SimulatedClient client = withTables()) {
+        client.query("CREATE TABLE numbered (id serial PRIMARY KEY, n int)");
+        client.query("INSERT INTO numbered (n) VALUES (0)");
+        List<Call> calls = batch("INSERT INTO numbered (n) VALUES ($1)", 1, SIZE);
+        // A read for each key, but no write to the sequence for each.
+        assertThat(requests(client, calls)).isLessThan(SIZE + 16);
+        assertThat(client.query("SELECT last_value FROM numbered_id_seq").rows())
+            .containsExactly(List.of("" + (SIZE + 1)));
+        assertThat(client.query("SELECT count(*) FROM numbered WHERE id = n + 1").rows())
+            .containsExactly(List.of("" + (SIZE + 1)));
+      }
+    });
+  }
+
+  @Test
   void aParentThatWasReadIsNotLookedForAgain() {
     world.play(() -> {
       try (SimulatedClient client = withTables()) {

@@ -39,7 +39,7 @@ class SequenceStoreTest {
     for (int i = 0; i < 1_000_000; i++) {
       statement.next(SEQUENCE, 1024);
     }
-    statement.statementEnded();
+    statement.statementEnded(false);
 
     assertThat(requests).isLessThan(30);
     assertThat(there.reserve(SEQUENCE, 1, 1).next()).isEqualTo(1_000_001);

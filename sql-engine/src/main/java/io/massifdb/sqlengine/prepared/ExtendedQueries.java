@@ -199,6 +199,9 @@ public final class ExtendedQueries {
       portal.finish();
       return;
     }
+    if (pipelined && parsed.statement() instanceof Statement.Insert && upcoming.isStatementNext()) {
+      lifecycle.repeats(() -> Repetitions.of(portal.statement().sql(), statements, upcoming));
+    }
     lifecycle.attempt(
         parsed.sql(),
         alone,

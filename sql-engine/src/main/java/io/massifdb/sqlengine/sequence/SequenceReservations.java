@@ -6,13 +6,15 @@ import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The sequence values that one session has reserved. A statement reserves growing blocks and
- * returns the rest when it ends. Only a sequence with {@code CACHE} above 1 keeps values for later
- * statements, as in PostgreSQL. Confined to the session's thread.
+ * returns the rest when it ends; an INSERT that a batch repeats does so once for all repetitions.
+ * Only a sequence with {@code CACHE} above 1 keeps values for later statements, as in PostgreSQL.
+ * Confined to the session's thread.
  */
 public final class SequenceReservations {
   private static final Logger LOG = LoggerFactory.getLogger(SequenceReservations.class);
@@ -21,6 +23,11 @@ public final class SequenceReservations {
   private final SequenceStore store;
   private final Map<Long, Reservation> ofStatement = new TreeMap<>();
   private final Map<Long, Reservation> cached = new TreeMap<>();
+
+  private IntSupplier repetitions = () -> 0;
+
+  /** The repetitions still to come for which values are reserved. */
+  private int reservedFor;
 
   /** {@code total}: the values in this block and in those before it. */
   private record Reservation(SequenceBlock block, long total) {}
@@ -38,11 +45,22 @@ public final class SequenceReservations {
       long total = held == null ? 0 : held.total;
       long needed = Math.ceilDiv(expected, cache) * cache;
       SequenceBlock block =
-          store.reserve(sequence, needed, cache > 1 ? needed : Math.min(total, GROWTH_MAX));
+          store.reserve(sequence, needed, cache > 1 ? needed : wanted(needed, total));
       held = new Reservation(block, total + block.remaining());
       reservations.put(sequence.id(), held);
     }
     return held.block.next();
+  }
+
+  private long wanted(long needed, long total) {
+    reservedFor = repetitions.getAsInt();
+    // A statement that needs many values goes on doubling, however few repetitions are left.
+    return Math.min(Math.max(needed * (1 + reservedFor), total), GROWTH_MAX);
+  }
+
+  /** {@code count} says how often the statement that begins is repeated behind it. */
+  public void statementRepeats(IntSupplier count) {
+    repetitions = count;
   }
 
   /** The version does not suffice: a rolled-back ALTER SEQUENCE leaves its number to the next. */
@@ -52,7 +70,13 @@ public final class SequenceReservations {
   }
 
   /** Returns what the statement has not used. A failure only leaves a gap. */
-  public void statementEnded() {
+  public void statementEnded(boolean mayRepeat) {
+    repetitions = () -> 0;
+    if (mayRepeat && reservedFor > 0) {
+      reservedFor--;
+      return;
+    }
+    reservedFor = 0;
     if (ofStatement.isEmpty()) {
       return;
     }

@@ -13,6 +13,7 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -76,8 +77,16 @@ public final class SessionSequences implements SequenceAccess {
     return position.called() ? position.value() : null;
   }
 
+  public void statementRepeats(IntSupplier count) {
+    reservations.statementRepeats(count);
+  }
+
   public void statementEnded() {
-    reservations.statementEnded();
+    statementEnded(false);
+  }
+
+  public void statementEnded(boolean mayRepeat) {
+    reservations.statementEnded(mayRepeat);
   }
 
   /** DISCARD SEQUENCES. */

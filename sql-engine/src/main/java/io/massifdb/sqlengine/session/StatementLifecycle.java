@@ -14,6 +14,7 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +73,11 @@ public final class StatementLifecycle {
     statement.notices().forEach(text -> writer.notice("NOTICE", "42622", text));
   }
 
+  /** Says how often the next statement will be repeated at once, for those who want to know. */
+  public void repeats(IntSupplier count) {
+    sequences.statementRepeats(count);
+  }
+
   /**
    * Runs a statement, again and again while that can be hidden from the client.
    *
@@ -92,7 +98,7 @@ public final class StatementLifecycle {
       }
     } finally {
       timeout.cancel();
-      sequences.statementEnded();
+      sequences.statementEnded(!failed);
       services.metrics().statement(failed, services.clock().monotonicNanos() - started);
       interruption.end();
       activity.rests(transaction.protocolStatus());
