@@ -7,6 +7,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.txnlayer.PartOfRow;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +23,11 @@ public interface DataAccess {
 
   /// The values of many keys in few round trips; the i-th entry is the value of the i-th key.
   List<byte @Nullable []> getAll(List<Key> keys, Locking locking);
+
+  /// As [#getAll] without a lock, for a caller that uses a part of each value only.
+  default List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part) {
+    return getAll(keys, Locking.NONE);
+  }
 
   /// As [#getAll], but shows the running statement's writes too: for constraints.
   List<byte @Nullable []> check(List<Key> keys, Locking locking);

@@ -10,6 +10,7 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.KeyRead;
+import io.massifdb.txnlayer.PartOfRow;
 import io.massifdb.txnlayer.ProgramFailedException;
 import io.massifdb.txnlayer.RangePart;
 import io.massifdb.txnlayer.ScanChunk;
@@ -67,6 +68,11 @@ public record TransactionAccess(
     return locking.locks()
         ? transaction.get(keys, locking.strength(), locking.waitPolicy())
         : transaction.get(keys);
+  }
+
+  @Override
+  public List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part) {
+    return guards ? check(keys, Locking.NONE) : transaction.getPart(keys, part);
   }
 
   @Override

@@ -58,6 +58,10 @@ final class ScriptedCluster {
     return SimulatedClient.connect(timeline, clock, name, port);
   }
 
+  long nanos() {
+    return clock.monotonicNanos();
+  }
+
   void sleep(Duration time) {
     try {
       clock.sleep(time);

@@ -9,6 +9,7 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import io.massifdb.txnlayer.routing.RequestCost;
+import io.massifdb.txnlayer.speculation.Speculation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ final class BufferedTransaction implements Transaction {
   private final PointReads points;
   private final RowsBehindEntries behind;
   private final SnapshotMover mover;
+  private final SpeculativeLocks speculative;
   private final Committer committer;
   private boolean ended;
   private boolean committedAtOnce;
@@ -37,7 +39,8 @@ final class BufferedTransaction implements Transaction {
     this.state = state;
     Refresher refresher = new Refresher(state);
     this.mover = new SnapshotMover(state, refresher);
-    this.points = new PointReads(state, mover);
+    this.speculative = new SpeculativeLocks(state, mover);
+    this.points = new PointReads(state, mover, speculative);
     this.behind = new RowsBehindEntries(state);
     this.committer = new Committer(state, refresher);
   }
@@ -128,6 +131,11 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public void speculate(@Nullable Speculation speculation) {
+    speculative.allow(speculation);
+  }
+
+  @Override
   public byte @Nullable [] get(Key key) {
     return get(key, LockStrength.NONE, WaitPolicy.WAIT);
   }
@@ -144,10 +152,16 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public List<byte @Nullable []> get(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy) {
-    if (lock == LockStrength.NONE && !behind.isEmpty()) {
+    if (lock == LockStrength.NONE && !behind.isEmpty() && !speculative.wouldLock(keys)) {
+      speculative.watch(keys);
       return behind.get(keys, rest -> points.get(rest, lock, waitPolicy, false));
     }
     return points.get(keys, lock, waitPolicy, false);
+  }
+
+  @Override
+  public List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part) {
+    return points.getPart(keys, part);
   }
 
   @Override
@@ -171,7 +185,7 @@ final class BufferedTransaction implements Transaction {
     if (spec.lock() != LockStrength.NONE) {
       state.ahead.end();
     }
-    return new RangeScanCursor(state, mover, behind, spec);
+    return new RangeScanCursor(state, mover, behind, speculative, spec);
   }
 
   @Override
@@ -350,9 +364,11 @@ final class BufferedTransaction implements Transaction {
       }
       return committer.commit();
     } catch (TransactionException e) {
+      speculative.end(true);
       releaseLocks();
       throw e;
     } finally {
+      speculative.end(false);
       deregister();
     }
   }
@@ -379,6 +395,7 @@ final class BufferedTransaction implements Transaction {
       ended = true;
       state.ahead.end();
       state.writeThrough.abandon();
+      speculative.end(true);
       releaseLocks();
       deregister();
     }

@@ -72,6 +72,17 @@ final class Committer {
     }
     Attempt attempt = new Attempt(plan, state.header());
     CommitResult onePhase = attempt.onePhase();
+    if (attempt.metLooseChange) {
+      // Reading again and one phase cost less than intents, a record and their removal.
+      Timestamp fresh = state.draw();
+      if (!refresher.refreshForCommit(fresh)) {
+        throw conflict();
+      }
+      state.moveSnapshot(fresh);
+      attempt = new Attempt(plan, state.header());
+      attempt.offersLoose = false;
+      onePhase = attempt.onePhase();
+    }
     if (onePhase != null) {
       return onePhase;
     }
@@ -117,6 +128,14 @@ final class Committer {
     private final List<KeySpan> written;
     private final OwnRecord record;
 
+    /**
+     * The range may validate the loosely read rows, for which it takes any change as a conflict.
+     */
+    private boolean offersLoose = true;
+
+    /** It did, and refused: nothing was done. */
+    private boolean metLooseChange;
+
     Attempt(CommitPlan plan, TransactionHeader header) {
       this(plan, header, plan.written(state.gateway.limits().stagedKeysMax()));
     }
@@ -130,7 +149,9 @@ final class Committer {
 
     // ---- one phase ----------------------------------------------------------------------------
 
-    /** Null: not all writes lie in one range, and nothing was done. */
+    /**
+     * Null: nothing was done, as not all writes lie in one range, or for {@link #metLooseChange}.
+     */
     @Nullable CommitResult onePhase() {
       if (plan.keyBytes() + plan.valueBytes() > state.gateway.limits().onePhaseBytesMax()) {
         return null;
@@ -151,7 +172,12 @@ final class Committer {
                     state.cancellation);
         switch (outcome) {
           case SendOutcome.Answered(List<Answer> answers, boolean afterLoss, var _) -> {
-            return judgeOnePhase(answers, afterLoss);
+            if (offersLoose
+                && !refresher.looselyRead().isEmpty()
+                && isConflict(answers.getLast())) {
+              metLooseChange = !afterLoss;
+            }
+            return metLooseChange ? null : judgeOnePhase(answers, afterLoss);
           }
           case SendOutcome.Split(boolean maybeDone) -> {
             // Only now, that it is definitely not done, may the form change (F11).
@@ -167,6 +193,10 @@ final class Committer {
           }
         }
       }
+    }
+
+    private static boolean isConflict(Answer answer) {
+      return answer instanceof Answer.Refused refused && refused.reason() == Answer.Reason.CONFLICT;
     }
 
     private @Nullable KeySpan commonRange() {
@@ -190,7 +220,11 @@ final class Committer {
     /** The reads that the leaseholder may refresh itself, should S not be possible (F7). */
     private CommitForm.OnePhase onePhaseForm(KeySpan range) {
       List<KeySpan> here = new ArrayList<>();
-      boolean elsewhere = !state.present.isEmpty(); // which only the gateway can renew
+      boolean elsewhere = false;
+      for (Key key : refresher.looselyRead()) {
+        elsewhere |= !offersLoose || !range.contains(key);
+        here.add(KeySpan.of(key));
+      }
       for (ReadSpan read : state.reads.all()) {
         if (refresher.isValidatedByWrite(read)) {
           continue;

@@ -24,8 +24,10 @@ final class PointReads {
 
   private final TransactionState state;
   private final SnapshotMover mover;
+  private final SpeculativeLocks speculative;
 
-  PointReads(TransactionState state, SnapshotMover mover) {
+  PointReads(TransactionState state, SnapshotMover mover, SpeculativeLocks speculative) {
+    this.speculative = speculative;
     this.state = state;
     this.mover = mover;
   }
@@ -34,6 +36,10 @@ final class PointReads {
   List<byte @Nullable []> get(
       List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean check) {
     return get(keys, new Spec(lock, waitPolicy, check, false));
+  }
+
+  List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part) {
+    return get(keys, new Spec(LockStrength.NONE, WaitPolicy.WAIT, false, false, part));
   }
 
   List<Boolean> arePresent(List<Key> keys) {
@@ -65,16 +71,84 @@ final class PointReads {
         }
       }
     }
+    if (speculative.areAllowed() && spec.isPlain() && readSpeculatively(keys, open, values, spec)) {
+      return Arrays.asList(values);
+    }
     while (!open.isEmpty()) {
       open = round(keys, open, values, position, spec);
       if (!open.isEmpty()) {
-        mover.move();
-        if (state.isolation != IsolationLevel.SERIALIZABLE) {
-          open = remaining(keys, position, lock);
-        }
+        mover.move(open.stream().map(keys::get).toList(), lock);
+        open =
+            state.isolation == IsolationLevel.SERIALIZABLE
+                ? stillUnknown(keys, open, values, position, spec)
+                : remaining(keys, position, lock);
       }
     }
     return Arrays.asList(values);
+  }
+
+  /** False when the keys are still to be read, without a lock. */
+  private boolean readSpeculatively(
+      List<Key> keys, List<Integer> open, byte[] @Nullable [] values, Spec spec) {
+    List<KeySpan> spans = open.stream().map(i -> KeySpan.of(keys.get(i))).toList();
+    SpeculativeLocks.Read read = speculative.begin(spans);
+    while (read != null && read.locks()) {
+      read.mayHold(spans);
+      List<Answer> answers = askSpeculatively(spans, read);
+      Answer refusal =
+          answers.stream().filter(it -> !(it instanceof Answer.Value)).findFirst().orElse(null);
+      if (refusal == null) {
+        state.writeThrough.requireAlive();
+        for (int i = 0; i < spans.size(); i++) {
+          values[open.get(i)] = ((Answer.Value) answers.get(i)).value();
+          state.noteRow(spans.get(i).start(), values[open.get(i)], spec.part());
+        }
+        read.granted();
+        return true;
+      }
+      read.refused(refusal);
+    }
+    return false;
+  }
+
+  private List<Answer> askSpeculatively(List<KeySpan> points, SpeculativeLocks.Read read) {
+
+    List<Request> requests = new ArrayList<>(points.size());
+    points.forEach(it ->
+        requests.add(new Request.Get(it.start(), LockStrength.SPECULATIVE, read.waitPolicy())));
+    Spec spec =
+        new Spec(
+            LockStrength.SPECULATIVE, WaitPolicy.WAIT, false, false); // a beginning never does wait
+    Answer first =
+        mayBeginWith(requests, spec)
+            ? beginWith(
+                new Request.Get(points.getFirst().start(), spec.lock(), spec.waitPolicy()), spec)
+            : null;
+    if (first != null) {
+      return List.of(first);
+    }
+    return state
+        .gateway
+        .sender()
+        .sendAcross(state.header(), requests, read.budget(), state.cancellation)
+        .stream()
+        .map(RoutedAnswer::answer)
+        .toList();
+  }
+
+  /** Takes the rows that the move of S has brought along. */
+  private List<Integer> stillUnknown(
+      List<Key> keys, List<Integer> open, byte[] @Nullable [] values, int position, Spec spec) {
+    List<Integer> unknown = new ArrayList<>();
+    for (int i : open) {
+      LockedRows.Row known = lockedBefore(keys.get(i), spec.lock(), spec.check());
+      if (known == null) {
+        unknown.add(i);
+      } else if (state.buffer.visible(keys.get(i), position) == null) {
+        values[i] = known.value();
+      }
+    }
+    return unknown;
   }
 
   /** What the range would answer, when the key was read and locked before. */
@@ -121,7 +195,7 @@ final class PointReads {
       Answer answer = answers.getFirst();
       boolean isDone = answer instanceof Answer.Value || isRefused(answer, Reason.NEWER_VERSION);
       if (isDone || isRefused(answer, Reason.LOCK_NOT_AVAILABLE)) {
-        if (spec.lock() != LockStrength.NONE) {
+        if (spec.lock() != LockStrength.NONE && spec.lock() != LockStrength.SPECULATIVE) {
           state.noteLocked(get.span()); // first: the end of the transaction gives it back
         }
         state.begin(begin);
@@ -165,7 +239,19 @@ final class PointReads {
   }
 
   private record Spec(
-      LockStrength lock, WaitPolicy waitPolicy, boolean check, boolean presenceOnly) {}
+      LockStrength lock,
+      WaitPolicy waitPolicy,
+      boolean check,
+      boolean presenceOnly,
+      @Nullable PartOfRow part) {
+    Spec(LockStrength lock, WaitPolicy waitPolicy, boolean check, boolean presenceOnly) {
+      this(lock, waitPolicy, check, presenceOnly, null);
+    }
+
+    boolean isPlain() {
+      return lock == LockStrength.NONE && waitPolicy == WaitPolicy.WAIT && !check;
+    }
+  }
 
   private List<Integer> remaining(List<Key> keys, int position, LockStrength lock) {
     List<Integer> open = new ArrayList<>();
@@ -212,6 +298,10 @@ final class PointReads {
       boolean locks = spec.lock() != LockStrength.NONE;
       if (spec.presenceOnly()) {
         present.forEach(state::notePresent);
+      } else if (spec.part() != null) {
+        open.stream()
+            .filter(i -> values[i] != null)
+            .forEach(i -> state.noteRow(keys.get(i), values[i], spec.part()));
       } else {
         present.forEach(key -> state.noteRead(KeySpan.of(key), spec.check() || locks));
       }

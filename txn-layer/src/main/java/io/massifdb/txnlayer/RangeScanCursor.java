@@ -33,6 +33,7 @@ final class RangeScanCursor implements ScanCursor {
   private final SnapshotMover mover;
   private final RowsBehindEntries behind;
   private final byte @Nullable [] rowKeys;
+  private final SpeculativeLocks.@Nullable Read speculation;
   private final ScanSpec spec;
   private final int position;
   private final PagesAhead ahead;
@@ -49,7 +50,11 @@ final class RangeScanCursor implements ScanCursor {
   private boolean closed;
 
   RangeScanCursor(
-      TransactionState state, SnapshotMover mover, RowsBehindEntries behind, ScanSpec spec) {
+      TransactionState state,
+      SnapshotMover mover,
+      RowsBehindEntries behind,
+      SpeculativeLocks speculative,
+      ScanSpec spec) {
     this.behind = behind;
     this.rowKeys = behind.areOfUse() ? spec.rowKeys() : null;
     this.state = state;
@@ -60,6 +65,9 @@ final class RangeScanCursor implements ScanCursor {
     this.rangesAhead = new RangesAhead(state.gateway);
     this.rest = spec.spans();
     this.rowsLeft = spec.rowLimit();
+    boolean plain =
+        spec.lock() == LockStrength.NONE && spec.waitPolicy() == WaitPolicy.WAIT && !spec.guard();
+    this.speculation = plain ? speculative.begin(spec.spans().all()) : null;
     state.mark(position);
   }
 
@@ -113,6 +121,9 @@ final class RangeScanCursor implements ScanCursor {
       overlay =
           spec.reverse() ? overlay.subList(1, overlay.size()) : overlay.subList(0, OVERLAY_MAX);
     }
+    if (speculation != null && speculation.locks()) {
+      return speculativePage(speculation, header, part, overlay);
+    }
     SendOutcome outcome =
         state
             .gateway
@@ -141,6 +152,7 @@ final class RangeScanCursor implements ScanCursor {
 
   private boolean mayBegin() {
     return state.idIfBegun() == null
+        && (speculation == null || !speculation.locks())
         && spec.lock() == LockStrength.NONE
         && state.buffer.isEmpty()
         && !state.gateway.sender().isOracleHere();
@@ -175,22 +187,65 @@ final class RangeScanCursor implements ScanCursor {
     return answer instanceof Answer.Refused ? null : answered(part, answer);
   }
 
+  /** The first page, and a short one, if a write of its rows is likely to follow. */
+  private @Nullable ScanChunk speculativePage(
+      SpeculativeLocks.Read read, TransactionHeader header, KeySpans part, List<KeyValue> overlay) {
+    long rows =
+        pageRows == 0 ? SpeculativeLocks.ROWS_MAX : Math.min(pageRows, SpeculativeLocks.ROWS_MAX);
+    Request scan = request(part, rows, overlay, LockStrength.SPECULATIVE, read.waitPolicy());
+    read.mayHold(part.all());
+    SendOutcome outcome =
+        state
+            .gateway
+            .sender()
+            .sendToOneRange(
+                header,
+                List.of(scan),
+                Deadline.in(state.gateway.clock(), read.budget()),
+                state.cancellation);
+    switch (outcome) {
+      case SendOutcome.Answered(List<Answer> answers, boolean _, var _) -> {
+        Answer answer = answers.getFirst();
+        if (answer instanceof Answer.Pairs || answer instanceof Answer.Output) {
+          state.writeThrough.requireAlive();
+          read.granted();
+          return answered(part, answer);
+        }
+        read.refused(answer);
+      }
+      case SendOutcome.Split _ -> {}
+      case SendOutcome.Lost(String message) -> read.refused(new Answer.Unknown(message));
+      case SendOutcome.NotDone(Answer.Reason reason, String message) ->
+          read.refused(new Answer.Refused(reason, message));
+    }
+    return null;
+  }
+
   private EarlyPages.@Nullable Early early(Key start, Timestamp snapshot) {
     EarlyPages.Early page = ahead.take(start, snapshot);
     return page != null ? page : rangesAhead.take(start, snapshot);
   }
 
   private Request request(KeySpans part, long rowLimit, List<KeyValue> overlay) {
+    return request(part, rowLimit, overlay, spec.lock(), spec.waitPolicy());
+  }
+
+  private Request request(
+      KeySpans part,
+      long rowLimit,
+      List<KeyValue> overlay,
+      LockStrength lock,
+      WaitPolicy waitPolicy) {
     return new Request.Scan(
         part,
         spec.reverse(),
         spec.program(),
         rowLimit,
         spec.chunkBytes() > 0 ? spec.chunkBytes() : state.gateway.limits().pageBytesMax(),
-        spec.lock(),
-        spec.waitPolicy(),
+        lock,
+        waitPolicy,
         List.copyOf(overlay),
-        rowKeys);
+        lock == LockStrength.SPECULATIVE ? null : rowKeys);
   }
 
   /** A scan of everything in a span, by a transaction that wrote nothing. */
@@ -306,6 +361,9 @@ final class RangeScanCursor implements ScanCursor {
     KeySpans todo = rest;
     if (todo == null) {
       throw new AssertionError("an answer after the end");
+    }
+    if (speculation != null) {
+      speculation.found(rows);
     }
     KeySpan hull = part.hull();
     KeySpan all = todo.hull();

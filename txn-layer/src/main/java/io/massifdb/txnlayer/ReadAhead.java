@@ -87,6 +87,10 @@ final class ReadAhead {
     return false;
   }
 
+  boolean isActive() {
+    return active;
+  }
+
   private boolean isCurrent() {
     return active && flushes == state.buffer.flushes() && state.snapshot().equals(readAt);
   }

@@ -1,22 +1,29 @@
 package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
-import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.ReadSpans.ReadSpan;
 import io.massifdb.txnlayer.routing.Cancellation;
+import io.massifdb.txnlayer.routing.RoutedAnswer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes what was read valid at a later timestamp, or finds that it changed (R5). A point whose row
- * is also written with its S needs none: its write is refused if the row changed. Confined to the
- * transaction's thread.
+ * Makes what was read valid at a later timestamp, or finds that it changed (R5), in one round.
+ * Spans are refreshed. Rows of which only the presence or some columns count are read again,
+ * beneath the transaction's own writes; as any read, that keeps later changes above the timestamp.
+ * A point whose row is also written with its S needs neither: its write is refused if the row
+ * changed. Confined to the transaction's thread.
  */
 final class Refresher {
   private final TransactionState state;
@@ -27,7 +34,12 @@ final class Refresher {
 
   /** True when every read is valid at {@code to}; throws when that could not be found out. */
   boolean refresh(Timestamp to, @Nullable Cancellation cancellation) {
-    return refresh(to, false, cancellation);
+    return refresh(to, false, cancellation, List.of(), new TreeMap<>());
+  }
+
+  /** The same; if it needs a round, the keys are read in it too and put into {@code rows}. */
+  boolean refreshAndRead(Timestamp to, List<Key> keys, Map<Key, byte @Nullable []> rows) {
+    return refresh(to, false, state.cancellation, keys, rows);
   }
 
   /**
@@ -35,68 +47,92 @@ final class Refresher {
    * are (or will be, in the same round) refused if a newer version exists.
    */
   boolean refreshForCommit(Timestamp to) {
-    return refresh(to, true, null);
+    return refresh(to, true, null, List.of(), new TreeMap<>());
   }
 
   private boolean refresh(
-      Timestamp to, boolean writesValidate, @Nullable Cancellation cancellation) {
+      Timestamp to,
+      boolean writesValidate,
+      @Nullable Cancellation cancellation,
+      List<Key> alsoRead,
+      Map<Key, byte @Nullable []> rows) {
     List<Request> requests = new ArrayList<>();
     for (ReadSpan read : state.reads.all()) {
       if (read.validAt().isBefore(to) && !(writesValidate && isValidatedByWrite(read))) {
         requests.add(new Request.Refresh(read.span(), read.validAt(), to));
       }
     }
-    if (!(requests.isEmpty() || areUnchanged(requests, cancellation))
-        || !areStillPresent(to, cancellation)) {
-      return false;
+    List<PartialReads.Read> parts = new ArrayList<>();
+    for (PartialReads.Read read : state.partialReads.all()) {
+      if (read.validAt().isBefore(to)
+          && !(writesValidate && isValidatedByWrite(read.key(), read.validAt()))) {
+        parts.add(read);
+      }
+    }
+    List<Key> parents = new ArrayList<>();
+    state.present.forEach((key, seen) -> {
+      if (seen.isBefore(to)) {
+        parents.add(key);
+      }
+    });
+    if (!requests.isEmpty() || !parts.isEmpty() || !parents.isEmpty()) {
+      Set<Key> again = new TreeSet<>(alsoRead);
+      again.addAll(parents);
+      parts.forEach(read -> again.add(read.key()));
+      again.forEach(key -> requests.add(new Request.Get(key)));
+      if (!send(requests, to, cancellation, rows)
+          || !areStillPresent(parents, rows)
+          || !areAlike(parts, rows)) {
+        return false;
+      }
     }
     if (!writesValidate) {
       state.reads.allValidAt(to);
+      state.partialReads.allValidAt(to);
+      parents.forEach(key -> state.present.put(key, to));
     }
     return true;
   }
 
-  private boolean areUnchanged(List<Request> refreshes, @Nullable Cancellation cancellation) {
+  private static boolean areStillPresent(List<Key> keys, Map<Key, byte @Nullable []> rows) {
+    return keys.stream().allMatch(key -> rows.get(key) != null);
+  }
+
+  private static boolean areAlike(List<PartialReads.Read> reads, Map<Key, byte @Nullable []> rows) {
+    return reads.stream().allMatch(read -> read.holdsFor(rows.get(read.key())));
+  }
+
+  /** False when a span has changed; what the gets find is put into {@code rows}. */
+  private boolean send(
+      List<Request> requests,
+      Timestamp at,
+      @Nullable Cancellation cancellation,
+      Map<Key, byte @Nullable []> rows) {
     Gateway gateway = state.gateway;
-    return isValid(
-        new SpanSweep(
-                gateway.sender(), state.header(), gateway.limits().requestBudget(), cancellation)
-            .run(refreshes));
-  }
-
-  /**
-   * Read again, beneath the transaction's own writes; as any read, that keeps deletions above it.
-   */
-  private boolean areStillPresent(Timestamp at, @Nullable Cancellation cancellation) {
-    List<Request> requests = new ArrayList<>();
-    state.present.forEach((key, seen) -> {
-      if (seen.isBefore(at)) {
-        requests.add(new Request.Get(key, LockStrength.NONE, WaitPolicy.WAIT));
+    Duration budget = gateway.limits().requestBudget();
+    state.writeThrough.awaitFlush();
+    TransactionHeader header =
+        new TransactionHeader(state.id(), state.anchor(), gateway.self(), at, 0);
+    List<Request> rest = new ArrayList<>();
+    for (RoutedAnswer routed :
+        gateway.sender().sendAcross(header, requests, budget, cancellation)) {
+      if (routed.answer() instanceof Answer.Value row) {
+        rows.put(routed.request().span().start(), row.value());
+      } else if (routed.answer() instanceof Answer.Partial(Key resume)
+          && routed.request() instanceof Request.Refresh refresh) {
+        rest.add(
+            new Request.Refresh(new KeySpan(resume, refresh.span().end()), refresh.from(), at));
+      } else if (!isValid(routed.answer())) {
+        return false;
       }
-    });
-    return requests.isEmpty()
-        || areValid(
-            new TransactionHeader(state.id(), state.anchor(), state.gateway.self(), at, 0),
-            requests,
-            cancellation);
-  }
-
-  private boolean areValid(
-      TransactionHeader header, List<Request> requests, @Nullable Cancellation cancellation) {
-    return state
-        .gateway
-        .sender()
-        .sendAcross(header, requests, state.gateway.limits().requestBudget(), cancellation)
-        .stream()
-        .allMatch(routed -> isValid(routed.answer()));
+    }
+    return rest.isEmpty()
+        || isValid(new SpanSweep(gateway.sender(), header, budget, cancellation).run(rest));
   }
 
   private static boolean isValid(Answer answer) {
     if (answer instanceof Answer.Done) {
       return true;
-    }
-    if (answer instanceof Answer.Value row) {
-      return row.value() != null;
     }
     if (answer instanceof Answer.Unknown(String message)) {
       throw new TransactionUnavailableException(message);
@@ -113,15 +149,23 @@ final class Refresher {
 
   /** Is the span a point whose buffered write carries an S at or below the read's? */
   boolean isValidatedByWrite(ReadSpan read) {
-    KeySpan span = read.span();
-    if (!span.isPoint()) {
-      return false;
+    return read.span().isPoint() && isValidatedByWrite(read.span().start(), read.validAt());
+  }
+
+  private boolean isValidatedByWrite(Key key, Timestamp validAt) {
+    WriteBuffer.Write write = state.buffer.visible(key, Integer.MAX_VALUE);
+    Timestamp readAt = write == null ? null : write.readAt();
+    return readAt != null && !readAt.isAfter(validAt);
+  }
+
+  /** The rows that may change without a conflict, as long as they stay what they were read for. */
+  Set<Key> looselyRead() {
+    Set<Key> keys = new TreeSet<>(state.present.keySet());
+    for (PartialReads.Read read : state.partialReads.all()) {
+      if (!isValidatedByWrite(read.key(), read.validAt())) {
+        keys.add(read.key());
+      }
     }
-    WriteBuffer.Write write = state.buffer.visible(span.start(), Integer.MAX_VALUE);
-    if (write == null) {
-      return false;
-    }
-    Timestamp readAt = write.readAt();
-    return readAt != null && !readAt.isAfter(read.validAt());
+    return keys;
   }
 }

@@ -1,6 +1,12 @@
 package io.massifdb.txnlayer;
 
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What happens when a lock was granted on a row with a version newer than S (F33): the lock is kept
@@ -8,6 +14,8 @@ import io.massifdb.kvapi.Timestamp;
  * Without it every waiter of a hot row would restart and queue again.
  */
 final class SnapshotMover {
+  private static final int BROUGHT_MAX = 64;
+
   private final TransactionState state;
   private final Refresher refresher;
 
@@ -18,14 +26,25 @@ final class SnapshotMover {
 
   /** Moves S; throws when the transaction or the statement must be run again. */
   void move() {
+    move(List.of(), LockStrength.NONE);
+  }
+
+  /** The rows under the keys, which are locked now, may come along into {@link LockedRows}. */
+  void move(List<Key> locked, LockStrength lock) {
     switch (state.isolation) {
       case SERIALIZABLE -> {
         Timestamp fresh = state.draw();
-        if (!refresher.refresh(fresh, state.cancellation)) {
+        List<Key> wanted =
+            state.writeThrough.hasBegun() || locked.size() > BROUGHT_MAX ? List.of() : locked;
+        Map<Key, byte @Nullable []> rows = new TreeMap<>();
+        if (!refresher.refreshAndRead(fresh, wanted, rows)) {
           throw conflict();
         }
         state.lockedRows.moveTo(fresh);
         state.moveSnapshot(fresh);
+        wanted.stream()
+            .filter(rows::containsKey)
+            .forEach(key -> state.lockedRows.keep(key, rows.get(key), lock, fresh));
       }
       // One snapshot for all: the first committer has won. But nobody has seen anything of it yet.
       case REPEATABLE_READ -> {
@@ -41,6 +60,24 @@ final class SnapshotMover {
         state.moveSnapshot(state.draw());
       }
     }
+  }
+
+  /** For a plain read, which can do without: false when S has to stay. */
+  boolean tryMove() {
+    if (state.isolation != IsolationLevel.SERIALIZABLE && state.hasRead) {
+      return false;
+    }
+    Timestamp fresh = state.draw();
+    try {
+      if (!fresh.isBefore(state.limit.get()) || !refresher.refresh(fresh, state.cancellation)) {
+        return false;
+      }
+    } catch (DeadlockException _) {
+      return false; // the refresh waited for an intent, and has stopped
+    }
+    state.lockedRows.moveTo(fresh);
+    state.moveSnapshot(fresh);
+    return true;
   }
 
   /**

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.routing.RequestCost;
+import io.massifdb.txnlayer.speculation.Speculation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +76,12 @@ public interface Transaction {
    */
   StatementView suspendStatement(boolean locks);
 
+  /**
+   * Lets the plain reads of the running statement take speculative locks; null ends that. They may
+   * then throw {@link StatementRetryException} while the speculation allows it.
+   */
+  void speculate(@Nullable Speculation speculation);
+
   // ---- reads
 
   /** The value at S, own earlier statements' writes included; null when absent. */
@@ -85,6 +92,9 @@ public interface Transaction {
 
   /** Values in the order of the keys, in parallel over ranges. */
   List<byte @Nullable []> get(List<Key> keys);
+
+  /** For a caller that uses only a part of each row: a change of the rest is no conflict. */
+  List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part);
 
   List<byte @Nullable []> get(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy);
 

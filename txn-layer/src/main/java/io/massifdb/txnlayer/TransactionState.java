@@ -50,6 +50,7 @@ final class TransactionState {
   /** Where in-memory locks may be held, by start. */
   final TreeMap<Key, KeySpan> locked = new TreeMap<>();
 
+  final PartialReads partialReads = new PartialReads();
   final LockedRows lockedRows = new LockedRows();
   final FoundRows found = new FoundRows(this);
   final ReadAhead ahead = new ReadAhead(this);
@@ -248,6 +249,10 @@ final class TransactionState {
     pins.computeIfPresent(position, (_, count) -> count == 1 ? null : count - 1);
   }
 
+  boolean hasSuspendedStatements() {
+    return !pins.isEmpty();
+  }
+
   /** All positions from which the writes may be seen. */
   NavigableSet<Integer> positions() {
     TreeSet<Integer> positions = new TreeSet<>(marks.keySet());
@@ -274,6 +279,22 @@ final class TransactionState {
     }
   }
 
+  /** Notes the plain read at S of a row, of which all counts unless {@code part} says less. */
+  void noteRow(Key key, byte @Nullable [] value, @Nullable PartOfRow part) {
+    // An intent of our own would not be found beneath our writes.
+    if (part == null
+        || value == null
+        || readOnly
+        || isolation != IsolationLevel.SERIALIZABLE
+        || writeThrough.hasBegun()
+        || !partialReads.add(new PartialReads.Read(key, value, part, snapshot()))) {
+      noteRead(KeySpan.of(key), false);
+      return;
+    }
+    hasRead = true;
+    statementHasRead = true;
+  }
+
   /** Notes that a row is there at S and has to be at the commit, whatever becomes of its value. */
   void notePresent(Key key) {
     // The row may be an intent of our own, which the commit would not find beneath our writes.
@@ -296,6 +317,7 @@ final class TransactionState {
       throw new AssertionError("earlier statements rely on the snapshot");
     }
     reads.clear();
+    partialReads.clear();
     present.clear();
     found.clear();
     hasRead = false;

@@ -172,15 +172,14 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** Takes the holders' locks away and says so, if all are speculative. */
-  public boolean dropSpeculative(Key key, List<QueuePlace.Holder> holders) {
+  /** Takes the holders' locks away if all are speculative. */
+  public void dropSpeculative(Key key, List<QueuePlace.Holder> holders) {
     if (holders.stream().anyMatch(holder -> holder.strength() != LockStrength.SPECULATIVE)) {
-      return false;
+      return;
     }
     for (QueuePlace.Holder holder : holders) {
       complete(() -> wakeWaiters(locks.dropSpeculative(holder.transaction(), key)));
     }
-    return true;
   }
 
   /** For whom the transaction would have to wait at the key. */

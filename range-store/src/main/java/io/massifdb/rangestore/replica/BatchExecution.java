@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 final class BatchExecution {
   private static final Duration PAUSE = Duration.ofMillis(2);
 
+  /** Long enough to take the lock of a holder that stays. */
+  private static final Duration GIVE_WAY_MAX = Duration.ofMillis(300);
+
   private final Replica replica;
   private final BatchRequest batch;
   private final Deadline deadline;
@@ -147,7 +150,8 @@ final class BatchExecution {
     var _ =
         await(
             Obstacle.lock(way.key(), LockStrength.SPECULATIVE, way.scoped(), WaitPolicy.WAIT),
-            Deadline.after(deadline.clock(), deadline.remaining().dividedBy(2)));
+            Deadline.after(
+                deadline.clock(), deadline.atMost(GIVE_WAY_MAX.multipliedBy(2)).dividedBy(2)));
   }
 
   private Answer.@Nullable Refused await(Obstacle obstacle, Deadline until)

@@ -87,7 +87,28 @@ final class ObstacleWait {
 
   /** Null: evaluate again. */
   Answer.@Nullable Refused await() throws InterruptedException {
-    return obstacle.waitPolicy() == WaitPolicy.WAIT ? waitInQueue() : withoutWaiting();
+    if (obstacle.waitPolicy() == WaitPolicy.WAIT) {
+      return waitInQueue();
+    }
+    if (speculative != null && obstacle.waitPolicy() == WaitPolicy.NO_WAIT) {
+      // It asks whether another is at work here. What an ended transaction has left says nothing.
+      return isLockedByTheLiving() ? notAvailable() : waitInQueue();
+    }
+    return withoutWaiting();
+  }
+
+  private boolean isLockedByTheLiving() {
+    for (Blocker blocker : concurrency.blockers(header.id(), obstacle.key(), obstacle.strength())) {
+      NodeId gateway = blocker.gateway();
+      if (gateway == null) {
+        continue;
+      }
+      if (services.statuses().standing(gateway, blocker.transaction())
+          != CoordinatorStanding.ENDED) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private Answer.@Nullable Refused withoutWaiting() {

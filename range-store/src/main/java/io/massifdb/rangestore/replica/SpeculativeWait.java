@@ -54,8 +54,9 @@ final class SpeculativeWait {
     if (now - patientUntil < 0) {
       return null;
     }
-    // A holder that only speculates has had its time.
-    return concurrency.dropSpeculative(key, holders) ? null : timedOut();
+    // A holder that only speculates has had its time. Its lock goes to the first in the queue.
+    concurrency.dropSpeculative(key, holders);
+    return timedOut();
   }
 
   private static Answer.Refused timedOut() {

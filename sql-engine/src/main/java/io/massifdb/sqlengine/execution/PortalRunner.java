@@ -13,11 +13,13 @@ import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.Speculations;
 import io.massifdb.sqlengine.transaction.TransactionOpener;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.txnlayer.PointWriteResult;
 import io.massifdb.txnlayer.StatementRetryException;
 import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.speculation.Speculation;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,13 +36,16 @@ public final class PortalRunner {
   private final Attempts attempts;
   private final TransactionOpener opener;
   private final PlanExecutor executor;
+  private final Speculations speculations;
 
   public PortalRunner(
       MessageWriter writer,
       SessionTransaction transaction,
       Attempts attempts,
       TransactionOpener opener,
-      PlanExecutor executor) {
+      PlanExecutor executor,
+      Speculations speculations) {
+    this.speculations = speculations;
     this.writer = writer;
     this.transaction = transaction;
     this.attempts = attempts;
@@ -141,6 +146,24 @@ public final class PortalRunner {
     return true;
   }
 
+  private boolean fetch(
+      Portal portal,
+      ResultCursor cursor,
+      int maxRows,
+      ResultEncoder encoder,
+      @Nullable Speculation speculation) {
+    if (speculation == null) {
+      return portal.fetch(cursor, maxRows, encoder);
+    }
+    Transaction open = transaction.open();
+    open.speculate(speculation);
+    try {
+      return portal.fetch(cursor, maxRows, encoder);
+    } finally {
+      open.speculate(null);
+    }
+  }
+
   /** At READ COMMITTED, and in a first statement, a conflict causes a retry on a new snapshot. */
   private boolean fetchWithRetries(
       Portal portal,
@@ -157,8 +180,11 @@ public final class PortalRunner {
         portal.open(cursor);
       }
       boolean written = false;
+      boolean mayRetry = retries < STATEMENT_RETRIES_MAX;
+      Speculation speculation =
+          resumed ? null : speculations.of(plan, () -> mayRetry && writer.mark() == mark);
       try {
-        boolean more = portal.fetch(cursor, maxRows, encoder);
+        boolean more = fetch(portal, cursor, maxRows, encoder, speculation);
         written = true;
         if (more) {
           portal.suspend(transaction.open(), !plan.readOnly());
@@ -168,7 +194,7 @@ public final class PortalRunner {
       } catch (StatementRetryException e) {
         // Once the rows are written, the conflict is that of a foreign key's statement. A retry of
         // this statement would not help.
-        if (written || resumed || retries >= STATEMENT_RETRIES_MAX || !writer.rewind(mark)) {
+        if (written || resumed || !mayRetry || !writer.rewind(mark)) {
           throw e;
         }
         portal.close();

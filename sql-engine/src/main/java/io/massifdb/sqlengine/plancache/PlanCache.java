@@ -34,6 +34,7 @@ public final class PlanCache {
 
   private final Cache<Key, PlannedStatement> plans = cache();
   private final Cache<Key, Shape> shapes = cache();
+  private final ReadProfiles readProfiles = new ReadProfiles();
   private final Metrics metrics;
 
   public PlanCache(Metrics metrics) {
@@ -174,6 +175,11 @@ public final class PlanCache {
       }
     }
     return true;
+  }
+
+  /** They outlive the plans. */
+  public ReadProfiles readProfiles() {
+    return readProfiles;
   }
 
   /** The planner would choose differently now. */

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param pointWrite the statement as a write program, when it can be one
  * @param tables that it may read or write
  * @param accesses what whoever runs it must be allowed to do
+ * @param plainReads where it may take speculative locks
  */
 public record PlannedStatement(
     PhysicalPlan plan,
@@ -34,7 +35,8 @@ public record PlannedStatement(
     @Nullable PointWrite pointWrite,
     List<SqlType> types,
     Set<Long> tables,
-    List<Access> accesses) {
+    List<Access> accesses,
+    PlainReads plainReads) {
   public PlannedStatement {
     accesses = List.copyOf(accesses);
     tables = Collections.unmodifiableSortedSet(new TreeSet<>(tables));
@@ -61,7 +63,8 @@ public record PlannedStatement(
             pointWrite,
             types,
             tables,
-            accesses)
+            accesses,
+            plainReads)
         : null;
   }
 

@@ -94,17 +94,19 @@ public final class StatementPlanner {
     Work.checkpoint();
     List<Column> columns = columns(bound.statement(), plan, context.catalog());
     Limits.requireResultColumns(columns.size());
+    boolean readOnly = plan.isReadOnly() && !bound.callsWritingFunction();
     return new PlannedStatement(
         plan,
         columns,
         bound.parameterTypes(),
-        plan.isReadOnly() && !bound.callsWritingFunction(),
+        readOnly,
         context.catalog().version(),
         dependencies,
         PointWrite.of(plan),
         Each.map(columns, Column::type),
         dependencies.tables(),
-        bound.accesses());
+        bound.accesses(),
+        readOnly ? PlainReads.of(plan) : PlainReads.NONE);
   }
 
   /** A condition over a value of the type, which it calls VALUE; the value is column 0. */

@@ -27,6 +27,7 @@ import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.RetryUndo;
 import io.massifdb.sqlengine.transaction.SessionCommit;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.Speculations;
 import io.massifdb.sqlengine.transaction.TableLocks;
 import io.massifdb.sqlengine.transaction.TransactionCommands;
 import io.massifdb.sqlengine.transaction.TransactionOpener;
@@ -87,7 +88,14 @@ final class SessionWiring {
     // Queries and DML.
     var executor = new PlanExecutor(session, services, transaction, resources);
     var opener = new TransactionOpener(transaction, executor);
-    var portalRunner = new PortalRunner(writer, transaction, attempts, opener, executor);
+    var portalRunner =
+        new PortalRunner(
+            writer,
+            transaction,
+            attempts,
+            opener,
+            executor,
+            new Speculations(session, services, transaction));
     var preparer = new StatementPreparer(services, databaseId, lifecycle, opener, executor.plans());
     var describer = new StatementDescriber(writer, opener, executor.plans(), statements, portals);
     var cursors =

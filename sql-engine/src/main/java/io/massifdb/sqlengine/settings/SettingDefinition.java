@@ -240,6 +240,13 @@ public record SettingDefinition(
         false,
         null,
         "Simple statements that differ in constants only share a plan");
+    define(
+        "speculative_locks",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "Plain reads in a transaction lock rows that are likely to be changed next");
     define("range_split_bytes", Kind.INTEGER, "67108864", false, null, "No effect");
     for (PostgresSetting setting : PostgresSetting.all()) {
       String description =

@@ -8,6 +8,8 @@ import java.nio.ByteBuffer;
 public final class AdvisoryKeys {
   private static final Key START = Key.of(0x03, 0x20);
 
+  private static final byte GATE = 2;
+
   private AdvisoryKeys() {}
 
   /** {@code pair}: the number was given as two of 32 bits. */
@@ -19,5 +21,11 @@ public final class AdvisoryKeys {
             .put((byte) (pair ? 1 : 0))
             .putLong(number)
             .array());
+  }
+
+  /** Where reads queue that lock the rows of a table speculatively and in no fixed order. */
+  public static Key gate(long tableId) {
+    return Keys.append(
+        START, ByteBuffer.allocate(17).putLong(0).put(GATE).putLong(tableId).array());
   }
 }

@@ -477,6 +477,13 @@ public final class SessionTransaction {
     return readOnly;
   }
 
+  /**
+   * Whether a write of a later statement would fail if a row that is read now changed before it.
+   */
+  boolean mayConflictLater() {
+    return status == Status.BLOCK && !readOnly && isolation != IsolationLevel.READ_COMMITTED;
+  }
+
   IsolationLevel isolation() {
     return isolation;
   }

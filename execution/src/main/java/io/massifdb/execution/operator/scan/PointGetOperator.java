@@ -5,6 +5,7 @@ import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.PointGet;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,11 +56,18 @@ public final class PointGetOperator implements Operator {
     return null;
   }
 
+  private List<byte @Nullable []> read(List<Key> chunk) {
+    ColumnsRead columns = new ColumnsRead(plan.index().valueLayout(), plan.sources());
+    if (plan.locking().equals(Locking.NONE) && !columns.areAll()) {
+      return data.getPart(chunk, columns);
+    }
+    return chunk.size() == 1
+        ? Collections.singletonList(data.get(chunk.getFirst(), plan.locking()))
+        : data.getAll(chunk, plan.locking());
+  }
+
   private Batch fetch(List<Key> chunk) {
-    List<byte @Nullable []> values =
-        chunk.size() == 1
-            ? Collections.singletonList(data.get(chunk.getFirst(), plan.locking()))
-            : data.getAll(chunk, plan.locking());
+    List<byte @Nullable []> values = read(chunk);
     List<Key> present = new ArrayList<>(chunk.size());
     List<byte[]> rows = new ArrayList<>(chunk.size());
     for (int i = 0; i < chunk.size(); i++) {

@@ -1,0 +1,50 @@
+package io.massifdb.txnlayer;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Timestamp;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rows of which a serializable transaction has read some columns only. Such a read holds at a later
+ * timestamp if the row, read again there, has the same in them (ADR 0062). Confined to the
+ * transaction's thread.
+ */
+final class PartialReads {
+  private static final int READS_MAX = 256;
+  private static final long BYTES_MAX = 1 << 20;
+
+  private final List<Read> reads = new ArrayList<>();
+  private long bytes;
+
+  record Read(Key key, byte[] seen, PartOfRow part, Timestamp validAt) {
+    boolean holdsFor(byte @Nullable [] now) {
+      return now != null && (Arrays.equals(seen, now) || part.isSame(seen, now));
+    }
+  }
+
+  /** False when there is no room: the read has to count as one of the whole row. */
+  boolean add(Read read) {
+    if (reads.size() == READS_MAX || bytes + read.seen().length > BYTES_MAX) {
+      return false;
+    }
+    bytes += read.seen().length;
+    return reads.add(read);
+  }
+
+  List<Read> all() {
+    return reads;
+  }
+
+  void allValidAt(Timestamp at) {
+    reads.replaceAll(
+        it -> new Read(it.key(), it.seen(), it.part(), Timestamp.max(it.validAt(), at)));
+  }
+
+  void clear() {
+    reads.clear();
+    bytes = 0;
+  }
+}
