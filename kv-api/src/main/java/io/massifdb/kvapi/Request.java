@@ -271,8 +271,17 @@ public sealed interface Request {
     }
   }
 
-  /** Drops the in-memory locks of the header's transaction in the span. */
-  record ReleaseLocks(KeySpan span) implements Request {}
+  /**
+   * Drops the in-memory locks of the header's transaction in the span.
+   *
+   * @param goesOn the transaction may take further locks; else late requests of it take none
+   */
+  record ReleaseLocks(KeySpan span, boolean goesOn) implements Request {
+    /** Of a transaction that has ended. */
+    public ReleaseLocks(KeySpan span) {
+      this(span, false);
+    }
+  }
 
   // ---- unversioned entries of the system area and the directory
   // ----------------------------------------------

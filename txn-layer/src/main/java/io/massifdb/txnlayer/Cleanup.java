@@ -63,7 +63,7 @@ final class Cleanup {
       List<KeySpan> written,
       List<KeySpan> locked) {
     spawn(() -> {
-      release(header, locked);
+      release(header, locked, false);
       Key anchor = anchor(header);
       List<KeySpan> rest =
           recordForm == null ? null : commitAndResolve(header, recordForm, written);
@@ -145,7 +145,7 @@ final class Cleanup {
 
   void releaseLocks(TransactionHeader header, List<KeySpan> locked) {
     if (!locked.isEmpty()) {
-      spawn(() -> release(header, locked));
+      spawn(() -> release(header, locked, false));
     }
   }
 
@@ -154,10 +154,19 @@ final class Cleanup {
    * SKIP LOCKED, which must find them.
    */
   void releaseLocksAndWait(TransactionHeader header, List<KeySpan> locked) {
+    releaseAndWait(header, locked, false);
+  }
+
+  /** Likewise, for a transaction that goes on. */
+  void giveBackLocks(TransactionHeader header, List<KeySpan> locked) {
+    releaseAndWait(header, locked, true);
+  }
+
+  private void releaseAndWait(TransactionHeader header, List<KeySpan> locked, boolean goesOn) {
     CompletableFuture<Void> released = new CompletableFuture<>();
     spawn(() -> {
       try {
-        release(header, locked);
+        release(header, locked, goesOn);
       } finally {
         released.complete(null);
       }
@@ -173,10 +182,10 @@ final class Cleanup {
     }
   }
 
-  private void release(TransactionHeader header, List<KeySpan> locked) {
+  private void release(TransactionHeader header, List<KeySpan> locked, boolean goesOn) {
     if (!locked.isEmpty()) {
       List<Request> requests = new ArrayList<>();
-      locked.forEach(span -> requests.add(new Request.ReleaseLocks(span)));
+      locked.forEach(span -> requests.add(new Request.ReleaseLocks(span, goesOn)));
       sender.sendAcross(header, requests, BUDGET, null);
     }
   }

@@ -218,7 +218,7 @@ final class ReadAhead {
     List<KeySpan> spans = unclaimedLocks.stream().map(KeySpan::of).toList();
     unclaimedLocks.clear();
     if (!spans.isEmpty()) {
-      state.gateway.cleanup().releaseLocksAndWait(state.lastHeader(), spans);
+      state.gateway.cleanup().giveBackLocks(state.lastHeader(), spans);
     }
   }
 }

@@ -254,6 +254,11 @@ public final class ConcurrencyControl {
     complete(() -> wakeWaiters(locks.release(transaction, span, false)));
   }
 
+  /** Drops locks of a transaction that goes on, and may take others. */
+  public void giveBack(TransactionId transaction, KeySpan span) {
+    complete(() -> wakeWaiters(locks.drop(transaction, span, false)));
+  }
+
   /** A request ended: locks that only it needed are dropped. */
   public void releaseScoped(TransactionId transaction, Key key) {
     complete(() -> wakeWaiters(locks.release(transaction, KeySpan.of(key), true)));

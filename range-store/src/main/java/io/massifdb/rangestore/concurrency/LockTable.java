@@ -253,6 +253,11 @@ final class LockTable {
     if (!scoped) {
       noteEnded(transaction);
     }
+    return drop(transaction, span, scoped);
+  }
+
+  /** As {@link #release}, without taking the transaction for ended. */
+  List<Waiter> drop(TransactionId transaction, KeySpan span, boolean scoped) {
     TreeSet<Key> keys = keysOf.get(transaction);
     if (keys == null) {
       return List.of();

@@ -483,7 +483,9 @@ final class BatchExecution {
           replica.concurrency().release(resolve.transaction(), resolve.span());
       case Request.ReleaseLocks release -> {
         TransactionHeader header = batch.transaction();
-        if (header != null) {
+        if (header != null && release.goesOn()) {
+          replica.concurrency().giveBack(header.id(), release.span());
+        } else if (header != null) {
           replica.concurrency().release(header.id(), release.span());
         }
       }

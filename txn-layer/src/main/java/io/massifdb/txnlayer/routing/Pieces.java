@@ -27,7 +27,7 @@ final class Pieces {
       case Request.ResolveIntent resolve ->
           new Request.ResolveIntent(part, resolve.transaction(), resolve.committedAt());
       case Request.TrimIntents trim -> new Request.TrimIntents(part, trim.above(), trim.upTo());
-      case Request.ReleaseLocks _ -> new Request.ReleaseLocks(part);
+      case Request.ReleaseLocks release -> new Request.ReleaseLocks(part, release.goesOn());
       case Request.Scan scan -> clipScan(scan, part);
       case Request.MetaScan scan -> new Request.MetaScan(part, scan.reverse(), scan.limit());
       case Request.Upkeep.MeasureSpan _ -> new Request.Upkeep.MeasureSpan(part);
