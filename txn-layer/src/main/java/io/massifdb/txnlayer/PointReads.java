@@ -102,6 +102,9 @@ final class PointReads {
         for (int i = 0; i < spans.size(); i++) {
           values[open.get(i)] = ((Answer.Value) answers.get(i)).value();
           state.noteRow(spans.get(i).start(), values[open.get(i)], spec.part());
+          if (values[open.get(i)] != null) {
+            state.found.add(spans.get(i).start());
+          }
         }
         read.granted();
         return true;
