@@ -92,8 +92,10 @@ class PipelineRoundsTest {
         world.sleep(Duration.ofSeconds(2));
         assertThat(answers).hasSize(9);
         assertThat(batcher.query("SELECT sum(n) FROM stock").rows()).containsExactly(List.of("20"));
- // It gave back the lock of this row before it waited, and took it again in its turn.
- assertThatThrownBy(() -> holder.query("SELECT id FROM stock WHERE id = 9 FOR UPDATE NOWAIT")).hasMessageContaining("could not obtain lock");
+        // It gave back the lock of this row before it waited, and took it again in its turn.
+        assertThatThrownBy(
+                () -> holder.query("SELECT id FROM stock WHERE id = 9 FOR UPDATE NOWAIT"))
+            .hasMessageContaining("could not obtain lock");
 
         batcher.query("SAVEPOINT s");
         String failing = "UPDATE stock SET n = 1 / (id - 21) WHERE id = $1";

@@ -21,7 +21,7 @@ public record Endpoint(Driver driver, String url, String user) {
   public static Endpoint of(String url, String user, List<Path> jars)
       throws SQLException, MalformedURLException {
     if (jars.isEmpty()) {
-      return new Endpoint(DriverManager.getDriver(url), url, user);
+      return new Endpoint(bundledDriver(url), url, user);
     }
     List<URL> locations = new ArrayList<>();
     for (Path jar : jars) {
@@ -39,6 +39,16 @@ public record Endpoint(Driver driver, String url, String user) {
       }
     }
     throw new SQLException("no driver in the jars takes the URL");
+  }
+
+  private static Driver bundledDriver(String url) throws SQLException {
+    try {
+      return DriverManager.getDriver(url);
+    } catch (SQLException e) {
+      throw new SQLException(
+          "the URL must begin with jdbc:massif: or jdbc:postgresql:, unless --driver names a jar",
+          e);
+    }
   }
 
   public Connection connect() throws SQLException {

@@ -52,7 +52,8 @@ final class Tally {
             "tpmC %.1f; %d transactions in %d s",
             of(Kind.NEW_ORDER).latencyMicros.getTotalCount() / minutes,
             all,
-            measured.toSeconds());
+            measured.toSeconds())
+        + (all == 0 ? "\nno transaction ended in that time; raise --seconds" : "");
   }
 
   private static String line(Kind kind, Counts of, long all) {

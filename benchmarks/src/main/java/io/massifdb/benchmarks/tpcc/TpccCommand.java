@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class TpccCommand implements Callable<Integer> {
   private static final int LOADERS_MAX = 4;
+  private static final String UNDEFINED_TABLE = "42P01";
 
   private enum Isolation {
     READ_COMMITTED(Connection.TRANSACTION_READ_COMMITTED),
@@ -115,6 +116,7 @@ public final class TpccCommand implements Callable<Integer> {
       System.out.println(
           "loaded in " + Duration.ofNanos(System.nanoTime() - begun).toSeconds() + " s");
     }
+    requireTables(endpoints.getFirst());
     if (seconds > 0) {
       run(endpoints);
     }
@@ -136,6 +138,16 @@ public final class TpccCommand implements Callable<Integer> {
       return "--warehouses takes 1 or more, --shrink 1 to " + Scale.SHRINK_MAX;
     }
     return shrink != 1 && !init ? "--shrink needs --init" : null;
+  }
+
+  private static void requireTables(Endpoint endpoint) throws SQLException {
+    try (Connection connection = endpoint.connect()) {
+      var _ = Scale.loaded(connection);
+    } catch (SQLException e) {
+      throw UNDEFINED_TABLE.equals(e.getSQLState())
+          ? new SQLException("the tables of TPC-C are missing; load them with --init", e)
+          : e;
+    }
   }
 
   private Scale used(Endpoint endpoint) throws SQLException {

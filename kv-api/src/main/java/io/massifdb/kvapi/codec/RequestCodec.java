@@ -91,7 +91,8 @@ final class RequestCodec {
               KvProto.RemoveRecord.newBuilder()
                   .setAnchor(PartsCodec.bytes(remove.anchor()))
                   .setTransaction(remove.transaction().begin().value()));
-      case Request.ReleaseLocks release -> builder.setReleaseLocks(PartsCodec.span(release.span())).setGoesOn(release.goesOn());
+      case Request.ReleaseLocks release ->
+          builder.setReleaseLocks(PartsCodec.span(release.span())).setGoesOn(release.goesOn());
       case Request.MetaGet get -> builder.setMetaGet(PartsCodec.bytes(get.key()));
       case Request.MetaScan scan ->
           builder.setMetaScan(
@@ -205,7 +206,8 @@ final class RequestCodec {
         yield new Request.RemoveRecord(
             PartsCodec.key(remove.getAnchor()), PartsCodec.transaction(remove.getTransaction()));
       }
-      case RELEASE_LOCKS -> new Request.ReleaseLocks(PartsCodec.span(request.getReleaseLocks()), request.getGoesOn());
+      case RELEASE_LOCKS ->
+          new Request.ReleaseLocks(PartsCodec.span(request.getReleaseLocks()), request.getGoesOn());
       case META_GET -> new Request.MetaGet(PartsCodec.key(request.getMetaGet()));
       case META_SCAN -> {
         KvProto.MetaScan scan = request.getMetaScan();
