@@ -62,7 +62,23 @@ final class RangeDirectory {
     // A range that ends at or above `end` and starts below it: the walk looks for starts below it.
     RangeDescriptor found = walk(end, true, deadline);
     cache.insert(found);
-    return new RangeLocation(found, null);
+    return new RangeLocation(behindKnownSplits(found, end), null);
+  }
+
+  /**
+   * The directory may lag behind a split whose left side the cache knows. A request for keys on
+   * both sides would never be sent, while one for the right side brings the news from the range.
+   */
+  private RangeDescriptor behindKnownSplits(RangeDescriptor listed, Key end) {
+    Key start = listed.span().start();
+    for (RangeLocation known = cache.find(start);
+        known != null && known.descriptor().span().end().compareTo(end) < 0;
+        known = cache.find(start)) {
+      start = known.descriptor().span().end();
+    }
+    KeySpan rest = new KeySpan(start, listed.span().end());
+    return new RangeDescriptor(
+        listed.id(), rest, listed.replicas(), listed.nextReplicaId(), listed.epoch());
   }
 
   private RangeLocation shared(Key key, Deadline deadline) {

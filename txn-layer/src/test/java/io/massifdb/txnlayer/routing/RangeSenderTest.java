@@ -117,6 +117,19 @@ class RangeSenderTest {
   }
 
   @Test
+  void aReverseLookupLeavesOutWhatIsKnownToBeSplitOff() {
+    Key split = Key.of(4, 5);
+    cache.insert(range(1, Key.MIN, KEY, 2));
+    cache.insert(range(2, KEY, split, 4));
+    byte[] stale = DescriptorCodec.encode(range(2, KEY, Key.MAX, 3));
+    RangeDirectory directory =
+        new RangeDirectory(cache, clock, (span, _) -> new KeyValue(span.start(), stale));
+    RangeLocation found =
+        directory.locateBefore(Key.of(4, 9), Deadline.in(clock, Duration.ofSeconds(1)));
+    assertThat(found.descriptor().span()).isEqualTo(new KeySpan(split, Key.MAX));
+  }
+
+  @Test
   void aStaleReplicaDoesNotDisplaceNewerKnowledge() {
     RangeDescriptor newer = range(1, Key.MIN, Key.of(4, 9), 5);
     cache.insert(newer);
