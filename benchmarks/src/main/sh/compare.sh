@@ -3,8 +3,9 @@
 # up all the time and take turns. Writes docs/benchmarks/sql.md; the exit code is 1 if a load failed. Needs psql, pgbench
 # and sysbench.
 #
-#   benchmarks/src/main/sh/compare.sh [--out FILE] [OPTION...]
+#   benchmarks/src/main/sh/compare.sh [--out FILE] [--passes N] [OPTION...]
 #
+# Only the last of the passes counts (default 3): the others let the JVMs compile.
 # The options are those of 'massif workload compare', and may be in COMPARE_OPTIONS too:
 #   --loads read,tpcc,...   some loads only; so does LOADS
 #   --windows N, --window-millis MS, --warm-up-millis MS, --settle-millis MS   longer or shorter
@@ -15,20 +16,23 @@ set -euo pipefail
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
 out=$root/docs/benchmarks/sql.md
+passes=3
 read -ra options <<<"${COMPARE_OPTIONS:-} ${LOADS:+--loads $LOADS}"
 usage() {
-  sed -n '2,13s/^# \{0,1\}//p' "$0"
+  sed -n '2,14s/^# \{0,1\}//p' "$0"
   exit 2
 }
 while [ $# -gt 0 ]; do
   [ $# -gt 1 ] || usage
   case $1 in
     --out) out=$2 ;;
+    --passes) passes=$2 ;;
     --loads | --windows | --*-millis | --connections | --warehouses | --shrink) options+=("$1" "$2") ;;
     *) usage ;;
   esac
   shift 2
 done
+[[ $passes =~ ^[1-9][0-9]*$ ]] || usage
 [ -w "$(dirname "$out")" ] || { echo "cannot write $out" >&2; exit 2; }
 
 free_port port
@@ -49,14 +53,18 @@ setting() { # NAME
 version=$(postgres_query "$port" 'SHOW server_version' | cut -d' ' -f1)
 settings="$(setting synchronous_standby_names), $(setting synchronous_commit), $(setting fsync), $(setting shared_buffers)"
 
-status=0
-"$massif" workload compare "${servers[@]}" "${options[@]}" --out "$work/table.md" || status=$?
-[ -f "$work/table.md" ] || exit "$status"
+for ((pass = 1; pass <= passes; pass++)); do
+  echo "pass $pass of $passes"
+  status=0
+  rm -f "$work/table.md"
+  "$massif" workload compare "${servers[@]}" "${options[@]}" --out "$work/table.md" || status=$?
+  [ -f "$work/table.md" ] || exit "$status"
+done
 
 cat >"$out" <<EOF
 # SQL beside PostgreSQL 15
 
-Made by \`benchmarks/src/main/sh/compare.sh${options[*]:+ ${options[*]}}\` on $(date -u +%F) in $((SECONDS / 60)) min $((SECONDS % 60)) s, $(massif_version), PostgreSQL $version.
+Made by \`benchmarks/src/main/sh/compare.sh --passes $passes${options[*]:+ ${options[*]}}\` on $(date -u +%F) in $((SECONDS / 60)) min $((SECONDS % 60)) s, $(massif_version), PostgreSQL $version.
 Machine: $(machine); one disk, a synced write of 4 KiB takes $synced_write. Absolute figures hold for this machine only; ratios are what to look at.
 
 Three nodes of MassifDB stand beside a primary with two synchronous standbys ($settings). In both, a commit is synced on two of the three servers. Ratios are MassifDB's rate over PostgreSQL's. The columns from "retries" on are per operation, summed over the three servers; a dash is a figure that cannot be had. [The method](method.md) explains loads and columns.

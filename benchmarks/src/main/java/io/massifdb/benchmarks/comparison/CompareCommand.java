@@ -94,7 +94,7 @@ public final class CompareCommand implements Callable<Integer> {
       names = "--warm-up-millis",
       paramLabel = "MS",
       description = "of MassifDB with each load (default ${DEFAULT-VALUE})")
-  private long warmUpMillis = 8000;
+  private long warmUpMillis = 4000;
 
   @Option(
       names = "--settle-millis",

@@ -56,7 +56,8 @@ final class Comparison {
       List<Row> rows = all.stream().filter(row -> row.load.stage() == stage).toList();
       each(rows, "loaded", this::prepare);
       each(rows, "warmed up", this::warmUp);
-      each(rows, "measured", row -> row.spread = pass(row, ours, timing.windows, cacheWarmUp()));
+      // Once more right before its windows: the other loads have made the JVMs discard code.
+      each(rows, "measured", row -> row.spread = pass(row, ours, timing.windows, timing.warmUp));
       if (!stage.hasOneClient()) {
         int windows = Math.max(1, timing.windows - 1);
         each(
