@@ -18,7 +18,7 @@ final class Carrier {
   private static final long TURN_NANOS = TimeUnit.MICROSECONDS.toNanos(250);
 
   /** A step that has waited this long is better off on another processor. */
-  private static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+  private static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private static final long NO_STEP = 0;
 

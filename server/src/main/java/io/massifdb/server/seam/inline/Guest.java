@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * run on the carrier of an event loop, unless the latest ones were long.
  */
 final class Guest implements Executor {
-  private static final long LONG_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final long LONG_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /** One long step proves nothing: the operating system may have taken the processor away. */
   private static final int DEBT_PER_LONG_STEP = 4;

@@ -8,8 +8,11 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Checks the carriers of a node while they have guests, and sleeps otherwise. Thread-safe. */
 final class Watchdog {
-  /** A guest can hold up its loop for at most twice as long. */
-  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+  /**
+   * A guest can hold up its loop for at most twice as long. It is several of the kernel's time
+   * slices, or every short step that a busy machine preempts would pass for a long one.
+   */
+  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final List<Carrier> carriers = new CopyOnWriteArrayList<>();
   private final AtomicBoolean resting = new AtomicBoolean();
