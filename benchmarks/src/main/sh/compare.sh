@@ -5,7 +5,7 @@
 #
 #   benchmarks/src/main/sh/compare.sh [--out FILE] [--passes N] [OPTION...]
 #
-# Only the last of the passes counts (default 3): the others let the JVMs compile.
+# Only the last of the passes counts (default 1): the others let the JVMs compile for longer.
 # The options are those of 'massif workload compare', and may be in COMPARE_OPTIONS too:
 #   --loads read,tpcc,...   some loads only; so does LOADS
 #   --windows N, --window-millis MS, --warm-up-millis MS, --settle-millis MS   longer or shorter
@@ -16,7 +16,7 @@ set -euo pipefail
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
 out=$root/docs/benchmarks/sql.md
-passes=3
+passes=1
 read -ra options <<<"${COMPARE_OPTIONS:-} ${LOADS:+--loads $LOADS}"
 usage() {
   sed -n '2,14s/^# \{0,1\}//p' "$0"

@@ -23,7 +23,7 @@ if [ -n "${FULL:-}" ]; then
   warm_up=${WARM_UP:-45}
   compiler="both compilers of the JVM"
 else
-  warm_up=${WARM_UP:-3}
+  warm_up=${WARM_UP:-5}
   compiler="the JVM's quick compiler alone, so the times are higher than in production and only their ratios count"
   MASSIF_JAVA_OPTS+=' -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m'
 fi
@@ -116,7 +116,7 @@ run() { # SCRIPT CONNECTIONS SECONDS-BEFORE SECONDS
 ratio() { awk -v a="$1" -v b="$2" 'BEGIN {printf "%.2f", a / b}'; }
 
 measure() { # TABLE ROWS
-  local connections kind line used idle
+  local level connections kind line used idle
   say "warming up"
   # The nodes share the cores, so more of them take longer to see as many statements.
   run "$1.update" $((8 * ${#nodes[@]})) 0 $((warm_up * ${#nodes[@]}))
@@ -127,12 +127,14 @@ measure() { # TABLE ROWS
   used=$(processor_micros)
   sleep 3
   idle=$((($(processor_micros) - used) / 3000 / ${#nodes[@]}))
-  for connections in 8 "$many_connections"; do
+  for level in few many; do
+    connections=$many_connections
+    [ $level = many ] || connections=$((8 * ${#nodes[@]}))
     line="| ${#nodes[@]} | $2 | $connections |"
     for kind in read update; do
       run "$1.$kind" "$connections" 1 "$window"
-      : "${first[$kind]:=$micros}"
-      line+=" $micros | $(ratio "$micros" "${first[$kind]}") | $rate |"
+      : "${first[$level$kind]:=$micros}"
+      line+=" $micros | $(ratio "$micros" "${first[$level$kind]}") | $rate |"
     done
     echo "$line $idle | $(leaseholders "$1") |" | tee -a "$work/table" >&2
     write
@@ -156,9 +158,10 @@ write() {
     echo "pgbench reads or updates random rows by key, with prepared statements and its connections spread over all nodes."
     echo "Each table is split into $ranges ranges. Each figure is one window of $window s."
     echo "Times are the processor time of all nodes together for one statement, idle work included, without the JVM's compiler threads."
+    echo "Each size runs with 8 connections for each node and with $many_connections in all. A ratio is to the same run of the first size."
     echo "The nodes ran with $compiler."
     echo
-    echo "| nodes | rows | connections | read, µs | to the first line | reads a second | update, µs | to the first line | updates a second | idle node, ms a second | nodes with leases |"
+    echo "| nodes | rows | connections | read, µs | ratio | reads a second | update, µs | ratio | updates a second | idle node, ms a second | nodes with leases |"
     echo "|---|---|---|---|---|---|---|---|---|---|---|"
     cat "$work/table"
     echo

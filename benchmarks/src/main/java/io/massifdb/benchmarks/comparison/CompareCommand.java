@@ -88,13 +88,13 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "MS",
       description =
           "length of a window; whole seconds for pgbench and sysbench (default ${DEFAULT-VALUE})")
-  private long windowMillis = 1500;
+  private long windowMillis = 2000;
 
   @Option(
       names = "--warm-up-millis",
       paramLabel = "MS",
       description = "of MassifDB with each load (default ${DEFAULT-VALUE})")
-  private long warmUpMillis = 4000;
+  private long warmUpMillis = 15_000;
 
   @Option(
       names = "--settle-millis",
