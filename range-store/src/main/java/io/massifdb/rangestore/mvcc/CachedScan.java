@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CachedScan {
   /** A block has at least this part of the usual rows, unless it closes a gap. */
-  private static final int SMALLEST_PART = 8;
+  private static final int SMALLEST_PART = 16;
 
   /** Keys so short hardly hold more than the ids of a table and an index. */
   private static final int INDEX_PREFIX_BYTES = 5;

@@ -18,6 +18,7 @@ import io.massifdb.testkit.VirtualClock;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,22 @@ class RowCacheTest {
     assertThat(rowsOfBlocks).isZero();
     assertThat(scan(KeySpans.of(all()), now, Integer.MAX_VALUE, () -> {})).isEqualTo(first);
     assertThat(rowsOfBlocks).isEqualTo(KEYS);
+  }
+
+  @Test
+  void aShortScanIsKeptFromASixteenthOfABlock() {
+    for (int number = 0; number < KEYS; number++) {
+      write(number, "v" + number);
+    }
+    for (int rows : new int[] {9, 10}) {
+      cache = cache(160, 1 << 20);
+      // Longer than the prefix of an index, or the span would count as a whole table.
+      Key start = new Key(Arrays.copyOf(key(5).bytes(), 16));
+      KeySpans spans = KeySpans.of(new KeySpan(start, key(6 + rows)));
+      scan(spans, now, Integer.MAX_VALUE, () -> {});
+      assertThat(scan(spans, now, Integer.MAX_VALUE, () -> {})).hasSize(rows);
+      assertThat(rowsOfBlocks).isEqualTo(rows == 10 ? 10 : 0);
+    }
   }
 
   @Test
