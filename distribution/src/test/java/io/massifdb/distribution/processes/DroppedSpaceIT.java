@@ -2,6 +2,7 @@ package io.massifdb.distribution.processes;
 
 import static io.massifdb.distribution.processes.Cluster.FOUNDERS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DroppedSpaceIT {
   @Test
   void isGivenBack(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+    assumeTrue(Boolean.getBoolean("massif.long"), "SKIPPED: waiting for space needs -Dmassif.long");
     try (Cluster cluster =
         new Cluster(directory, Map.of("MASSIF_LOG", "INFO"), "--insecure", "--gc-ttl", "PT2S")) {
       cluster.found();

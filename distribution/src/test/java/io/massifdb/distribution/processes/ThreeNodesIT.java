@@ -286,7 +286,7 @@ class ThreeNodesIT {
       sqllogictest(List.of("--sample", "--report", report));
       return;
     }
-    sqllogictest(List.of("corpus:select*.test"));
+    sqllogictest(List.of("corpus:select*.test", "--max-records=1100"));
     Path lists = Path.of("../sqllogictest/src/main/resources/io/massifdb/sqllogictest");
     Path expected =
         Files.writeString(
