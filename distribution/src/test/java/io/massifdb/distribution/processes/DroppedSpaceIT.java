@@ -2,21 +2,21 @@ package io.massifdb.distribution.processes;
 
 import static io.massifdb.distribution.processes.Cluster.FOUNDERS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The space of dropped tables and indexes is given back, and nothing else with it. */
+@EnabledIfSystemProperty(named = "massif.long", matches = "true")
 class DroppedSpaceIT {
   @Test
   void isGivenBack(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-    assumeTrue(Boolean.getBoolean("massif.long"), "SKIPPED: waiting for space needs -Dmassif.long");
     try (Cluster cluster =
         new Cluster(directory, Map.of("MASSIF_LOG", "INFO"), "--insecure", "--gc-ttl", "PT2S")) {
       cluster.found();

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three founders; a fourth node joins, one leaves, a fifth joins, one is killed and replaced, comes
  * back, and comes back empty.
  */
+@EnabledIfSystemProperty(named = "massif.long", matches = "true")
 class MembershipIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;

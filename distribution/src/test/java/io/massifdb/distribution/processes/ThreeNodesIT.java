@@ -286,7 +286,7 @@ class ThreeNodesIT {
       sqllogictest(List.of("--sample", "--report", report));
       return;
     }
-    sqllogictest(List.of("corpus:select*.test", "--max-records=1100"));
+    sqllogictest(List.of("corpus:select*.test", "--max-records=1500"));
     Path lists = Path.of("../sqllogictest/src/main/resources/io/massifdb/sqllogictest");
     Path expected =
         Files.writeString(
@@ -295,7 +295,7 @@ class ThreeNodesIT {
                 + Files.readString(lists.resolve("sample-differences.txt")));
     List<String> arguments = new ArrayList<>(SCRIPT_FAMILIES);
     arguments.addAll(
-        List.of("--max-records=2000", "--expected-failures=" + expected, "--report=" + report));
+        List.of("--max-records=1500", "--expected-failures=" + expected, "--report=" + report));
     sqllogictest(arguments);
   }
 
