@@ -24,4 +24,5 @@ public record ReplicaStatus(
     long bytes,
     int intents,
     long batches,
-    @Nullable NodeId wantedBy) {}
+    @Nullable NodeId wantedBy,
+    RangeLoad load) {}

@@ -234,7 +234,8 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
         bytes(replica.size().statistics(), descriptor.span()),
         replica.intents(),
         replica.batches(),
-        replica.wantedBy());
+        replica.wantedBy(),
+        replica.load());
   }
 
   /** A range that was never counted holds at least what the engine stores for it. */

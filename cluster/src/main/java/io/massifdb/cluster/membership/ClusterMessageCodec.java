@@ -31,6 +31,7 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.codec.DescriptorCodec;
+import io.massifdb.rangestore.RangeLoad;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -253,7 +254,7 @@ public final class ClusterMessageCodec {
     for (RangeReport range : report.ranges()) {
       NodeId leaseholder = range.leaseholder();
       NodeId wantedBy = range.wantedBy();
-      reply.addRanges(
+      Range.Builder encoded =
           Range.newBuilder()
               .setId(range.id())
               .setStart(ByteString.copyFrom(range.start().bytes()))
@@ -263,9 +264,29 @@ public final class ClusterMessageCodec {
               .setLeaseholder(leaseholder == null ? 0 : leaseholder.value())
               .setSizeBytes(range.sizeBytes())
               .setAppliedIndex(range.appliedIndex())
-              .setWantedBy(wantedBy == null ? 0 : wantedBy.value()));
+              .setWantedBy(wantedBy == null ? 0 : wantedBy.value());
+      RangeLoad load = range.load();
+      reply.addRanges(load == null ? encoded : encoded.setLoad(load(load)));
     }
     return reply.build();
+  }
+
+  private static Range.Load load(RangeLoad load) {
+    Key median = load.medianKey();
+    return Range.Load.newBuilder()
+        .setReadsPerSecond(load.reads())
+        .setWritesPerSecond(load.writes())
+        .setMedianKey(median == null ? ByteString.EMPTY : ByteString.copyFrom(median.bytes()))
+        .setMostlyOneKey(load.mostlyOneKey())
+        .build();
+  }
+
+  private static RangeLoad load(Range.Load load) {
+    return new RangeLoad(
+        load.getReadsPerSecond(),
+        load.getWritesPerSecond(),
+        load.getMedianKey().isEmpty() ? null : new Key(load.getMedianKey().toByteArray()),
+        load.getMostlyOneKey());
   }
 
   private static ClusterReply status(StatusReply reply) {
@@ -281,7 +302,8 @@ public final class ClusterMessageCodec {
                     range.getLeaseholder() == 0 ? null : new NodeId(range.getLeaseholder()),
                     range.getSizeBytes(),
                     range.getAppliedIndex(),
-                    range.getWantedBy() == 0 ? null : new NodeId(range.getWantedBy())))
+                    range.getWantedBy() == 0 ? null : new NodeId(range.getWantedBy()),
+                    range.hasLoad() ? load(range.getLoad()) : null))
             .toList();
     Map<NodeId, NodeStanding> standings = new TreeMap<>();
     for (SetStanding each : reply.getStandingsList()) {

@@ -4,6 +4,7 @@ import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.rangestore.RangeLoad;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,7 @@ public sealed interface ClusterReply {
    *
    * @param learners those of the replicas that have no vote
    * @param wantedBy the node that nearly all of many requests come from
+   * @param load null without a leaseholder, or with one of an older release
    */
   record RangeReport(
       long id,
@@ -71,5 +73,6 @@ public sealed interface ClusterReply {
       @Nullable NodeId leaseholder,
       long sizeBytes,
       long appliedIndex,
-      @Nullable NodeId wantedBy) {}
+      @Nullable NodeId wantedBy,
+      @Nullable RangeLoad load) {}
 }

@@ -17,6 +17,7 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.RangeLoad;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.loop.RangeStateMachine;
 import io.massifdb.rangestore.loop.ReplicaGroup;
@@ -77,6 +78,7 @@ public final class Replica {
   private final LongAdder batches = new LongAdder();
   private final LongAdder followerReads = new LongAdder();
   private final RequestOrigins origins;
+  private final LoadMeter load;
   private final AtomicBoolean merging = new AtomicBoolean();
   private final AtomicBoolean changingVoters = new AtomicBoolean();
   private volatile long changedNanos;
@@ -106,6 +108,7 @@ public final class Replica {
     historyMove = new HistoryMove(this, sweeper);
     size = new RangeSize(this, applier);
     origins = new RequestOrigins(services.clock().monotonicNanos());
+    load = new LoadMeter(services.clock().monotonicNanos());
   }
 
   public RangeStateMachine stateMachine() {
@@ -138,6 +141,10 @@ public final class Replica {
   /** The gateway that nearly all of many requests come from, or null. */
   public @Nullable NodeId wantedBy() {
     return origins.most(services.clock().monotonicNanos());
+  }
+
+  public RangeLoad load() {
+    return load.read(services.clock().monotonicNanos());
   }
 
   public RangeSize size() {
@@ -207,6 +214,7 @@ public final class Replica {
       TransactionHeader header = batch.transaction();
       if (header != null) {
         origins.note(header.gateway());
+        load.note(first, batch.isReadOnly());
         if (header.isBeginning()) {
           return begin(batch, header, deadline);
         }
@@ -267,6 +275,7 @@ public final class Replica {
     }
     batches.increment();
     origins.note(Objects.requireNonNull(batch.transaction()).gateway());
+    load.note(batch.requests().getFirst(), true);
     Deadline deadline = Deadline.after(services.clock(), Duration.ofMillis(batch.budgetMillis()));
     return BatchExecution.beginning(this, batch, deadline).run() instanceof BatchResult.Answers read
         ? read.answers()

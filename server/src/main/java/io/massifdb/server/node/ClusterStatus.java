@@ -75,7 +75,8 @@ final class ClusterStatus {
               status.isLeaseholder() ? transport.self() : null,
               status.bytes(),
               status.appliedIndex(),
-              status.wantedBy()));
+              status.wantedBy(),
+              status.isLeaseholder() ? status.load() : null));
     }
     List<NodeId> stalled = isStalled.getAsBoolean() ? List.of(transport.self()) : List.of();
     return new StatusReport(List.of(), ranges, List.of(), Map.of(), stalled);

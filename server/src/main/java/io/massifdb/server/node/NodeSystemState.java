@@ -13,7 +13,9 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.planner.statistics.TableStatistics;
+import io.massifdb.rangestore.RangeLoad;
 import io.massifdb.sqlengine.settings.ShownSettings;
+import io.massifdb.sqlfrontend.system.RangeActivity;
 import io.massifdb.sqlfrontend.system.SystemState;
 import java.util.HexFormat;
 import java.util.List;
@@ -99,10 +101,13 @@ final class NodeSystemState implements SystemState {
   @Override
   public List<RangeStatus> ranges() {
     CatalogSnapshot catalog = node.services().catalog().latest();
-    return node.status().ranges().stream().map(range -> status(range, catalog)).toList();
+    StatusReport report = node.status();
+    RangeHealth health = RangeHealth.of(report);
+    return report.ranges().stream().map(range -> status(range, catalog, health)).toList();
   }
 
-  private static RangeStatus status(RangeReport range, CatalogSnapshot catalog) {
+  private static RangeStatus status(
+      RangeReport range, CatalogSnapshot catalog, RangeHealth health) {
     NodeId leaseholder = range.leaseholder();
     return new RangeStatus(
         range.id(),
@@ -111,7 +116,19 @@ final class NodeSystemState implements SystemState {
         table(range.start(), catalog),
         leaseholder == null ? null : (long) leaseholder.value(),
         range.replicas().stream().map(replica -> (long) replica.value()).toList(),
-        range.sizeBytes());
+        range.sizeBytes(),
+        health.state(range.replicas(), range.learners()).label(),
+        activity(range.load()));
+  }
+
+  private static @Nullable RangeActivity activity(@Nullable RangeLoad load) {
+    return load == null
+        ? null
+        : new RangeActivity(
+            Math.round(load.reads() * 10) / 10.0,
+            Math.round(load.writes() * 10) / 10.0,
+            load.medianKey(),
+            load.mostlyOneKey());
   }
 
   /** The table whose keys the range starts with. */

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.parser;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.SqlType;
@@ -12,6 +13,7 @@ import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.TransactionModes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +138,7 @@ final class SessionParser {
         if (in.accept(ALL)) {
           yield new Statement.Show("all");
         }
-        yield new Statement.Show(variable());
+        yield in.accept("ranges", "from") ? ranges() : new Statement.Show(variable());
       }
       default -> {
         SqlToken what = in.next();
@@ -147,6 +149,19 @@ final class SessionParser {
         };
       }
     };
+  }
+
+  /// SHOW RANGES FROM TABLE or INDEX is short for a query. The name is looked up when that runs.
+  private Statement ranges() throws ParseException {
+    if (!in.accept("index")) {
+      in.expect("table");
+    }
+    String name =
+        statements.name().names.stream().map(Quoting::identifier).collect(Collectors.joining("."));
+    return SqlParser.parseOne(
+            "SELECT * FROM pg_catalog.massif_ranges_of('%s'::text::regclass)"
+                .formatted(name.replace("'", "''")))
+        .statement();
   }
 
   /// SET or RESET behind ALTER ROLE and ALTER DATABASE.

@@ -118,6 +118,7 @@ final class StandardTables {
         new PgStatTables("pg_stat_all_tables", false),
         new PgTimezones("pg_timezone_names", true),
         new PgTimezones("pg_timezone_abbrevs", false),
+        new MassifHotRanges(),
         new MassifNodes(),
         new MassifRanges());
   }

@@ -7,6 +7,9 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -118,6 +121,8 @@ public interface SystemState {
   /// @param leaseholder id of the node, null if nobody holds the lease
   /// @param replicas ids of the nodes that have a copy
   /// @param sizeBytes -1 if unknown
+  /// @param state `ok`, `under_replicated` or `unavailable`
+  /// @param activity null if unknown
   record RangeStatus(
       long rangeId,
       String startKey,
@@ -125,7 +130,14 @@ public interface SystemState {
       @Nullable String tableName,
       @Nullable Long leaseholder,
       List<Long> replicas,
-      long sizeBytes) {}
+      long sizeBytes,
+      String state,
+      @Nullable RangeActivity activity) {
+    public KeySpan span() {
+      HexFormat hex = HexFormat.of();
+      return new KeySpan(new Key(hex.parseHex(startKey)), new Key(hex.parseHex(endKey)));
+    }
+  }
 
   /// One row of `pg_settings`.
   ///

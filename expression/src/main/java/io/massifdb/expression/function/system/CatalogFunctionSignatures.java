@@ -131,6 +131,7 @@ public final class CatalogFunctionSignatures {
   /// Sets of rows of several columns.
   private static final List<String> SETS =
       List.of(
+          "massif_ranges_of(regclass) record",
           "pg_get_keywords() record",
           "pg_options_to_table(text[]) record",
           "aclexplode(aclitem[]) record");

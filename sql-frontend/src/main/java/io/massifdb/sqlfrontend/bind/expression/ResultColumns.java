@@ -19,6 +19,11 @@ public final class ResultColumns {
               "word text, catcode char, barelabel bool, catdesc text, baredesc text"),
           entry("pg_timezone_names", "name text, abbrev text, utc_offset interval, is_dst bool"),
           entry("pg_options_to_table", "option_name text, option_value text"),
+          entry(
+              "massif_ranges_of",
+              "range_id int8, start_key text, end_key text, leaseholder int8, replicas int8[],"
+                  + " size_bytes int8, reads_per_second float8, writes_per_second float8,"
+                  + " state text"),
           entry("pg_partition_ancestors", "relid regclass"),
           entry("aclexplode", "grantor oid, grantee oid, privilege_type text, is_grantable bool"),
           entry("json_each", "key text, value json"),

@@ -75,6 +75,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   @Override
   public List<RecordValue> rows(String function, List<@Nullable Object> arguments) {
     return switch (function) {
+      case "massif_ranges_of" -> RelationRanges.of(oid(arguments, 0), database);
       case "pg_get_keywords" -> CatalogSets.keywords();
       case "pg_options_to_table" ->
           CatalogSets.options((ArrayValue) requireNonNull(arguments.getFirst()));

@@ -1,0 +1,19 @@
+package io.massifdb.rangestore;
+
+import io.massifdb.kvapi.Key;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What transactions have lately asked of a replica, in batches per second.
+ *
+ * @param medianKey the middle one of a sample of requested keys, so it lies in the table that gets
+ *     most requests if there is one; null without load
+ * @param mostlyOneKey more than half of the sample is that very key
+ */
+public record RangeLoad(float reads, float writes, @Nullable Key medianKey, boolean mostlyOneKey) {
+  public static final RangeLoad NONE = new RangeLoad(0, 0, null, false);
+
+  public float requests() {
+    return reads + writes;
+  }
+}

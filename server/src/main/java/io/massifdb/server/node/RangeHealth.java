@@ -1,0 +1,51 @@
+package io.massifdb.server.node;
+
+import io.massifdb.cluster.membership.ClusterReply.StatusReport;
+import io.massifdb.cluster.membership.InitialRanges;
+import io.massifdb.cluster.membership.NodeStanding;
+import io.massifdb.kvapi.NodeId;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Judges ranges by which nodes answer.
+ *
+ * @param votersWanted fewer than three in a smaller cluster
+ */
+public record RangeHealth(List<NodeId> unreachable, int votersWanted) {
+  /** How a range stands. */
+  public enum State {
+    OK,
+    UNDER_REPLICATED,
+    UNAVAILABLE;
+
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public static RangeHealth of(StatusReport report) {
+    long active =
+        report.members().stream()
+            .map(member -> report.standings().getOrDefault(member.id(), NodeStanding.ACTIVE))
+            .filter(standing -> standing == NodeStanding.ACTIVE)
+            .count();
+    return new RangeHealth(
+        report.unreachable(), (int) Math.min(active, InitialRanges.REPLICATION_FACTOR));
+  }
+
+  public State state(List<NodeId> replicas, List<NodeId> learners) {
+    int voters = 0;
+    int live = 0;
+    for (NodeId replica : replicas) {
+      if (!learners.contains(replica)) {
+        voters++;
+        live += unreachable.contains(replica) ? 0 : 1;
+      }
+    }
+    if (live * 2 <= voters) {
+      return State.UNAVAILABLE;
+    }
+    return live < Math.max(voters, votersWanted) ? State.UNDER_REPLICATED : State.OK;
+  }
+}
