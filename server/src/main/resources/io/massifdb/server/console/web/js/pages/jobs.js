@@ -1,0 +1,41 @@
+// Schema changes, loads and other long work.
+import { count, dateAndClock, percent, plural, sentence, since } from '../format.js';
+import { badge, card, meter, twoLines } from '../parts/blocks.js';
+import { poll } from '../parts/poll.js';
+import { sqlExcerpt } from '../parts/sql.js';
+import { empty, loaded } from '../parts/states.js';
+import { table } from '../parts/table.js';
+import { h } from '../view.js';
+
+const TONES = { running: 'info', succeeded: 'ok', failed: 'critical' };
+
+export function Jobs({ overview }) {
+  return poll('jobs', 2000, (answer) => loaded(answer, ({ jobs }) =>
+    card({ name: 'jobs', title: 'Running and recent jobs' }, table({
+      rows: jobs,
+      sortBy: 'Started',
+      whenEmpty: empty('No jobs', 'Index builds and COPY appear here.'),
+      columns: [
+        { title: 'Job', value: (job) => job.kind, cell: (job) => twoLines(h('strong', job.kind), target(job)) },
+        { title: 'Statement', wide: true, cell: (job) => [sqlExcerpt(job.statement), job.error && h('p.error.small', job.error)] },
+        { title: 'Status', value: (job) => job.status, cell: (job) => twoLines(badge(sentence(job.status), TONES[job.status]), job.phase) },
+        { title: 'Progress', value: (job) => job.fraction, cell: progress },
+        { title: 'Started', value: (job) => job.started, cell: (job) => twoLines(dateAndClock(job.started), time(job, overview.data?.time)) },
+      ],
+    }))));
+}
+
+function target({ table_name: name, database_name: database }) {
+  return [name, database].filter(Boolean).join(' in ');
+}
+
+function progress({ fraction, rows_done: done, rows_total: total, status }) {
+  const rows = done == null ? null : total == null ? plural(done, 'row') : `${count(done)} of ${plural(total, 'row')}`;
+  return fraction == null ? rows : twoLines(meter(fraction, percent(100 * fraction), TONES[status]), rows);
+}
+
+function time({ started, finished, status }, now) {
+  if (started == null) return null;
+  if (finished != null) return `took ${since(started, finished)}`;
+  return status === 'running' && now > started && `${since(started, now)} so far`;
+}

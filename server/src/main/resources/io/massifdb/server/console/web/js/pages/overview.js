@@ -1,0 +1,91 @@
+// Health at a glance, the charts, and the nodes.
+import { withQuery } from '../api.js';
+import { CONNECTIONS, DISK, ERRORS, LATENCY, RANGES_AT_RISK, THROUGHPUT } from '../charts/catalog.js';
+import { Chart } from '../charts/chart.js';
+import { bytes, count, percent, plural, rate, since, sum } from '../format.js';
+import { card, choice, figures, meter, twoLines } from '../parts/blocks.js';
+import { healthBanner, isMember, nodeBadge } from '../parts/health.js';
+import { poll } from '../parts/poll.js';
+import { loaded } from '../parts/states.js';
+import { table } from '../parts/table.js';
+import { setParams } from '../router.js';
+import { h } from '../view.js';
+
+const CHARTS = [THROUGHPUT, LATENCY, ERRORS, CONNECTIONS, RANGES_AT_RISK, DISK];
+const WINDOWS = [['10', '10 min'], ['60', '1 h'], ['180', '3 h'], ['360', '6 h']];
+
+export function Overview({ params, overview }) {
+  return loaded(overview, (cluster) => [
+    healthBanner(cluster),
+    summary(cluster),
+    charts(cluster.nodes.filter(isMember), params),
+    card({ name: 'nodes', title: 'Nodes' }, nodeTable(cluster)),
+  ]);
+}
+
+function summary({ nodes, ranges }) {
+  const members = nodes.filter(isMember);
+  const down = members.filter(({ state }) => state === 'unreachable').length;
+  const total = (field) => sum(members.map((node) => node[field]));
+  return figures(
+    {
+      label: 'Nodes up', value: `${members.length - down} of ${members.length}`,
+      detail: down ? `${count(down)} unreachable` : 'all answer', tone: down && 'critical',
+    },
+    { label: 'Ranges', value: count(ranges.total), ...rangeTrouble(ranges) },
+    {
+      label: 'Statements per second', value: rate(total('statements_per_second')),
+      detail: plural(total('connections'), 'connection'),
+    },
+    { label: 'Data', value: bytes(ranges.bytes), detail: 'before replication' });
+}
+
+function rangeTrouble({ unavailable, under_replicated: underReplicated }) {
+  if (unavailable) return { detail: `${count(unavailable)} unavailable`, tone: 'critical' };
+  if (underReplicated) return { detail: `${count(underReplicated)} under-replicated`, tone: 'warning' };
+  return { detail: 'all available' };
+}
+
+function charts(nodes, { minutes = '10', node = '' }) {
+  return h('section.stack', { id: 'charts', 'aria-label': 'History' },
+    h('header.section-head',
+      h('h2', 'History'),
+      h('div.tools',
+        h('select', { 'aria-label': 'Node', value: node, onChange: (event) => setParams({ node: event.target.value }) },
+          h('option', { value: '' }, 'All nodes'),
+          nodes.map(({ id }) => h('option', { value: id }, `Node ${id}`))),
+        choice('Time shown', WINDOWS, minutes, (chosen) => setParams({ minutes: chosen })))),
+    poll(withQuery('charts', { minutes, node }), 2000, (answer) =>
+      loaded(answer, (data) => h('div.charts', CHARTS.map((chart) => h(Chart, { ...chart, data }))))));
+}
+
+function nodeTable({ nodes, problems, time }) {
+  const diskTone = ({ id }) => problems.find(({ kind, node }) => kind === 'disk' && node === id)?.severity;
+  return table({
+    rows: nodes,
+    rowKey: (node) => node.id,
+    columns: [
+      { title: 'Node', value: (node) => node.id, cell: (node) => twoLines(h('strong', `Node ${node.id}`), node.sql_address) },
+      { title: 'State', value: (node) => node.state, cell: (node) => nodeBadge(node.state) },
+      { title: 'Up for', value: (node) => node.started, cell: (node) => twoLines(since(node.started, time), node.version) },
+      { title: 'Replicas', value: (node) => node.replicas, format: count },
+      { title: 'Leases', value: (node) => node.leases, format: count },
+      { title: 'Connections', value: (node) => node.connections, format: count },
+      { title: 'Statements/s', value: (node) => node.statements_per_second, format: rate },
+      { title: 'Disk', value: diskUsed, cell: (node) => usage(diskUsed(node), `${bytes(node.disk_free_bytes)} free`, diskTone(node)) },
+      { title: 'Heap', value: heapUsed, cell: (node) => usage(heapUsed(node), `of ${bytes(node.heap_max_bytes)}`) },
+    ],
+  });
+}
+
+function diskUsed(node) {
+  return node.disk_total_bytes ? 1 - node.disk_free_bytes / node.disk_total_bytes : null;
+}
+
+function heapUsed(node) {
+  return node.heap_max_bytes ? node.heap_used_bytes / node.heap_max_bytes : null;
+}
+
+function usage(fraction, detail, tone) {
+  return fraction == null ? null : twoLines(meter(fraction, percent(100 * fraction), tone), detail);
+}

@@ -1,0 +1,37 @@
+// The words and tones for the state of the cluster and of its nodes.
+import { plural, sentence } from '../format.js';
+import { link } from '../router.js';
+import { h } from '../view.js';
+import { badge } from './blocks.js';
+import { icon } from './icons.js';
+
+const STATUS = { ok: 'Healthy', warning: 'Needs attention', critical: 'Critical' };
+const NODE_TONES = {
+  live: 'ok', running: 'ok', starting: 'info', decommissioning: 'info',
+  stalled: 'warning', paused: 'warning', unreachable: 'critical', killed: 'critical', isolated: 'critical',
+};
+
+export function healthBadge({ data, error }) {
+  if (error) return badge('State unknown', 'critical');
+  return data ? badge(STATUS[data.status], data.status) : badge('Connecting');
+}
+
+export function nodeBadge(state) {
+  return badge(state === 'isolated' ? 'Cut off' : sentence(state), NODE_TONES[state]);
+}
+
+export function isMember(node) {
+  return node.state !== 'decommissioned' && node.state !== 'retired';
+}
+
+export function healthBanner({ status, problems }) {
+  return h('section.banner', { id: 'health', class: status, 'aria-label': 'Health' },
+    icon(status),
+    problems.length === 0
+      ? h('div', h('h2', 'The cluster is healthy'), h('p', 'Every node answers, and every range has its replicas.'))
+      : h('div', h('h2', plural(problems.length, 'problem')), h('ul', problems.map(problem))));
+}
+
+function problem({ kind, text }) {
+  return h('li', sentence(text), kind.endsWith('_ranges') && h('a', { href: link('ranges') }, 'See the map'));
+}

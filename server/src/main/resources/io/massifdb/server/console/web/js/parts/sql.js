@@ -1,0 +1,28 @@
+// A statement's text with its keywords and constants marked.
+import { h } from '../view.js';
+
+const KEYWORDS = `all alter analyze and as asc begin between by case commit conflict copy create cross delete desc
+  distinct do drop else end except exists explain for from full group having in index inner insert intersect into is
+  join left like limit lock not null offset on or order outer returning right rollback select set share show table
+  then truncate union update using values when where with`.split(/\s+/);
+const TOKEN = new RegExp(`('[^']*'|"[^"]*"|\\$\\d+|\\b(?:${KEYWORDS.join('|')})\\b)`, 'i');
+const EXCERPT_CHARACTERS = 400;
+
+/** The beginning of a statement, in two lines at most. */
+export function sqlExcerpt(text) {
+  if (!text) return null;
+  const excerpt = text.length > EXCERPT_CHARACTERS ? `${text.slice(0, EXCERPT_CHARACTERS)}…` : text;
+  return h('code.sql.excerpt', { title: excerpt }, marked(excerpt));
+}
+
+export function sqlBlock(text) {
+  return text ? h('pre.sql', marked(text)) : null;
+}
+
+function marked(text) {
+  // Splitting by a group puts the matches at the odd places.
+  return text.split(TOKEN).map((part, place) => {
+    if (place % 2 === 0 || part.startsWith('"')) return part;
+    return h(/^['$]/.test(part) ? 'span.constant' : 'span.keyword', part);
+  });
+}
