@@ -75,13 +75,16 @@
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.14</postgresql.version>
+    <preact.version>10.26.4</preact.version>
     <prometheus.version>1.9.0</prometheus.version>
     <protobuf.version>4.36.2</protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
+    <selenium.version>4.53.0</selenium.version>
     <slf4j.version>2.0.18</slf4j.version>
     <sql-logic-test.version>0.3</sql-logic-test.version>
     <stringprep.version>2.2</stringprep.version>
     <tpch.version>1.2</tpch.version>
+    <uplot.version>1.6.30</uplot.version>
     <!-- Where shared test data lives; .ci/run sets them from MASSIF_SHARED. Empty means: skip loudly. -->
     <massif.etcd.testdata/>
     <massif.shared/>
@@ -137,6 +140,10 @@
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikaricp.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
+      <!-- The console's StaticFiles names these two versions in its paths. -->
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>${preact.version}</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
+      <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>${slf4j.version}</version></dependency>
