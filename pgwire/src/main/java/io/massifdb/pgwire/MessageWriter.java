@@ -31,6 +31,7 @@ public final class MessageWriter {
   private boolean held;
   private boolean retained;
   private long rows;
+  private @Nullable String lastTag;
   private TextEncoding encoding = TextEncoding.UTF8;
 
   /** A message is begun and not ended. It stays so when one of its values cannot be written. */
@@ -258,7 +259,15 @@ public final class MessageWriter {
     return rows;
   }
 
+  /** The tag of the last CommandComplete, once; null when none was written since. */
+  public @Nullable String takeTag() {
+    String tag = lastTag;
+    lastTag = null;
+    return tag;
+  }
+
   public void commandComplete(String tag) {
+    lastTag = tag;
     begin('C');
     string(tag);
     end();

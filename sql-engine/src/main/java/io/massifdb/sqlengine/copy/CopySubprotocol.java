@@ -60,7 +60,7 @@ public final class CopySubprotocol {
       lifecycle.admit(statement.statement());
       copy = runner.begin(from);
     } catch (RuntimeException e) {
-      throw attempts.translated(e);
+      throw failed(attempts.translated(e));
     }
     copyOfPortal = ofPortal;
   }
@@ -81,6 +81,7 @@ public final class CopySubprotocol {
       }
       writer.commandComplete("COPY " + rows);
     });
+    lifecycle.end(null);
     endCopy();
     if (transaction.inBlock()) {
       transaction.seen();
@@ -103,13 +104,22 @@ public final class CopySubprotocol {
       body.accept(open);
     } catch (RuntimeException e) {
       RuntimeException error = attempts.translated(e);
-      throw error instanceof SqlException sql && sql.state().equals(SqlState.UNIQUE_VIOLATION)
-          ? open.locateDuplicate(sql)
-          : error;
+      throw failed(
+          error instanceof SqlException sql && sql.state().equals(SqlState.UNIQUE_VIOLATION)
+              ? open.locateDuplicate(sql)
+              : error);
     }
   }
 
+  private RuntimeException failed(RuntimeException error) {
+    lifecycle.end(error);
+    return error;
+  }
+
   public void closeCopy() {
+    if (lifecycle.isRunning()) {
+      lifecycle.end(new SqlException(SqlState.QUERY_CANCELED, "COPY from stdin did not finish"));
+    }
     if (copy != null) {
       copy.close();
       copy = null;

@@ -24,6 +24,7 @@ import io.massifdb.sqlengine.copy.BulkLoads;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.plancache.SessionPlans;
 import io.massifdb.sqlengine.prepared.Arguments;
+import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SessionEvaluation;
 import io.massifdb.sqlengine.session.SessionResources;
@@ -71,6 +72,10 @@ public final class PlanExecutor {
 
   public InternalExecutor own() {
     return own;
+  }
+
+  public RunningStatement statement() {
+    return session.statement();
   }
 
   public BulkLoads bulk() {
@@ -143,6 +148,7 @@ public final class PlanExecutor {
       PlannedStatement plan, EvaluationContext evaluation, PostponedWrites writes) {
     requireRights(plan);
     requireWritable(plan);
+    session.statement().runs(plan.plan());
     transaction.touch(plan.tables(), session.interruption()::check);
     return Executor.execute(plan.plan(), context(evaluation, null, false).withData(writes));
   }

@@ -55,6 +55,7 @@ public final class PortalRunner {
 
   /** Plans the portal's statement and runs it, from its beginning or from where it stopped. */
   public void run(Portal portal, ParsedStatement parsed, int maxRows) {
+    executor.statement().executes(parsed.sql());
     opener.begin(parsed);
     runPlanned(portal, executor.plans().of(portal.statement(), parsed), maxRows, false);
   }
@@ -73,6 +74,7 @@ public final class PortalRunner {
   private void runPlanned(Portal portal, PlannedStatement plan, int maxRows, boolean describeRows) {
     executor.requireRights(plan);
     executor.requireWritable(plan);
+    executor.statement().runs(plan.plan());
     if (plan.readOnly() && attempts.isAlone()) {
       transaction.readOnlyHint();
       // It never meets a conflict, so its rows need not wait for its end.

@@ -169,15 +169,19 @@ public final class SessionPlans {
       PlanCache.Key key,
       CatalogSnapshot catalog,
       @Nullable StoredRows given) {
-    return services
-        .planner()
-        .plan(
-            parsed,
-            catalog,
-            key.databaseId(),
-            key.searchPath(),
-            key.parameterTypes(),
-            key.settings(),
-            given);
+    long started = services.clock().monotonicNanos();
+    PlannedStatement plan =
+        services
+            .planner()
+            .plan(
+                parsed,
+                catalog,
+                key.databaseId(),
+                key.searchPath(),
+                key.parameterTypes(),
+                key.settings(),
+                given);
+    session.statement().planned(services.clock().monotonicNanos() - started);
+    return plan;
   }
 }

@@ -205,6 +205,7 @@ public final class ExtendedQueries {
     lifecycle.attempt(
         parsed.sql(),
         alone,
+        portal.cursor() != null,
         again -> {
           ParsedStatement fresh = again ? SqlParser.parseOne(parsed.sql()) : parsed;
           parsed.ignored().forEach(writer::ignored);

@@ -57,6 +57,7 @@ public final class Session implements SessionPort {
   private final CopySubprotocol copy;
   private final SimpleQueries simple;
   private final ExtendedQueries extended;
+  private final Runnable commitImplicit;
 
   /**
    * @param parameters {@code user}, {@code database} and settings of the start-up message
@@ -90,6 +91,7 @@ public final class Session implements SessionPort {
     this.copy = parts.copy;
     this.simple = parts.simple;
     this.extended = parts.extended;
+    this.commitImplicit = parts.lifecycle::commitImplicit;
   }
 
   // ---- facts
@@ -219,7 +221,7 @@ public final class Session implements SessionPort {
 
   @Override
   public void sync() {
-    extended.sync(attempts::commitImplicit);
+    extended.sync(commitImplicit);
     if (!transaction.inBlock()) {
       portals.closeUnheld();
     }

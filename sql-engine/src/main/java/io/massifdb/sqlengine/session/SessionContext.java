@@ -16,4 +16,5 @@ public record SessionContext(
     SessionSettings settings,
     SearchPath searchPath,
     Interruption interruption,
-    StatementProgress progress) {}
+    StatementProgress progress,
+    RunningStatement statement) {}

@@ -76,7 +76,13 @@ final class SessionOpening {
     Interruption interruption = new Interruption(services.clock(), transaction::cancel);
     this.context =
         new SessionContext(
-            databaseId, user, settings, searchPath, interruption, activity.progress());
+            databaseId,
+            user,
+            settings,
+            searchPath,
+            interruption,
+            activity.progress(),
+            new RunningStatement());
   }
 
   /** Privileges come from today's catalog, even if the transaction reads the past. */

@@ -46,6 +46,7 @@ final class SessionWiring {
   final CopySubprotocol copy;
   final SimpleQueries simple;
   final ExtendedQueries extended;
+  final StatementLifecycle lifecycle;
   private final SessionCommit commit;
 
   SessionWiring(SqlServices services, MessageWriter writer, int processId, SessionOpening opening) {
@@ -72,7 +73,14 @@ final class SessionWiring {
     resources =
         new SessionResources(
             session, services, writer, transaction, processId, round, statements, portals);
-    var lifecycle =
+    var watch =
+        new StatementWatch(
+            session.statement(),
+            StatementListeners.of(services, opening, resources, processId),
+            writer,
+            services.clock());
+    attempts.onRetry(watch::retried);
+    lifecycle =
         new StatementLifecycle(
             resources.sequences(),
             services,
@@ -83,7 +91,8 @@ final class SessionWiring {
             opening.activity(),
             timeouts,
             resources.tokens(),
-            round);
+            round,
+            watch);
 
     // Queries and DML.
     var executor = new PlanExecutor(session, services, transaction, resources);
@@ -184,7 +193,7 @@ final class SessionWiring {
             opening.activity());
     simple =
         new SimpleQueries(
-            writer, transaction, runner, lifecycle, attempts, executor, copy, portals, settings);
+            writer, transaction, runner, lifecycle, executor, copy, portals, settings);
     extended =
         new ExtendedQueries(
             services,

@@ -12,7 +12,6 @@ import io.massifdb.sqlengine.cursor.Portals;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.prepared.ParameterDecoder;
 import io.massifdb.sqlengine.settings.SessionSettings;
-import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint;
 import io.massifdb.sqlfrontend.fingerprint.FingerprintLexer;
@@ -33,7 +32,7 @@ final class SimpleQueries {
   private final SessionTransaction transaction;
   private final StatementRunner runner;
   private final StatementLifecycle lifecycle;
-  private final Attempts attempts;
+
   private final PlanExecutor executor;
   private final CopySubprotocol copy;
   private final Portals portals;
@@ -44,7 +43,6 @@ final class SimpleQueries {
       SessionTransaction transaction,
       StatementRunner runner,
       StatementLifecycle lifecycle,
-      Attempts attempts,
       PlanExecutor executor,
       CopySubprotocol copy,
       Portals portals,
@@ -54,7 +52,7 @@ final class SimpleQueries {
     this.transaction = transaction;
     this.runner = runner;
     this.lifecycle = lifecycle;
-    this.attempts = attempts;
+
     this.executor = executor;
     this.copy = copy;
     this.portals = portals;
@@ -66,7 +64,13 @@ final class SimpleQueries {
         sql.length() < LONG_TEXT_CHARS ? shape(sql) : lifecycle.stoppable(sql, () -> shape(sql));
     if (shape != null) {
       portals.close("");
-      lifecycle.attempt(sql, true, _ -> runner.runShape(sql, shape));
+      lifecycle.attempt(
+          sql,
+          true,
+          _ -> {
+            lifecycle.hasShape(shape.text());
+            runner.runShape(sql, shape);
+          });
       return;
     }
     List<ParsedStatement> parsed = lifecycle.stoppable(sql, () -> SqlParser.parse(sql));
@@ -98,7 +102,7 @@ final class SimpleQueries {
             runner.runSimple(again ? SqlParser.parseOne(statement.sql()) : statement);
           });
     }
-    attempts.commitImplicit();
+    lifecycle.commitImplicit();
   }
 
   /** The text without its constants; null when it is not one statement over rows, or has none. */

@@ -18,10 +18,11 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What surrounds every statement: timeouts, cancellation, retries, metrics and shown activity. */
+/** What surrounds every statement: timeouts, cancellation, retries, listeners, shown activity. */
 public final class StatementLifecycle {
   private final SessionSequences sequences;
   private final SqlServices services;
+  private final StatementWatch watch;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final Interruption interruption;
@@ -41,7 +42,9 @@ public final class StatementLifecycle {
       ShownActivity activity,
       Timeouts timeouts,
       TransactionTokens tokens,
-      RetryUndo round) {
+      RetryUndo round,
+      StatementWatch watch) {
+    this.watch = watch;
     this.sequences = sequences;
     this.services = services;
     this.writer = writer;
@@ -84,9 +87,15 @@ public final class StatementLifecycle {
    * @param alone the implicit transaction consists of this statement: it is committed here
    */
   public void attempt(String sql, boolean alone, Attempts.Body body) {
-    begin(sql);
+    attempt(sql, alone, false, body);
+  }
+
+  /**
+   * @param continues it gives more rows of a portal that has run before
+   */
+  public void attempt(String sql, boolean alone, boolean continues, Attempts.Body body) {
+    begin(sql, continues);
     Clock.Timer timeout = startTimeout();
-    long started = services.clock().monotonicNanos();
     boolean failed = true;
     try {
       attempts.run(alone, body);
@@ -96,10 +105,13 @@ public final class StatementLifecycle {
       if (transaction.inBlock()) {
         var _ = transaction.beganMicros(services.nowMicros());
       }
+    } catch (RuntimeException | Error e) {
+      watch.end(e);
+      throw e;
     } finally {
+      watch.end(null);
       timeout.cancel();
       sequences.statementEnded(!failed);
-      services.metrics().statement(failed, services.clock().monotonicNanos() - started);
       interruption.end();
       activity.rests(transaction.protocolStatus());
       if (transaction.status() == SessionTransaction.Status.IDLE) {
@@ -110,18 +122,38 @@ public final class StatementLifecycle {
 
   /** Runs work that is left of statements which have ended, as a statement runs. */
   public void resume(String sql, Runnable work) {
-    begin(sql);
+    begin(sql, true);
     Clock.Timer timeout = startTimeout();
     try {
       work.run();
       tokens.report();
     } catch (RuntimeException e) {
-      throw attempts.translated(e);
+      throw fail(e);
+    } catch (Error e) {
+      watch.end(e);
+      throw e;
     } finally {
+      watch.end(null);
       timeout.cancel();
       interruption.end();
       activity.rests(transaction.protocolStatus());
     }
+  }
+
+  /** Commits what is open outside of a block, as the remainder of the last statement. */
+  void commitImplicit() {
+    if (transaction.status() != SessionTransaction.Status.IMPLICIT || watch.isRunning()) {
+      attempts.commitImplicit();
+      return;
+    }
+    watch.begin(watch.statement().sql(), true, services.clock().monotonicNanos());
+    try {
+      attempts.commitImplicit();
+    } catch (RuntimeException | Error e) {
+      watch.end(e);
+      throw e;
+    }
+    watch.end(null);
   }
 
   /** Parsing and planning outside of a running statement obey cancel requests and timeouts too. */
@@ -131,28 +163,70 @@ public final class StatementLifecycle {
     transaction.clearCancel();
     interruption.begin(sql);
     Clock.Timer timeout = startTimeout();
+    long started = services.clock().monotonicNanos();
     try {
       return step.get();
     } catch (RuntimeException e) {
       SqlException reason = interruption.reason();
-      throw reason == null
-          ? StatementErrors.sql(e, services.catalog().latest(), EvaluationContext.NONE)
-          : reason;
+      SqlException error =
+          reason == null
+              ? StatementErrors.sql(e, services.catalog().latest(), EvaluationContext.NONE)
+              : reason;
+      if (!watch.isRunning()) {
+        watch.begin(sql, false, started);
+        watch.end(error);
+      }
+      throw error;
     } finally {
       timeout.cancel();
       interruption.end();
     }
   }
 
+  /** For a statement that goes on over several messages, until {@link #end}. */
   public void begin(String sql) {
+    begin(sql, false);
+  }
+
+  private void begin(String sql, boolean remainder) {
     transaction.audit().statementBegins(sql);
     transaction.statementBegins();
     transaction.clearCancel();
     interruption.begin(sql);
     activity.begins(sql);
+    long now = services.clock().monotonicNanos();
     if (transaction.status() == SessionTransaction.Status.IDLE) {
-      timeouts.transactionBegins(services.clock().monotonicNanos());
+      timeouts.transactionBegins(now);
     }
+    watch.begin(sql, remainder, now);
+  }
+
+  /**
+   * Does nothing when no statement runs.
+   *
+   * @param failure as the client is told; null for success
+   */
+  public void end(@Nullable Throwable failure) {
+    watch.end(failure);
+  }
+
+  /** Ends the running statement, and returns the error that the client is told. */
+  private RuntimeException fail(RuntimeException failure) {
+    try {
+      RuntimeException error = attempts.translated(failure);
+      watch.end(error);
+      return error;
+    } finally {
+      watch.end(failure); // a failure without a translation
+    }
+  }
+
+  public boolean isRunning() {
+    return watch.isRunning();
+  }
+
+  void hasShape(String text) {
+    watch.statement().hasShape(text);
   }
 
   /** Stops the running statement at its timeout, unless the caller cancels the timer. */

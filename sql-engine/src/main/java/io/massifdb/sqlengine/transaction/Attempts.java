@@ -9,6 +9,7 @@ import io.massifdb.sqlengine.session.Interruption;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementErrors;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -27,6 +28,7 @@ public final class Attempts {
   private final Interruption interruption;
   private final Runnable commit;
   private final UnaryOperator<SqlException> visible;
+  private Consumer<RuntimeException> retries = _ -> {};
   private boolean alone;
   private boolean conflict;
   private boolean exhausted;
@@ -58,6 +60,11 @@ public final class Attempts {
      * @param again it ran before and was undone: trees that it used are used up
      */
     void run(boolean again);
+  }
+
+  /** The listener is told of each conflict after which the statement runs again. */
+  public void onRetry(Consumer<RuntimeException> listener) {
+    retries = listener;
   }
 
   /** The running statement is the whole of its transaction. */
@@ -101,6 +108,7 @@ public final class Attempts {
           && StatementErrors.isRetryable(e)
           && interruption.reason() == null
           && writer.rewind(mark)) {
+        retries.accept(e);
         undo(implicit);
         return false;
       }

@@ -1,0 +1,167 @@
+package io.massifdb.sqlengine.session;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlfrontend.fingerprint.NormalizedText;
+import io.massifdb.txnlayer.DeadlockException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statement that a session runs, or ran last. One object serves all its statements, so that
+ * watching them allocates nothing. Confined to the session's thread.
+ */
+public final class RunningStatement {
+  private long number;
+  private String sql = "";
+  private String executed = "";
+  private String shape = "";
+  private boolean remainder;
+  private long startedNanos;
+  private long nanos;
+
+  private long planningNanos;
+  private @Nullable PhysicalPlan plan;
+  private long rows;
+  private int retries;
+  private int deadlocks;
+  private @Nullable Throwable failure;
+
+  void begin(String text, boolean isRemainder, long nowNanos) {
+    number++;
+    sql = text;
+    executed = text;
+    shape = text;
+    remainder = isRemainder;
+    startedNanos = nowNanos;
+    planningNanos = 0;
+    plan = null;
+    retries = 0;
+    deadlocks = 0;
+    failure = null;
+  }
+
+  void end(long nowNanos, long rowCount, @Nullable Throwable error) {
+    nanos = nowNanos - startedNanos;
+    rows = rowCount;
+    failure = error;
+    if (error instanceof SqlException known && known.state().equals(SqlState.DEADLOCK_DETECTED)) {
+      deadlocks++;
+    }
+  }
+
+  /** The listeners have heard of it; a plan can be too large to keep while the session rests. */
+  void release() {
+    plan = null;
+    failure = null;
+  }
+
+  // ---- what those who run it report
+
+  /** It runs the prepared statement of this text. */
+  public void executes(String prepared) {
+    executed = prepared;
+    shape = prepared;
+  }
+
+  void hasShape(String text) {
+    shape = text;
+  }
+
+  public void planned(long spentNanos) {
+
+    planningNanos += spentNanos;
+  }
+
+  public void runs(PhysicalPlan chosen) {
+    plan = chosen;
+  }
+
+  /** An attempt met a conflict, and another follows. */
+  void retried(RuntimeException conflict) {
+    retries++;
+    if (conflict instanceof DeadlockException) {
+      deadlocks++;
+    }
+  }
+
+  // ---- from its beginning on
+
+  /** Counts the statements of the session. */
+  public long number() {
+    return number;
+  }
+
+  public String sql() {
+    return sql;
+  }
+
+  /**
+   * Whether this is no statement of its own, but work that is left of the one with this text: more
+   * rows of a portal, postponed writes of a batch, or the commit of an implicit transaction.
+   */
+  public boolean isRemainder() {
+    return remainder;
+  }
+
+  /** By the monotonic clock. */
+  public long startedNanos() {
+    return startedNanos;
+  }
+
+  // ---- at its end
+
+  /** The text; for EXECUTE, that of the prepared statement. */
+  public String executed() {
+    return executed;
+  }
+
+  /** That text, or one that it shares with the statements that differ only in constants. */
+  public String shape() {
+    return shape;
+  }
+
+  /** The {@code queryid} of {@code pg_stat_statements}. Reads the whole text. */
+  public long queryId() {
+    return NormalizedText.of(executed).id();
+  }
+
+  /** The text without constants and comments. Reads the whole text. */
+  public String normalized() {
+    return NormalizedText.of(executed).text();
+  }
+
+  public long nanos() {
+    return nanos;
+  }
+
+  /** The part of its time; 0 when the plan cache had all that it needed. */
+  public long planningNanos() {
+    return planningNanos;
+  }
+
+  /** Null unless it is a query or DML. */
+  public @Nullable PhysicalPlan plan() {
+    return plan;
+  }
+
+  /** Delivered or changed. */
+  public long rows() {
+    return rows;
+  }
+
+  /** Attempts of which the client knows nothing. */
+  public int retries() {
+    return retries;
+  }
+
+  /** Attempts that a deadlock ended. */
+  public int deadlocks() {
+    return deadlocks;
+  }
+
+  /** As the client is told; null when it succeeded. */
+  public @Nullable Throwable failure() {
+    return failure;
+  }
+}

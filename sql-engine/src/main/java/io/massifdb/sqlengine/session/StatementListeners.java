@@ -1,0 +1,27 @@
+package io.massifdb.sqlengine.session;
+
+import io.massifdb.sqlengine.metrics.Metrics;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Who hears of the statements of a session. The first to hear a beginning hears the end last. */
+final class StatementListeners {
+  private StatementListeners() {}
+
+  static List<StatementListener> of(
+      SqlServices services, SessionOpening opening, SessionResources resources, int processId) {
+    List<StatementListener> listeners = new ArrayList<>();
+    listeners.add(new Measured(services.metrics()));
+    return listeners;
+  }
+
+  private record Measured(Metrics metrics) implements StatementListener {
+    @Override
+    public void ends(RunningStatement statement) {
+      boolean failed = statement.failure() != null;
+      if (failed || !statement.isRemainder()) {
+        metrics.statement(failed, statement.nanos());
+      }
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.massifdb.sqlengine.session;
+
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.pgwire.MessageWriter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Measures the statements of a session and tells the listeners. Confined to its thread. */
+final class StatementWatch {
+  private final RunningStatement statement;
+  private final List<StatementListener> listeners;
+  private final MessageWriter writer;
+  private final Clock clock;
+  private boolean running;
+  private long rowsBefore;
+
+  StatementWatch(
+      RunningStatement statement,
+      List<StatementListener> listeners,
+      MessageWriter writer,
+      Clock clock) {
+    this.statement = statement;
+    this.listeners = List.copyOf(listeners);
+    this.writer = writer;
+    this.clock = clock;
+  }
+
+  RunningStatement statement() {
+    return statement;
+  }
+
+  boolean isRunning() {
+    return running;
+  }
+
+  void begin(String sql, boolean remainder, long startedNanos) {
+    end(null);
+    statement.begin(sql, remainder, startedNanos);
+    rowsBefore = writer.rows();
+    var _ = writer.takeTag();
+    running = true;
+    for (int i = 0; i < listeners.size(); i++) {
+      listeners.get(i).begins(statement);
+    }
+  }
+
+  void retried(RuntimeException conflict) {
+    statement.retried(conflict);
+    rowsBefore = writer.rows();
+    var _ = writer.takeTag();
+  }
+
+  /** Does nothing when no statement runs. */
+  void end(@Nullable Throwable failure) {
+    if (!running) {
+      return;
+    }
+    running = false;
+    statement.end(clock.monotonicNanos(), failure == null ? rows() : 0, failure);
+    for (int i = listeners.size() - 1; i >= 0; i--) {
+      listeners.get(i).ends(statement);
+    }
+    statement.release();
+  }
+
+  /** The number that ends the command tag; of a portal that is read in pieces, this piece. */
+  private long rows() {
+    String tag = writer.takeTag();
+    if (tag == null || statement.isRemainder()) {
+      return writer.rows() - rowsBefore;
+    }
+    int from = tag.lastIndexOf(' ') + 1;
+    boolean counts = from < tag.length() && Character.isDigit(tag.charAt(from));
+    return counts ? Long.parseLong(tag, from, tag.length(), 10) : 0;
+  }
+}
