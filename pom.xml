@@ -73,6 +73,7 @@
     <junit.version>5.14.4</junit.version>
     <netty.version>4.2.20.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.14</postgresql.version>
     <preact.version>10.26.4</preact.version>
@@ -96,6 +97,7 @@
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-bom</artifactId><version>${opentelemetry.version}</version><type>pom</type><scope>import</scope></dependency>
       <!-- Our own modules -->
       <dependency><groupId>io.massifdb</groupId><artifactId>kv-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>testkit</artifactId><version>${project.version}</version></dependency>

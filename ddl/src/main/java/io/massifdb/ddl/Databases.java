@@ -12,8 +12,10 @@ import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
+import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -83,14 +85,20 @@ public final class Databases {
     return SchemaChange.of(
         role == null
             ? catalog.with(
-                set(owned(Objects.requireNonNull(statement.database()), context), name, value))
+                set(
+                    owned(Objects.requireNonNull(statement.database()), context),
+                    name,
+                    value,
+                    context))
             : catalog.with(set(role, statement.database(), name, value, context)));
   }
 
   private static DatabaseDescriptor set(
-      DatabaseDescriptor database, @Nullable String name, @Nullable String value) {
-    return database.withSettings(
-        DefaultSetting.with(database.settings(), database.id(), name, value));
+      DatabaseDescriptor database,
+      @Nullable String name,
+      @Nullable String value,
+      DdlContext context) {
+    return database.withSettings(changed(database.settings(), database.id(), name, value, context));
   }
 
   private static RoleDescriptor set(
@@ -101,7 +109,22 @@ public final class Databases {
       DdlContext context) {
     RoleDescriptor role = context.role(context.roleName(roleName));
     long databaseId = database == null ? 0 : existing(database, context).id();
-    return role.withSettings(DefaultSetting.with(role.settings(), databaseId, name, value));
+    return role.withSettings(changed(role.settings(), databaseId, name, value, context));
+  }
+
+  /** RESET ALL leaves what its user may not set. */
+  private static List<DefaultSetting> changed(
+      List<DefaultSetting> settings,
+      long databaseId,
+      @Nullable String name,
+      @Nullable String value,
+      DdlContext context) {
+    if (name != null || context.rights().isUnrestricted()) {
+      return DefaultSetting.with(settings, databaseId, name, value);
+    }
+    return settings.stream()
+        .filter(it -> it.databaseId() != databaseId || PostgresSetting.needsSuperuser(it.name()))
+        .toList();
   }
 
   /** Without a database, and without what roles begin with there. */

@@ -105,6 +105,13 @@ class LayerTest {
         .dependOnClassesThat()
         .resideInAPackage("org.rocksdb..")
         .check(ProductionClasses.all());
+    noClasses()
+        .that()
+        .haveNameNotMatching("io.massifdb.server.trace.OtlpTracer.*")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.opentelemetry..")
+        .check(ProductionClasses.all());
   }
 
   @Test

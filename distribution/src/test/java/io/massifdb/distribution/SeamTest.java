@@ -47,7 +47,10 @@ class SeamTest {
           "io.massifdb.cluster.rpc",
           "io.massifdb.server.gateway",
           "io.massifdb.server.console",
+          "io.massifdb.server.diagnostics",
           "io.massifdb.server.embedded",
+          "io.massifdb.server.log",
+          "io.massifdb.server.trace",
           "io.massifdb.server.security",
           "io.massifdb.server.command");
 
@@ -55,7 +58,6 @@ class SeamTest {
       Set.of(
           "io.massifdb.rangestore.log.FileDisk",
           "io.massifdb.server.Certificates",
-          "io.massifdb.server.LogFormat",
           "io.massifdb.server.NodeProcess");
 
   @Test

@@ -45,7 +45,8 @@ public record NodeConfiguration(
     NodeMemory memory,
     LoginSettings logins,
     AuditSettings audit,
-    Advertised advertised) {
+    Advertised advertised,
+    TelemetrySettings telemetry) {
   public static final long RANGE_SPLIT_BYTES = 64L << 20;
   public static final Duration GC_TTL = MvccSettings.DEFAULT.gcTtl();
   public static final Duration DEAD_AFTER = AllocatorSettings.DEFAULT.deadAfter();
@@ -93,6 +94,7 @@ public record NodeConfiguration(
         memory,
         logins,
         audit,
-        Advertised.AS_LISTENING);
+        Advertised.AS_LISTENING,
+        TelemetrySettings.OFF);
   }
 }

@@ -15,6 +15,7 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.trace.Tracer;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.engine.EngineFailure;
 import io.massifdb.rangestore.engine.RocksEngine;
@@ -23,6 +24,7 @@ import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.server.console.Console;
 import io.massifdb.server.console.HttpLogin;
+import io.massifdb.server.diagnostics.NodeDiagnostics;
 import io.massifdb.server.gateway.SqlServer;
 import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.server.node.Node;
@@ -81,7 +83,8 @@ public final class NodeProcess implements AutoCloseable {
   private final NodeDescriptor self;
   private final CompletableFuture<NodeId> ready = new CompletableFuture<>();
   private final CompletableFuture<String> failure = new CompletableFuture<>();
-  private @Nullable Node node;
+  private volatile @Nullable Node node;
+  private Tracer tracer = Tracer.OFF;
   private @Nullable RocksEngine engine;
   private boolean closed;
   private final ReentrantLock life = new ReentrantLock();
@@ -161,7 +164,8 @@ public final class NodeProcess implements AutoCloseable {
             scheduler,
             random,
             self,
-            configuration.join());
+            configuration.join(),
+            new NodeDiagnostics(configuration, metrics, this::node)::collect);
   }
 
   private static AuditLog openAuditLog(
@@ -252,9 +256,10 @@ public final class NodeProcess implements AutoCloseable {
     Path data = configuration.data().resolve("engine");
     RocksEngine opened = RocksEngine.open(data, configuration.memory().engine());
     engine = opened;
+    tracer = configuration.telemetry().traces().open(identity);
     Node member =
         new Node(
-            new NodeSeams(clock, random, scheduler, transport, disk, opened),
+            new NodeSeams(clock, random, scheduler, transport, disk, opened, tracer),
             identity,
             numbered(identity.self()),
             addresses,
@@ -274,6 +279,7 @@ public final class NodeProcess implements AutoCloseable {
     NodeMemory memory = configuration.memory();
     return NodeSettings.DEFAULT
         .withRangeSplitBytes(configuration.rangeSplitBytes())
+        .withSlowStatementMillis(configuration.telemetry().slowStatementMillis())
         .withQueryMemoryBytes(memory.queryBytes())
         .withLoop(LoopSettings.DEFAULT.withLease(configuration.leases()))
         .withRows(RowCacheSettings.DEFAULT.withBytesMax(memory.rowCacheBytes()))
@@ -371,6 +377,7 @@ public final class NodeProcess implements AutoCloseable {
     if (engine != null) {
       close(engine);
     }
+    tracer.close();
     audit.close();
     clock.close();
   }

@@ -14,6 +14,7 @@ import io.massifdb.server.node.NodeSeams;
 import io.massifdb.server.node.NodeSettings;
 import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.testkit.MemoryEngine;
+import io.massifdb.testkit.RecordingTracer;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedDisk;
 import io.massifdb.testkit.SimulatedNetwork;
@@ -36,6 +37,7 @@ final class SimulatedMachine {
   private static final long CHANGE_MILLIS = 5_000;
 
   private final NodeDescriptor descriptor;
+  private final RecordingTracer tracer;
   private final Identity identity;
   private final Timeline timeline;
   private final SimulatedNetwork network;
@@ -66,6 +68,7 @@ final class SimulatedMachine {
       NodeSettings settings,
       InjectedBug bug) {
     this.descriptor = descriptor;
+    this.tracer = new RecordingTracer(descriptor.id());
     this.identity = identity;
     this.timeline = timeline;
     this.network = network;
@@ -204,6 +207,11 @@ final class SimulatedMachine {
     return node == null ? List.of() : node.store().replicas();
   }
 
+  /** Of all lives. */
+  RecordingTracer tracer() {
+    return tracer;
+  }
+
   MemoryEngine engine() {
     return engine;
   }
@@ -243,7 +251,8 @@ final class SimulatedMachine {
                 timeline,
                 name,
                 bug == InjectedBug.LOST_BATCH && descriptor.id().value() == 1,
-                lifeRandom.split("engine")));
+                lifeRandom.split("engine")),
+            tracer);
     scheduler.spawn("start", () -> run(started, seams, initialise));
   }
 

@@ -6,6 +6,8 @@ import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.proto.Bootstrap;
 import io.massifdb.cluster.proto.Bootstrapped;
 import io.massifdb.cluster.proto.CheckInit;
+import io.massifdb.cluster.proto.Diagnostics;
+import io.massifdb.cluster.proto.DiagnosticsReply;
 import io.massifdb.cluster.proto.Done;
 import io.massifdb.cluster.proto.Identify;
 import io.massifdb.cluster.proto.Identity;
@@ -59,6 +61,8 @@ public final class ClusterMessageCodec {
       case ClusterRequest.CheckInit _ -> message.setCheckInit(CheckInit.getDefaultInstance());
       case ClusterRequest.Status _ -> message.setStatus(Status.getDefaultInstance());
       case ClusterRequest.Versions _ -> message.setVersions(Versions.getDefaultInstance());
+      case ClusterRequest.Diagnostics(NodeId node) ->
+          message.setDiagnostics(Diagnostics.newBuilder().setNode(node.value()));
       case ClusterRequest.SetStanding(NodeId node, NodeStanding standing) ->
           message.setSetStanding(standing(node, standing));
       case ClusterRequest.MoveReplica(long range, NodeId from, NodeId to) ->
@@ -84,6 +88,8 @@ public final class ClusterMessageCodec {
         case CHECK_INIT -> new ClusterRequest.CheckInit();
         case STATUS -> new ClusterRequest.Status();
         case VERSIONS -> new ClusterRequest.Versions();
+        case DIAGNOSTICS ->
+            new ClusterRequest.Diagnostics(new NodeId(message.getDiagnostics().getNode()));
         case SET_STANDING ->
             new ClusterRequest.SetStanding(
                 new NodeId(message.getSetStanding().getNode()),
@@ -133,6 +139,8 @@ public final class ClusterMessageCodec {
       case ClusterReply.Done _ -> message.setDone(Done.getDefaultInstance());
       case ClusterReply.StatusReport report -> message.setStatus(status(report));
       case ClusterReply.Versions versions -> message.setVersions(versions(versions));
+      case ClusterReply.Diagnostics(var files) ->
+          message.setDiagnostics(DiagnosticsReply.newBuilder().putAllFiles(files));
       case ClusterReply.Refused(String text) ->
           message.setRefused(Refused.newBuilder().setMessage(text));
     }
@@ -155,6 +163,7 @@ public final class ClusterMessageCodec {
         case JOINED -> joined(message.getJoined());
         case STATUS -> status(message.getStatus());
         case VERSIONS -> versions(message.getVersions());
+        case DIAGNOSTICS -> new ClusterReply.Diagnostics(message.getDiagnostics().getFilesMap());
         case DONE -> new ClusterReply.Done();
         case REFUSED -> new ClusterReply.Refused(message.getRefused().getMessage());
         case REPLY_NOT_SET -> throw new IllegalArgumentException("empty cluster reply");

@@ -52,6 +52,9 @@ public sealed interface ClusterReply {
   /** The active format version, and what each node has published that it speaks. */
   record Versions(int active, Map<NodeId, VersionRange> spoken) implements ClusterReply {}
 
+  /** Texts by the names of their files. */
+  record Diagnostics(Map<String, String> files) implements ClusterReply {}
+
   record Done() implements ClusterReply {}
 
   record Refused(String message) implements ClusterReply {}

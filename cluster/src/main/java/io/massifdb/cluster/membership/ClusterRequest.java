@@ -29,6 +29,12 @@ public sealed interface ClusterRequest {
   /** Asks for the format versions of the cluster and its members. */
   record Versions() implements ClusterRequest {}
 
+  /** Asks for a member's part of a debug bundle. The node that is asked passes it on. */
+  record Diagnostics(NodeId node) implements ClusterRequest {
+    /** Stands for the node that is asked, which need not be a member yet. */
+    public static final NodeId ASKED_NODE = new NodeId(0);
+  }
+
   /** Decommissions or recommissions a node. */
   record SetStanding(NodeId node, NodeStanding standing) implements ClusterRequest {}
 

@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,6 +44,7 @@ public final class Membership {
   private static final Duration CALL_BACK = CALL.dividedBy(2);
   private static final Duration PAUSE = Duration.ofMillis(300);
   private static final int BOOTSTRAP_ATTEMPTS = 10;
+  private static final Duration DIAGNOSING = Duration.ofSeconds(10);
   private static final Duration FORMING = Duration.ofSeconds(60);
 
   private final NettyTransport transport;
@@ -53,6 +56,7 @@ public final class Membership {
   private final RandomSource random;
   private final NodeDescriptor self;
   private final List<String> join;
+  private final Supplier<Map<String, String>> diagnostics;
   private final CompletableFuture<Identity> identity = new CompletableFuture<>();
   private final CompletableFuture<ClusterService> service = new CompletableFuture<>();
   private final ReentrantLock lock = new ReentrantLock();
@@ -60,6 +64,7 @@ public final class Membership {
   /**
    * @param self this node's addresses; its number is not looked at
    * @param join RPC addresses of the founders-to-be, this node's among them or not
+   * @param diagnostics this node's part of a debug bundle
    */
   public Membership(
       NettyTransport transport,
@@ -69,8 +74,10 @@ public final class Membership {
       Scheduler scheduler,
       RandomSource random,
       NodeDescriptor self,
-      List<String> join) {
+      List<String> join,
+      Supplier<Map<String, String>> diagnostics) {
     this.transport = transport;
+    this.diagnostics = diagnostics;
     this.caller = new ClusterCaller(transport, clock);
     this.file = file;
     this.knownFile = knownFile;
@@ -146,6 +153,7 @@ public final class Membership {
       case ClusterRequest.Join(var candidate) -> admit(candidate);
       case ClusterRequest.Status _ -> service.isDone() ? service.join().status() : notRunning();
       case ClusterRequest.Versions _ -> service.isDone() ? service.join().versions() : notRunning();
+      case ClusterRequest.Diagnostics(var node) -> diagnose(node);
       case ClusterRequest.SetStanding(var node, var standing) ->
           service.isDone() ? service.join().setStanding(node, standing) : notRunning();
       case ClusterRequest.MoveReplica(long range, var from, var to) ->
@@ -153,6 +161,14 @@ public final class Membership {
       case ClusterRequest.MoveLease(long range, var to) ->
           service.isDone() ? service.join().moveLease(range, to) : notRunning();
     };
+  }
+
+  private ClusterReply diagnose(NodeId node) throws InterruptedException {
+    NodeId asked = ClusterRequest.Diagnostics.ASKED_NODE;
+    if (node.equals(asked) || (identity.isDone() && node.equals(identity.join().self()))) {
+      return new ClusterReply.Diagnostics(diagnostics.get());
+    }
+    return caller.call(node, new ClusterRequest.Diagnostics(asked), DIAGNOSING);
   }
 
   private static ClusterReply notRunning() {
@@ -301,6 +317,7 @@ public final class Membership {
             ClusterReply.Joined _,
             ClusterReply.Done _,
             ClusterReply.Versions _,
+            ClusterReply.Diagnostics _,
             ClusterReply.StatusReport _ ->
             throw new AssertionError("answer to Identify: " + reply);
       }

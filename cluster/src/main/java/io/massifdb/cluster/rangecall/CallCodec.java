@@ -4,6 +4,7 @@ import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.admission.Priority;
 import io.massifdb.kvapi.codec.BatchCodec;
+import io.massifdb.kvapi.trace.TraceParent;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -24,14 +25,40 @@ public final class CallCodec {
   private static final int CALL_HEADER_BYTES = ID_BYTES + Long.BYTES;
   private static final long NOT_ADMITTED = Long.MIN_VALUE;
 
+  /**
+   * Tag and length of the batch's field {@code trace_parent}, which comes first to be found fast.
+   */
+  private static final short TRACE_FIELD = (6 << 3 | 2) << 8 | TraceParent.BYTES;
+
+  private static final int TRACE_FIELD_BYTES = Short.BYTES + TraceParent.BYTES;
+  private static final byte[] NO_TRACE = {};
+
   private CallCodec() {}
 
-  static byte[] call(CallId id, @Nullable Priority priority, BatchRequest request) {
+  static byte[] call(
+      CallId id, @Nullable Priority priority, @Nullable TraceParent trace, BatchRequest request) {
     byte[] batch = BatchCodec.encode(request);
-    return withId(id, CALL_HEADER_BYTES + batch.length)
+    byte[] field =
+        trace == null
+            ? NO_TRACE
+            : ByteBuffer.allocate(TRACE_FIELD_BYTES)
+                .putShort(TRACE_FIELD)
+                .put(trace.encode())
+                .array();
+    return withId(id, CALL_HEADER_BYTES + field.length + batch.length)
         .putLong(priority == null ? NOT_ADMITTED : priority.encode())
+        .put(field)
         .put(batch)
         .array();
+  }
+
+  /** Null unless the batch belongs to a traced statement. */
+  static @Nullable TraceParent trace(byte[] call) {
+    if (call.length < CALL_HEADER_BYTES + TRACE_FIELD_BYTES) {
+      return null;
+    }
+    ByteBuffer in = ByteBuffer.wrap(call).position(CALL_HEADER_BYTES);
+    return in.getShort() == TRACE_FIELD ? TraceParent.decode(in) : null;
   }
 
   /** Of a call or a control message. */

@@ -13,6 +13,9 @@ import io.massifdb.kvapi.port.RangeService;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.kvapi.trace.Span;
+import io.massifdb.kvapi.trace.TraceParent;
+import io.massifdb.kvapi.trace.Tracer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,6 +46,7 @@ public final class RangeCallServer {
   private final Admission admission;
   private final Clock clock;
   private final Scheduler scheduler;
+  private final Tracer tracer;
 
   /** The latest try of each batch. */
   private final Map<BatchId, RunningCall> calls = new ConcurrentHashMap<>();
@@ -50,11 +54,12 @@ public final class RangeCallServer {
   private final AtomicBoolean sweeping = new AtomicBoolean();
 
   public RangeCallServer(
-      RangeService ranges, Admission admission, Clock clock, Scheduler scheduler) {
+      RangeService ranges, Admission admission, Clock clock, Scheduler scheduler, Tracer tracer) {
     this.ranges = new AdmittedRanges(ranges);
     this.admission = admission;
     this.clock = clock;
     this.scheduler = scheduler;
+    this.tracer = tracer;
   }
 
   public void register(Transport transport) {
@@ -143,8 +148,11 @@ public final class RangeCallServer {
     if (call.isCancelled()) {
       return CANCELLED;
     }
-    BatchResult result = ranges.execute(batch);
-    return call.isCancelled() ? CANCELLED : result;
+    TraceParent sender = tracer.isOn() ? CallCodec.trace(payload) : null;
+    try (Span span = Span.continuing(tracer, BatchSpan.EXECUTE, sender)) {
+      BatchResult result = ranges.execute(batch);
+      return BatchSpan.describe(span, batch, call.isCancelled() ? CANCELLED : result);
+    }
   }
 
   /** These have several steps and limit their own time; stopping half way helps nobody. */

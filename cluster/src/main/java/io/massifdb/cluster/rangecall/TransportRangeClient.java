@@ -12,6 +12,8 @@ import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.seam.TransportException;
+import io.massifdb.kvapi.trace.Span;
+import io.massifdb.kvapi.trace.TraceParent;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -74,14 +76,24 @@ public final class TransportRangeClient implements RangeClient {
     public BatchResult send(NodeId node, BatchRequest request, Duration timeout) {
       requests.increment();
       if (node.equals(transport.self())) {
-        return local.execute(request);
+        try (Span span = Span.child(BatchSpan.EXECUTE)) {
+          return BatchSpan.describe(span, request, local.execute(request));
+        }
       }
+      try (Span span = Span.call(BatchSpan.SEND)) {
+        span.set("massif.peer.node.id", node.value());
+        return BatchSpan.describe(span, request, call(node, request, span.context(), timeout));
+      }
+    }
+
+    private BatchResult call(
+        NodeId node, BatchRequest request, @Nullable TraceParent trace, Duration timeout) {
       CallId id =
           last == null
               ? new CallId(batchIds.incrementAndGet(), 0)
               : new CallId(last.batch(), last.attempt() + 1);
       last = id;
-      byte[] call = CallCodec.call(id, Work.priority(), request);
+      byte[] call = CallCodec.call(id, Work.priority(), trace, request);
       if (call.length > Transport.PAYLOAD_BYTES_MAX) {
         return tooLarge(request, call);
       }

@@ -20,6 +20,7 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.RangeClient;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.kvapi.trace.Tracer;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedNetwork;
 import io.massifdb.testkit.SimulatedScheduler;
@@ -68,7 +69,8 @@ class RangeCallsTest {
     gateway = new Admission(SETTINGS, near, sender);
     Transport transport = network.join(N1, sender, near);
     tries = new TransportRangeClient(transport, this::execute, near, new SeededRandom(3)).tries();
-    new RangeCallServer(this::execute, new Admission(SETTINGS, far, receiver), far, receiver)
+    new RangeCallServer(
+            this::execute, new Admission(SETTINGS, far, receiver), far, receiver, Tracer.OFF)
         .register(network.join(N2, receiver, far));
   }
 

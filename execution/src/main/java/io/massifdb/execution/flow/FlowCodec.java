@@ -10,6 +10,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Priority;
+import io.massifdb.kvapi.trace.TraceParent;
 import java.time.Duration;
 import java.util.List;
 
@@ -64,6 +65,10 @@ final class FlowCodec {
             .setPriority(open.priority().encode())
             .setPartitions(open.wiring().partitions())
             .setPartition(open.wiring().partition());
+    TraceParent trace = open.trace();
+    if (trace != null) {
+      out.setTraceParent(ByteString.copyFrom(trace.encode()));
+    }
     for (List<FlowRequest.Address> sources : open.wiring().inputs()) {
       var input = out.addInputsBuilder();
       sources.forEach(source ->
@@ -106,7 +111,10 @@ final class FlowCodec {
         in.getLimitBytes(),
         in.getMeasured(),
         Duration.ofMillis(in.getLockTimeoutMillis()),
-        Priority.decode(in.getPriority()));
+        Priority.decode(in.getPriority()),
+        in.getTraceParent().size() == TraceParent.BYTES
+            ? TraceParent.decode(in.getTraceParent().asReadOnlyByteBuffer())
+            : null);
   }
 
   static FlowRequest decodeRequest(byte[] bytes) {

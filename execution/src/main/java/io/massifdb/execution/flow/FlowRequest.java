@@ -6,6 +6,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Priority;
+import io.massifdb.kvapi.trace.TraceParent;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,8 @@ record FlowRequest(Id flow, Action action) {
       long limitBytes,
       boolean measured,
       Duration lockTimeout,
-      Priority priority)
+      Priority priority,
+      @Nullable TraceParent trace)
       implements Action {}
 
   /// Asks for the [FlowFrame] of this number, from 0 on; taking it gives the credit back.

@@ -9,6 +9,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.admission.Priority;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.trace.Span;
 import io.massifdb.txnlayer.RangePart;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.routing.RequestCost;
@@ -86,7 +87,8 @@ public final class FlowSet implements AutoCloseable {
                 memory.limitBytes() / window,
                 context.profile() != null,
                 transaction.lockTimeout(),
-                Objects.requireNonNullElse(Work.priority(), Priority.FRESH)));
+                Objects.requireNonNullElse(Work.priority(), Priority.FRESH),
+                Span.current().context()));
       }
     }
     frames = 0;

@@ -15,6 +15,8 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.kvapi.trace.Span;
+import io.massifdb.kvapi.trace.Tracer;
 import io.massifdb.txnlayer.TransactionCoordinator;
 import java.time.Duration;
 import java.util.Map;
@@ -65,6 +67,7 @@ public final class Flows implements AutoCloseable {
   private final MemoryPool memory;
   private final SpillSpace spill;
   private final IntSupplier machines;
+  private final Tracer tracer;
   private final Map<FlowRequest.Id, Flow> running = new ConcurrentHashMap<>();
   private final AtomicLong numbers = new AtomicLong();
 
@@ -77,7 +80,8 @@ public final class Flows implements AutoCloseable {
       TransactionCoordinator transactions,
       MemoryPool memory,
       SpillSpace spill,
-      IntSupplier machines) {
+      IntSupplier machines,
+      Tracer tracer) {
     this.transport = transport;
     this.clock = clock;
     this.scheduler = scheduler;
@@ -86,6 +90,7 @@ public final class Flows implements AutoCloseable {
     this.memory = memory;
     this.spill = spill;
     this.machines = machines;
+    this.tracer = tracer;
   }
 
   /// On so many machines the cluster runs; 0 while one of its nodes may not know shuffles.
@@ -202,7 +207,8 @@ public final class Flows implements AutoCloseable {
       scheduler.spawn(
           "flow",
           () -> {
-            try (Work _ = admission.begin(new Account(task.priority()), StopSignal.NEVER)) {
+            try (Work _ = admission.begin(new Account(task.priority()), StopSignal.NEVER);
+                Span _ = Span.continuing(tracer, "flow", task.trace())) {
               flow.run(this, memory, spill);
             }
           });

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.admission.Priority;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.trace.Span;
 import io.massifdb.txnlayer.RangePart;
 import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
@@ -123,7 +124,8 @@ final class ShuffleSet implements AutoCloseable {
         share,
         context.profile() != null,
         transaction.lockTimeout(),
-        Objects.requireNonNullElse(Work.priority(), Priority.FRESH));
+        Objects.requireNonNullElse(Work.priority(), Priority.FRESH),
+        Span.current().context());
   }
 
   /// What the flows have for the gateway.

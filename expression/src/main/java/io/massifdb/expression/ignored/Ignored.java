@@ -17,7 +17,7 @@ public enum Ignored {
   DATABASE_OPTION(false, "Every database is created empty, in the same way."),
   PLANNER_SETTING(false, "The planner has no such switch."),
   TUNING_SETTING(false, "MassifDB has no such mechanism to tune."),
-  DIAGNOSTIC_SETTING(false, "A session cannot configure logs, traces or statistics."),
+  DIAGNOSTIC_SETTING(false, "MassifDB has no such switch for logs, traces or statistics."),
   SYNCHRONOUS_COMMIT(false, "Every commit waits for a majority of replicas."),
   COMMENT(false, "Comments are stored for tables, views, columns, indexes and constraints only."),
   XML(false, "MassifDB has no XML type."),
@@ -33,6 +33,7 @@ public enum Ignored {
   IDENTITY_OPTION(true, "An identity sequence begins at START and belongs to its column."),
   NODE_SETTING(true, "This is a setting of the node, not of a session."),
   UNSUPPORTED_VALUE(true, "MassifDB does not support this value."),
+  SUPERUSER_SETTING(true, "Only a superuser may set this parameter."),
   DEFAULT_ROLE(true, "The role does not exist, or the user may not assume it."),
   UNTRACKED_TABLE(true, "MassifDB does not collect these rows.");
 

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A setting of PostgreSQL's sessions that nothing in MassifDB reads. Its values are checked and
-/// shown as there.
+/// A setting of PostgreSQL's sessions, whose values are checked and shown as there. MassifDB reads
+/// none of them but `log_min_duration_statement`.
 ///
 /// @param type as in `pg_settings.vartype`
 /// @param domain the comma-separated words of an enum, or the two bounds of a number
@@ -58,6 +58,17 @@ public record PostgresSetting(
 
   public static @Nullable PostgresSetting find(String name) {
     return ALL.get(name.toLowerCase(Locale.ROOT));
+  }
+
+  /// No other role may fill a node's log, or hide from it.
+  public static boolean needsSuperuser(String name) {
+    return name.equalsIgnoreCase("log_min_duration_statement");
+  }
+
+  /// For [#needsSuperuser].
+  public static SqlException denied(String name) {
+    return new SqlException(
+        SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to set parameter \"" + name + "\"");
   }
 
   /// `pg_dump` turns on `restrict_nonsystem_relation_kind` if `pg_settings` lists it.

@@ -19,6 +19,7 @@ final class PostgresSettings {
     PostgresSettings table = new PostgresSettings();
     table.thatChangeResults();
     table.thatHaveNoEffect();
+    table.add("log_min_duration_statement integer -1 -1 max ms", null, null);
     return List.copyOf(table.settings);
   }
 
@@ -153,7 +154,6 @@ final class PostgresSettings {
         log_executor_stats bool off
         log_lock_waits bool off
         log_min_duration_sample integer -1 -1 max ms
-        log_min_duration_statement integer -1 -1 max ms
         log_min_error_statement enum error debug5,debug4,debug3,debug2,debug1,info,notice,warning,error,log,fatal,panic
         log_min_messages enum warning debug5,debug4,debug3,debug2,debug1,info,notice,warning,error,log,fatal,panic
         log_parameter_max_length integer -1 -1 1073741823 B

@@ -1,5 +1,6 @@
 package io.massifdb.kvapi.admission;
 
+import io.massifdb.kvapi.trace.Span;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,9 +143,10 @@ public final class Work implements AutoCloseable {
       return task;
     }
     Account account = work.account;
+    Runnable traced = Span.inherit(task);
     return () -> {
       try (Work _ = new Work(work.admission, account, StopSignal.NEVER)) {
-        task.run();
+        traced.run();
       }
     };
   }

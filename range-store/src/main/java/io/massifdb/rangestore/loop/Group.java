@@ -3,6 +3,7 @@ package io.massifdb.rangestore.loop;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.trace.Span;
 import io.massifdb.raft.ConfigurationChange;
 import io.massifdb.raft.ConfigurationState;
 import io.massifdb.raft.Entry;
@@ -51,6 +52,7 @@ final class Group {
   private final DurabilityOrder durability;
   private final CommitNotices notices;
   private final PendingProposals pending = new PendingProposals();
+  private final ProposalSpans spans = new ProposalSpans();
   private final MemberAddresses addresses = new MemberAddresses();
 
   private int applying;
@@ -132,6 +134,7 @@ final class Group {
     sendNotices();
     node.tick();
     pending.tick(loop.ticks());
+    spans.tick();
     sleep.tick();
     loop.dirty(this);
   }
@@ -174,6 +177,7 @@ final class Group {
       return;
     }
     lease.acknowledge(message, node);
+    spans.heard(message);
     node.step(message);
     sleep.stepped(from, message, sign);
     loop.dirty(this);
@@ -337,6 +341,7 @@ final class Group {
     }
     for (Message response : responses) {
       if (response.to() == replicaId) {
+        spans.heard(response);
         node.step(response);
       } else {
         send(response);
@@ -447,7 +452,8 @@ final class Group {
   void propose(
       long term,
       Function<RaftNode, ProposalAnswer> proposal,
-      CompletableFuture<ProposalOutcome> outcome) {
+      CompletableFuture<ProposalOutcome> outcome,
+      Span span) {
     boolean leads = node.role() == Role.LEADER && node.term() == term;
     if (destroyed || !leads || handOver.isUnderWay()) {
       outcome.complete(new ProposalOutcome.Dropped("not the leader of term " + term));
@@ -455,8 +461,13 @@ final class Group {
     }
     sleep.wake();
     switch (proposal.apply(node)) {
-      case ProposalAnswer.Appended appended ->
-          pending.add(appended.index(), appended.term(), outcome);
+      case ProposalAnswer.Appended appended -> {
+        pending.add(appended.index(), appended.term(), outcome);
+        if (span.isRecording()) {
+          spans.appended(
+              span, appended, outcome, replicaId, node.configuration().voters(), addresses);
+        }
+      }
       case ProposalAnswer.Dropped dropped ->
           outcome.complete(new ProposalOutcome.Dropped(dropped.reason().toString()));
       case ProposalAnswer.ChangeRefused refused ->
@@ -504,6 +515,7 @@ final class Group {
     }
     destroyed = true;
     checks.failAll();
+    spans.close();
     installation.end();
     sleep.end();
     publication.end();
@@ -535,6 +547,7 @@ final class Group {
 
   void close() {
     pending.failAll("the store was closed");
+    spans.close();
     checks.failAll();
   }
 

@@ -2,6 +2,7 @@ package io.massifdb.rangestore.loop;
 
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.trace.Span;
 import io.massifdb.raft.ConfigurationChange;
 import io.massifdb.raft.ConfigurationState;
 import io.massifdb.raft.PeerProgress;
@@ -157,7 +158,8 @@ final class GroupHandle implements ReplicaGroup {
       throw new IllegalArgumentException("empty command");
     }
     CompletableFuture<ProposalOutcome> outcome = new CompletableFuture<>();
-    if (!loop.post(() -> group.propose(term, proposal, outcome))) {
+    Span span = ProposalSpans.begin(range(), commandBytes, outcome);
+    if (!loop.post(() -> group.propose(term, proposal, outcome, span))) {
       outcome.complete(new ProposalOutcome.Dropped("the store is closing"));
     }
     return outcome;

@@ -15,6 +15,7 @@ import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.trace.Span;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.loop.ProposalOutcome;
 import io.massifdb.rangestore.mvcc.Intent;
@@ -162,17 +163,20 @@ final class BatchExecution {
       scopedLocks.add(obstacle.key());
     }
     long since = nanos();
-    Answer.Refused refused =
-        new ObstacleWait(
-                replica.services(),
-                replica.settings(),
-                replica.concurrency(),
-                replica.settler(),
-                obstacle,
-                header(),
-                attempt,
-                until)
-            .await();
+    Answer.Refused refused;
+    try (Span _ = Span.child("lock wait")) {
+      refused =
+          new ObstacleWait(
+                  replica.services(),
+                  replica.settings(),
+                  replica.concurrency(),
+                  replica.settler(),
+                  obstacle,
+                  header(),
+                  attempt,
+                  until)
+              .await();
+    }
     lockNanos += nanos() - since;
     return refused;
   }

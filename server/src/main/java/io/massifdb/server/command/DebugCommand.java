@@ -7,26 +7,53 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code massif debug}: looks into the files of a stopped node. */
+/** {@code massif debug}: collects a bug report, or looks into the files of a stopped node. */
 @Command(
     name = "debug",
-    description = "Look into files of a node.",
+    description = "Collect a bug report, or look into files of a node.",
     mixinStandardHelpOptions = true)
 public final class DebugCommand {
   private static final int DAMAGED = 1;
   private static final int UNREADABLE = 2;
 
   @Spec private @Nullable CommandSpec spec;
+
+  /** Writes the archive, and says which nodes are missing from it. */
+  @Command(
+      name = "bundle",
+      description = {
+        "Collect what a bug report needs from all nodes into a zip file, without user data.",
+        "Exit code 0: written, even if nodes are missing; 1: not written."
+      },
+      mixinStandardHelpOptions = true)
+  int bundle(
+      @Parameters(
+              paramLabel = "FILE",
+              arity = "0..1",
+              description = "A new file (default massif-debug-TIME.zip).")
+          @Nullable Path named,
+      @Mixin AdminConnection connection)
+      throws IOException, InterruptedException {
+    CommandLine line = Objects.requireNonNull(spec).commandLine();
+    String time = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString().replaceAll("[-:]", "");
+    Path file = named == null ? Path.of("massif-debug-" + time + ".zip") : named;
+    DebugBundle.write(connection, file).forEach(gap -> line.getErr().println("missing: " + gap));
+    line.getOut().println("wrote " + file);
+    return 0;
+  }
 
   /** Prints what the log holds and whether it is sound. */
   @Command(

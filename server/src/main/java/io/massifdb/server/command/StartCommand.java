@@ -9,10 +9,10 @@ import io.massifdb.server.command.config.DurationConverter;
 import io.massifdb.server.command.config.OptionFiller;
 import io.massifdb.server.command.config.Settings;
 import io.massifdb.server.command.config.SizeConverter;
+import io.massifdb.server.log.LineFormat;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.MemoryOptions;
 import io.massifdb.server.memory.MemoryPlan;
-import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.sqlengine.audit.AuditSettings;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -21,9 +21,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,8 +42,7 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 public final class StartCommand implements Callable<Integer> {
-  /** The budget is logged at every level of the log. Held here because loggers are weakly kept. */
-  private static final Logger MEMORY_LOG = Logger.getLogger(NodeMemory.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(StartCommand.class);
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -138,11 +137,15 @@ public final class StartCommand implements Callable<Integer> {
 
   @Mixin private MemoryOptions memory = new MemoryOptions();
 
+  @Mixin private TelemetryOptions telemetry = new TelemetryOptions();
+
   private final OptionFiller filler = new OptionFiller();
+  private LineFormat logFormat = LineFormat.TEXT;
 
   @Override
   public Integer call() {
-    MEMORY_LOG.setLevel(Level.INFO);
+    Thread.setDefaultUncaughtExceptionHandler(
+        (thread, failure) -> LOG.error("{} ended with a failure", thread.getName(), failure));
     StartedNode node = start();
     Runtime.getRuntime().addShutdownHook(new Thread(node::close, "shutdown"));
     initialiseIfAlone(node.process());
@@ -195,8 +198,9 @@ public final class StartCommand implements Callable<Integer> {
       CommandSpec command = commandLine().getCommandSpec();
       Settings settings = Settings.load(config, environment());
       settings.requireOnly(OptionFiller.keys(command));
-      settings.misspelledVariables(OptionFiller.keys(command)).forEach(this::warn);
       filler.fill(command, settings);
+      logFormat = telemetry.configureLog();
+      settings.misspelledVariables(OptionFiller.keys(command)).forEach(this::warn);
       return resolve();
     } catch (IllegalArgumentException | ParameterException e) {
       throw new ParameterException(
@@ -234,7 +238,8 @@ public final class StartCommand implements Callable<Integer> {
             () ->
                 new AuditSettings(
                     auditDirectory == null ? null : auditDirectory.toAbsolutePath(), auditBytes)),
-        resolved.advertised().inZone(zone));
+        resolved.advertised().inZone(zone),
+        telemetry.resolve(environment(), this::warn));
   }
 
   private LeaseSettings leases() {
@@ -261,7 +266,7 @@ public final class StartCommand implements Callable<Integer> {
   }
 
   /** Names the option in the complaint of the settings that it goes into. */
-  private static <T> T checked(String option, Supplier<T> settings) {
+  static <T> T checked(String option, Supplier<T> settings) {
     try {
       return settings.get();
     } catch (IllegalArgumentException e) {
@@ -279,8 +284,13 @@ public final class StartCommand implements Callable<Integer> {
     say("warning: " + message);
   }
 
+  /** Whoever reads JSON from standard error expects nothing else there. */
   private void say(String message) {
-    commandLine().getErr().println(message);
+    if (logFormat == LineFormat.JSON) {
+      LOG.warn("{}", message);
+    } else {
+      commandLine().getErr().println(message);
+    }
   }
 
   private Map<String, String> environment() {

@@ -50,6 +50,7 @@ import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.statistics.StatisticsCollection;
 import io.massifdb.sqlengine.statistics.StatisticsStore;
 import io.massifdb.sqlengine.statistics.TableSampler;
+import io.massifdb.sqlengine.telemetry.Telemetry;
 import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.txnlayer.GatewayTransactions;
 import io.massifdb.txnlayer.TransactionRegistry;
@@ -287,7 +288,7 @@ public final class Node implements ClusterService, AutoCloseable {
           DrawnTimestamps drawn = oracleServer.drawn();
           return drawn.here() + drawn.elsewhere().values().stream().mapToLong(it -> it).sum();
         });
-    new RangeCallServer(localRanges, admission, seams.clock(), seams.scheduler())
+    new RangeCallServer(localRanges, admission, seams.clock(), seams.scheduler(), seams.tracer())
         .register(transport);
     transport.register(Channel.ORACLE, oracleServer.handler(systemLeader));
     transport.register(Channel.WALL_CLOCK, clocks.handler());
@@ -362,8 +363,10 @@ public final class Node implements ClusterService, AutoCloseable {
             transactions,
             memory,
             spill,
-            () -> version.isActive(Flows.SHUFFLE_FORMAT) ? addresses.hosts() : 0),
+            () -> version.isActive(Flows.SHUFFLE_FORMAT) ? addresses.hosts() : 0,
+            seams.tracer()),
         admission,
+        new Telemetry(seams.tracer(), settings.slowStatementMillis()),
         seams.clock(),
         seams.random().split("sql"));
   }

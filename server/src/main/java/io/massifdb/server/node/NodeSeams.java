@@ -9,6 +9,7 @@ import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.kvapi.trace.Tracer;
 import io.massifdb.sqlengine.metrics.Metrics;
 
 /** All by which a node touches the world. */
@@ -18,7 +19,19 @@ public record NodeSeams(
     Scheduler scheduler,
     Transport transport,
     Disk disk,
-    Engine engine) {
+    Engine engine,
+    Tracer tracer) {
+  /** Without traces. */
+  public NodeSeams(
+      Clock clock,
+      RandomSource random,
+      Scheduler scheduler,
+      Transport transport,
+      Disk disk,
+      Engine engine) {
+    this(clock, random, scheduler, transport, disk, engine, Tracer.OFF);
+  }
+
   /**
    * The same seams, with waits and background jobs known to the admission control, and messages
    * counted.
@@ -30,6 +43,7 @@ public record NodeSeams(
         new AdmittingScheduler(scheduler, admission),
         new CountingTransport(transport, metrics),
         disk,
-        engine);
+        engine,
+        tracer);
   }
 }

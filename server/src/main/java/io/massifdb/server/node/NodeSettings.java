@@ -29,6 +29,7 @@ import java.util.function.Consumer;
  * @param snapshotLease how long the snapshots of a gateway that is silent are protected from the
  *     garbage collection; the same on all nodes
  * @param admission how long statements share the processors
+ * @param slowStatementMillis the default of {@code log_min_duration_statement}
  */
 public record NodeSettings(
     long rangeSplitBytes,
@@ -46,7 +47,8 @@ public record NodeSettings(
     AllocatorSettings allocator,
     Duration catalogLease,
     Duration snapshotLease,
-    AdmissionSettings admission) {
+    AdmissionSettings admission,
+    long slowStatementMillis) {
   private static final int MERGED_PART_OF_OWN = 4;
 
   public static final NodeSettings DEFAULT =
@@ -66,7 +68,8 @@ public record NodeSettings(
           AllocatorSettings.DEFAULT,
           Duration.ofSeconds(10),
           Duration.ofSeconds(10),
-          AdmissionSettings.forProcessors(Runtime.getRuntime().availableProcessors()));
+          AdmissionSettings.forProcessors(Runtime.getRuntime().availableProcessors()),
+          -1);
 
   /** Also merges only what is far from being split again. */
   public NodeSettings withRangeSplitBytes(long bytes) {
@@ -138,6 +141,10 @@ public record NodeSettings(
     return with(it -> it.admission = settings);
   }
 
+  public NodeSettings withSlowStatementMillis(long millis) {
+    return with(it -> it.slowStatementMillis = millis);
+  }
+
   private NodeSettings with(Consumer<Draft> change) {
     Draft draft = new Draft(this);
     change.accept(draft);
@@ -162,6 +169,7 @@ public record NodeSettings(
     Duration catalogLease;
     Duration snapshotLease;
     AdmissionSettings admission;
+    long slowStatementMillis;
 
     Draft(NodeSettings from) {
       rangeSplitBytes = from.rangeSplitBytes;
@@ -180,6 +188,7 @@ public record NodeSettings(
       catalogLease = from.catalogLease;
       snapshotLease = from.snapshotLease;
       admission = from.admission;
+      slowStatementMillis = from.slowStatementMillis;
     }
 
     NodeSettings settings() {
@@ -199,7 +208,8 @@ public record NodeSettings(
           allocator,
           catalogLease,
           snapshotLease,
-          admission);
+          admission,
+          slowStatementMillis);
     }
   }
 }

@@ -62,6 +62,7 @@ public final class RpcAccess implements CallerPolicy {
       case ClusterRequest.CheckInit _ -> "check init";
       case ClusterRequest.Status _ -> "status";
       case ClusterRequest.Versions _ -> "versions";
+      case ClusterRequest.Diagnostics _ -> "debug bundle";
       case ClusterRequest.SetStanding(var node, var standing) ->
           "set node %d %s".formatted(node.value(), standing.name().toLowerCase(Locale.ROOT));
       case ClusterRequest.MoveReplica(long range, var from, var to) ->

@@ -11,6 +11,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserCasts;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.trace.Span;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.planner.Planner;
 import io.massifdb.planner.PlannerSettings;
@@ -66,7 +67,7 @@ public final class StatementPlanner {
     CatalogSnapshot asked = catalog.noting(dependencies);
     BindContext context =
         new BindContext(asked, databaseId, searchPath, systemTables, parameterTypes, given);
-    try {
+    try (Span _ = Span.child("plan")) {
       return casts(asked, databaseId)
           .during(() -> plan(parsed, context, dependencies, new Planner(settings)));
     } catch (RuntimeException | AssertionError e) {

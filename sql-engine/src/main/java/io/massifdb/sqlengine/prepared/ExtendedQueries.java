@@ -89,10 +89,15 @@ public final class ExtendedQueries {
           "prepared statement \"" + message.name() + "\" already exists");
     }
     round.aboutToReplace(message.name());
+    lifecycle.textArrives(message.sql());
     statements.put(
         message.name(),
         lifecycle.stoppable(
-            message.sql(), () -> preparer.prepare(message.sql(), message.parameterOids())));
+            message.sql(),
+            () ->
+                preparer
+                    .prepare(message.sql(), message.parameterOids())
+                    .parsedFrom(message.sql())));
     state.prepared(message.name(), message.sql(), false);
   }
 
@@ -193,6 +198,7 @@ public final class ExtendedQueries {
     boolean last = pipelined && !alone && upcoming.isSyncNext() && !transaction.inBlock();
     uncheckedFrom =
         last && !(parsed.statement() instanceof Statement.Query) ? writer.mark() : NOWHERE;
+    lifecycle.textArrives(portal.statement().message());
     lifecycle.admit(parsed.statement());
     if (parsed.statement() instanceof Statement.Copy from && from.from()) {
       copy.begin(parsed, from, true);

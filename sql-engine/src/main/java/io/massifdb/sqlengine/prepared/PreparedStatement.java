@@ -15,13 +15,24 @@ import org.jspecify.annotations.Nullable;
  * @param given types that the client stated, null where it left the choice to us
  * @param parameterTypes all types, as told to the client
  * @param columns of its result, which the client may have been told; null when it runs at once
+ * @param message the text of the Parse message, with the comments around the statement
  */
 public record PreparedStatement(
     String sql,
     @Nullable ParsedStatement parsed,
     List<@Nullable SqlType> given,
     List<SqlType> parameterTypes,
-    @Nullable List<Column> columns) {
+    @Nullable List<Column> columns,
+    String message) {
+
+  public PreparedStatement(
+      String sql,
+      @Nullable ParsedStatement parsed,
+      List<@Nullable SqlType> given,
+      List<SqlType> parameterTypes,
+      @Nullable List<Column> columns) {
+    this(sql, parsed, given, parameterTypes, columns, sql);
+  }
 
   /** A statement that runs at once, or gives no rows. */
   public PreparedStatement(
@@ -30,6 +41,10 @@ public record PreparedStatement(
       List<@Nullable SqlType> given,
       List<SqlType> parameterTypes) {
     this(sql, parsed, given, parameterTypes, null);
+  }
+
+  PreparedStatement parsedFrom(String text) {
+    return new PreparedStatement(sql, parsed, given, parameterTypes, columns, text);
   }
 
   /**

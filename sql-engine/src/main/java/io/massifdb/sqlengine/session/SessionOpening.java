@@ -13,6 +13,7 @@ import io.massifdb.sqlengine.settings.DefaultSettings;
 import io.massifdb.sqlengine.settings.SearchPath;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.SessionStart;
+import io.massifdb.sqlengine.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,8 @@ final class SessionOpening {
             .id();
     SessionSettings settings = new SessionSettings();
     settings.fix("is_superuser", identity.superuser() ? "on" : "off");
+    settings.fix(
+        SettingDefinition.SLOW_STATEMENTS, Long.toString(services.telemetry().slowMillis()));
     SessionStart start =
         new SessionStart(
             settings,

@@ -60,6 +60,7 @@ final class SimpleQueries {
   }
 
   void simpleQuery(String sql) {
+    lifecycle.textArrives(sql);
     Fingerprint shape =
         sql.length() < LONG_TEXT_CHARS ? shape(sql) : lifecycle.stoppable(sql, () -> shape(sql));
     if (shape != null) {
@@ -117,6 +118,7 @@ final class SimpleQueries {
   void functionCall(FrontendMessage.FunctionCall call) {
     CalledFunction function = CalledFunction.of(call.function());
     String sql = function.query();
+    lifecycle.textArrives(sql);
     ParsedStatement parsed = SqlParser.parseOne(sql);
     lifecycle.admit(parsed.statement());
     List<SqlType> types = function.arguments();

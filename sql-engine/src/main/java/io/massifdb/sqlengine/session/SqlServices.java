@@ -16,6 +16,7 @@ import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.sequence.SequenceStore;
 import io.massifdb.sqlengine.statistics.StatisticsStore;
 import io.massifdb.sqlengine.statistics.TableSampler;
+import io.massifdb.sqlengine.telemetry.Telemetry;
 import io.massifdb.sqlfrontend.system.SystemState;
 import io.massifdb.txnlayer.TransactionCoordinator;
 
@@ -38,6 +39,7 @@ public record SqlServices(
     SpillSpace spill,
     Flows flows,
     Admission admission,
+    Telemetry telemetry,
     Clock clock,
     RandomSource random) {
   public long nowMicros() {

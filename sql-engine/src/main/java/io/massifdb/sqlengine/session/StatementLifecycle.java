@@ -72,6 +72,11 @@ public final class StatementLifecycle {
     }
   }
 
+  /** See {@link StatementListener#textArrives}. */
+  public void textArrives(String text) {
+    watch.textArrives(text);
+  }
+
   public void parsedNotices(ParsedStatement statement) {
     statement.notices().forEach(text -> writer.notice("NOTICE", "42622", text));
   }

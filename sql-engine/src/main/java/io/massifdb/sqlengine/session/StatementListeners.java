@@ -1,6 +1,8 @@
 package io.massifdb.sqlengine.session;
 
 import io.massifdb.sqlengine.metrics.Metrics;
+import io.massifdb.sqlengine.telemetry.SlowStatements;
+import io.massifdb.sqlengine.telemetry.StatementTrace;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,6 +13,11 @@ final class StatementListeners {
   static List<StatementListener> of(
       SqlServices services, SessionOpening opening, SessionResources resources, int processId) {
     List<StatementListener> listeners = new ArrayList<>();
+    if (services.telemetry().tracer().isOn()) {
+      listeners.add(
+          new StatementTrace(services, opening.context(), opening.transaction(), processId));
+    }
+    listeners.add(new SlowStatements(services, opening.context(), processId));
     listeners.add(new Measured(services.metrics()));
     return listeners;
   }

@@ -33,6 +33,12 @@ final class StatementWatch {
     return running;
   }
 
+  void textArrives(String text) {
+    for (int i = 0; i < listeners.size(); i++) {
+      listeners.get(i).textArrives(text);
+    }
+  }
+
   void begin(String sql, boolean remainder, long startedNanos) {
     end(null);
     statement.begin(sql, remainder, startedNanos);

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.settings;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.expression.text.DateStyle;
 import io.massifdb.expression.text.IntervalStyle;
 import io.massifdb.expression.text.Quoting;
@@ -48,7 +49,7 @@ public final class SessionSettings {
     version++;
   }
 
-  /** A fact of the session, such as {@code is_superuser}; not changeable by SET. */
+  /** A fact of the session, such as {@code is_superuser}, or a default that the node gives. */
   public void fix(String name, String value) {
     startup.put(key(name), value);
     values.put(key(name), value);
@@ -113,6 +114,9 @@ public final class SessionSettings {
     if (definition == null && !name.contains(".")) {
       throw unknown(name);
     }
+    if (value != null && !maySet(name)) {
+      throw PostgresSetting.denied(name);
+    }
     String key = key(name);
     String before = values.get(key);
     String after;
@@ -132,6 +136,10 @@ public final class SessionSettings {
       onCommit.remove(key);
     }
     change(key, after);
+  }
+
+  boolean maySet(String name) {
+    return !PostgresSetting.needsSuperuser(name) || get("is_superuser").equals("on");
   }
 
   public void resetAll() {

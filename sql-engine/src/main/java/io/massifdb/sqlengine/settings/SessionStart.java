@@ -63,6 +63,10 @@ public final class SessionStart {
     if (SettingDefinition.find(name) == null && !name.contains(".")) {
       notices.add(Ignored.UNKNOWN_OPTION.of("start-up parameter", name));
     }
+    if (!settings.maySet(name)) {
+      notices.add(Ignored.SUPERUSER_SETTING.of("start-up parameter", name));
+      return;
+    }
     try {
       apply(name, value);
       IgnoredOptions.setting(name, value).ifPresent(notices::add);

@@ -7,6 +7,7 @@ import io.massifdb.expression.text.DateStyle;
 import io.massifdb.expression.text.IntervalStyle;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.zone.TimeZoneSetting;
+import io.massifdb.kvapi.trace.TraceParent;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -33,6 +34,9 @@ public record SettingDefinition(
     @Nullable String unit,
     String description) {
 
+  public static final String SLOW_STATEMENTS = "log_min_duration_statement";
+  public static final String TRACE_PARENT = "traceparent";
+
   /** What values are taken. */
   enum Kind {
     TEXT("string"),
@@ -45,6 +49,7 @@ public record SettingDefinition(
     BYTEA_OUTPUT("enum"),
     FLOAT_DIGITS("integer"),
     ISOLATION("enum"),
+    TRACE_PARENT("string"),
     /** A {@link PostgresSetting}, which has a type of its own. */
     POSTGRES("string"),
     /** Known, shown, not changeable. */
@@ -262,6 +267,20 @@ public record SettingDefinition(
         ALL.remove(setting.name());
       }
     }
+    define(
+        SLOW_STATEMENTS,
+        Kind.POSTGRES,
+        "-1",
+        false,
+        "ms",
+        "Log statements that take so long; -1 = none. Superusers only");
+    define(
+        TRACE_PARENT,
+        Kind.TRACE_PARENT,
+        "",
+        false,
+        null,
+        "W3C trace context that statements continue");
   }
 
   private static void fixed(String name, String value, boolean reported, String description) {
@@ -315,6 +334,7 @@ public record SettingDefinition(
       case INTEGER -> integer(value);
       case POSTGRES -> postgres().normalise(value);
       case ENCODING -> encoding(value);
+      case TRACE_PARENT -> traceParent(value);
       case TIME_ZONE -> TimeZoneSetting.parse(value).name();
       case DATE_STYLE -> dateStyle(value, present);
       case BYTEA_OUTPUT -> oneOf(value, "hex", "escape");
@@ -387,6 +407,13 @@ public record SettingDefinition(
       throw invalid(value);
     }
     return value.toLowerCase(Locale.ROOT);
+  }
+
+  private String traceParent(String value) {
+    if (!value.isEmpty() && TraceParent.parse(value) == null) {
+      throw invalid(value);
+    }
+    return value;
   }
 
   private String encoding(String value) {

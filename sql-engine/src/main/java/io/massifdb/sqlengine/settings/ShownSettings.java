@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.settings;
 
+import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.sqlfrontend.system.SystemState.Setting;
 import java.util.List;
 
@@ -21,9 +22,16 @@ public final class ShownSettings {
                 definition.unit(),
                 "Client Connection Defaults",
                 definition.description(),
-                definition.kind() == SettingDefinition.Kind.FIXED ? "internal" : "user",
+                context(definition),
                 definition.shownType(),
                 definition.defaultValue()))
         .toList();
+  }
+
+  private static String context(SettingDefinition definition) {
+    if (definition.kind() == SettingDefinition.Kind.FIXED) {
+      return "internal";
+    }
+    return PostgresSetting.needsSuperuser(definition.name()) ? "superuser" : "user";
   }
 }

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.kvapi.trace.Span;
 import io.massifdb.txnlayer.leader.LeaderCalls;
 import io.massifdb.txnlayer.leader.LeaderReply;
 import io.massifdb.txnlayer.leader.MessageCodec;
@@ -56,7 +57,12 @@ public final class OracleClient implements TimestampSource {
 
   @Override
   public Timestamp draw(Duration budget) {
-    Deadline deadline = Deadline.in(clock, budget);
+    try (Span _ = Span.child("oracle timestamp")) {
+      return drawBy(Deadline.in(clock, budget));
+    }
+  }
+
+  private Timestamp drawBy(Deadline deadline) {
     if (transport.self().equals(cache.system().leaseholder())
         && local.draw(1, deadline) instanceof LeaderReply.Drawn(Timestamp first, int _)) {
       return first;

@@ -1,0 +1,28 @@
+package io.massifdb.server.diagnostics;
+
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Keys;
+
+/** Says where a key lies without showing it: the rest of a key is the values of a row. */
+public final class KeyArea {
+  private KeyArea() {}
+
+  public static String of(Key key) {
+    if (key.compareTo(Keys.DIRECTORY_START) < 0) {
+      return "system";
+    }
+    if (key.compareTo(Keys.CATALOG_START) < 0) {
+      return "directory";
+    }
+    if (key.compareTo(Keys.TABLES_START) < 0) {
+      return "catalog";
+    }
+    try {
+      return key.equals(Keys.TABLES_START) ? "tables" : "table-" + KeyCodec.tableId(key.bytes());
+    } catch (RuntimeException _) {
+      // A border between two tables need not begin with a whole id.
+      return "tables";
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package io.massifdb.server.log;
+
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeId;
+import io.massifdb.sqlengine.telemetry.SqlStateCode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes an entry without user data. It keeps only what is known to be free of it, so a new call of
+ * a logger cannot leak: templates from our source code, numbers and ids, and the classes and frames
+ * of exceptions.
+ */
+final class Anonymous {
+  private static final String HIDDEN = "?";
+
+  /** These speak of nodes, addresses and the system's own ranges only. */
+  private static final List<String> WITHOUT_USER_DATA =
+      List.of(
+          "io.massifdb.cluster.health.",
+          "io.massifdb.cluster.membership.",
+          "io.massifdb.cluster.rpc.",
+          "io.massifdb.cluster.version.",
+          "io.massifdb.rangestore.loop.StallDetector",
+          "io.massifdb.server.memory.",
+          "io.massifdb.txnlayer.oracle.");
+
+  private Anonymous() {}
+
+  static String line(LogEntry entry) {
+    boolean known = LogLevels.isOwn(entry.logger()) && isLiteral(entry.template());
+    boolean harmless = WITHOUT_USER_DATA.stream().anyMatch(entry.logger()::startsWith);
+    List<@Nullable Object> arguments = new ArrayList<>();
+    for (Object argument : entry.arguments()) {
+      arguments.add(harmless || isHarmless(argument) ? argument : HIDDEN);
+    }
+    return LineFormat.text(
+        new LogEntry(
+            entry.time(),
+            entry.level(),
+            entry.logger(),
+            known ? entry.template() : HIDDEN,
+            arguments,
+            entry.thrown(),
+            null),
+        thrown -> thrown.getClass().getName());
+  }
+
+  /** A literal is the pool's own instance; a text that was put together at run time is not. */
+  @SuppressWarnings("ReferenceEquality")
+  private static boolean isLiteral(String text) {
+    return String.valueOf(text.toCharArray()).intern() == text;
+  }
+
+  private static boolean isHarmless(@Nullable Object argument) {
+    return switch (argument) {
+      case null -> true;
+      case Number _, Boolean _, Enum<?> _, Duration _, NodeId _, RangeId _, SqlStateCode _ -> true;
+      default -> false;
+    };
+  }
+}

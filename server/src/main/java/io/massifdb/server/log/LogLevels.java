@@ -1,0 +1,67 @@
+package io.massifdb.server.log;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Which entries are written: {@code LEVEL[,LOGGER=LEVEL]...}.
+ *
+ * @param byLogger by the name of a class or package, with or without {@code io.massifdb.}
+ */
+public record LogLevels(Severity general, Map<String, Severity> byLogger) {
+  public static final LogLevels DEFAULT = new LogLevels(Severity.WARN, Map.of());
+
+  private static final String OWN = "io.massifdb.";
+
+  public LogLevels {
+    byLogger = Map.copyOf(byLogger);
+  }
+
+  /**
+   * @throws IllegalArgumentException if a level is unknown
+   */
+  public static LogLevels parse(String text) {
+    Severity general = DEFAULT.general;
+    Map<String, Severity> byLogger = new HashMap<>();
+    for (String part : text.split(",", -1)) {
+      int equals = part.indexOf('=');
+      Severity level = Severity.parse(part.substring(equals + 1));
+      if (equals < 0) {
+        general = level;
+      } else {
+        byLogger.put(shortened(part.substring(0, equals).strip()), level);
+      }
+    }
+    return new LogLevels(general, byLogger);
+  }
+
+  /** Unless that logger has a level of its own. */
+  public LogLevels withDefault(Class<?> logger, Severity level) {
+    Map<String, Severity> more = new HashMap<>(byLogger);
+    more.putIfAbsent(shortened(logger.getName()), level);
+    return new LogLevels(general, more);
+  }
+
+  /** Libraries go below INFO only by name: the planner's would write pages for each statement. */
+  Severity of(String logger) {
+    for (String name = shortened(logger); !name.isEmpty(); name = outer(name)) {
+      Severity level = byLogger.get(name);
+      if (level != null) {
+        return level;
+      }
+    }
+    return isOwn(logger) || general.isAtLeast(Severity.INFO) ? general : Severity.INFO;
+  }
+
+  static boolean isOwn(String logger) {
+    return logger.startsWith(OWN);
+  }
+
+  private static String shortened(String logger) {
+    return isOwn(logger) ? logger.substring(OWN.length()) : logger;
+  }
+
+  private static String outer(String name) {
+    return name.substring(0, Math.max(0, name.lastIndexOf('.')));
+  }
+}

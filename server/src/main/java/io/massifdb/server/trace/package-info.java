@@ -1,0 +1,8 @@
+/**
+ * Traces over OTLP. Only {@link io.massifdb.server.trace.OtlpTracer} touches the OpenTelemetry SDK,
+ * and it is not loaded unless a collector is named.
+ */
+@NullMarked
+package io.massifdb.server.trace;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,27 @@
+package io.massifdb.sqlengine.telemetry;
+
+import io.massifdb.sqlengine.session.SessionContext;
+import io.massifdb.sqlengine.session.SqlServices;
+
+/** Who runs a statement, and where. */
+record SessionNames(SqlServices services, SessionContext session, int processId) {
+  String user() {
+    return session.user().current();
+  }
+
+  /** Empty if it has been dropped. */
+  String database() {
+    return services
+        .catalog()
+        .latest()
+        .database(session.databaseId())
+        .map(database -> database.name())
+        .orElse("");
+  }
+
+  /** Cut as PostgreSQL cuts it. */
+  String application() {
+    String name = session.settings().get("application_name");
+    return name.substring(0, Math.min(name.length(), 63));
+  }
+}

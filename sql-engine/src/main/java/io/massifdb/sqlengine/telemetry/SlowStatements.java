@@ -1,0 +1,63 @@
+package io.massifdb.sqlengine.telemetry;
+
+import io.massifdb.sqlengine.session.RunningStatement;
+import io.massifdb.sqlengine.session.SessionContext;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.StatementListener;
+import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlengine.settings.SettingDefinition;
+import java.math.BigDecimal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs the statements of a session that reach its {@code log_min_duration_statement}. */
+public final class SlowStatements implements StatementListener {
+  private static final Logger LOG = LoggerFactory.getLogger(SlowStatements.class);
+  private static final String FIELDS =
+      "duration_ms={} retries={} rows={} sqlstate={} pid={}"
+          + " query_id={} user={} database={} application={} statement={}";
+  private static final String STATEMENT = "slow statement: " + FIELDS;
+  private static final String REMAINDER = "slow end of statements: " + FIELDS;
+
+  private final SessionNames names;
+  private final SessionSettings settings;
+  private long settingsVersion = -1;
+  private long slowNanos;
+
+  public SlowStatements(SqlServices services, SessionContext session, int processId) {
+    this.names = new SessionNames(services, session, processId);
+    this.settings = session.settings();
+  }
+
+  @Override
+  public void ends(RunningStatement statement) {
+    if (settingsVersion != settings.version()) {
+      settingsVersion = settings.version();
+      long millis = Long.parseLong(settings.get(SettingDefinition.SLOW_STATEMENTS));
+      slowNanos = millis < 0 ? Long.MAX_VALUE : millis * 1_000_000;
+    }
+    if (statement.nanos() >= slowNanos) {
+      log(statement);
+    }
+  }
+
+  private void log(RunningStatement statement) {
+    SqlStateCode outcome = SqlStateCode.of(statement.failure());
+    LOG.warn(
+        statement.isRemainder() ? REMAINDER : STATEMENT,
+        millis(statement.nanos()),
+        statement.retries(),
+        statement.rows(),
+        outcome,
+        names.processId(),
+        statement.queryId(),
+        new Quoted(names.user()),
+        new Quoted(names.database()),
+        new Quoted(names.application()),
+        new Quoted(ShownText.of(statement.sql(), outcome)));
+  }
+
+  private static BigDecimal millis(long nanos) {
+    return BigDecimal.valueOf(nanos / 1000, 3);
+  }
+}
