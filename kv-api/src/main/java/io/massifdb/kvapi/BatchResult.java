@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
 public sealed interface BatchResult {
   /**
    * One answer per request, in their order. {@code begin}: what was drawn for a transaction that
-   * began with the batch.
+   * began with the batch. {@code contention}: who was in its way, in the order of time.
    */
-  record Answers(List<Answer> answers, @Nullable Timestamp begin, Waits waits)
+  record Answers(
+      List<Answer> answers, @Nullable Timestamp begin, Waits waits, List<Contention> contention)
       implements BatchResult {
     public Answers {
       answers = List.copyOf(answers);
@@ -20,7 +21,7 @@ public sealed interface BatchResult {
     }
 
     public Answers(List<Answer> answers, @Nullable Timestamp begin) {
-      this(answers, begin, Waits.NONE);
+      this(answers, begin, Waits.NONE, List.of());
     }
   }
 

@@ -74,7 +74,8 @@ final class LocalRows {
         read(
             begin == null ? header : header.begunAt(begin),
             new TreeSet<>(programs.rowKeys(program, entries.output())));
-    return new BatchResult.Answers(List.of(entries.withRowsBehind(rows)), begin, answers.waits());
+    return new BatchResult.Answers(
+        List.of(entries.withRowsBehind(rows)), begin, answers.waits(), answers.contention());
   }
 
   private List<KeyValue> read(TransactionHeader header, NavigableSet<Key> keys) {

@@ -2,6 +2,8 @@ package io.massifdb.rangestore;
 
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyLock;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -215,6 +218,24 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
       replica.descriptor().ifPresent(descriptor -> statuses.add(status(replica, descriptor)));
     }
     return statuses;
+  }
+
+  /**
+   * Who waits for a lock here, and the first so many locks that are held, in the order of the keys.
+   */
+  public List<KeyLock> locks(int heldMax) {
+    List<KeyLock> waiting = new ArrayList<>();
+    Map<Key, Replica> leased = new TreeMap<>();
+    for (Replica replica : present()) {
+      replica.concurrency().addWaiting(waiting);
+      if (heldMax > 0 && replica.isLeaseholder()) {
+        replica.descriptor().ifPresent(range -> leased.put(range.span().start(), replica));
+      }
+    }
+    List<KeyLock> all = new ArrayList<>();
+    leased.values().forEach(replica -> replica.concurrency().addHeld(all, heldMax));
+    all.addAll(waiting);
+    return all;
   }
 
   /** Batches that replicas without a lease served, since they were opened. */

@@ -104,6 +104,15 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public void watch(TransactionWatcher watcher) {
+    state.watcher = watcher;
+    TransactionId id = state.idIfBegun();
+    if (id != null) {
+      watcher.begun(id);
+    }
+  }
+
+  @Override
   public void beginStatement() {
     state.failIfCancelled();
     state.writeThrough.failIfDoomed();
@@ -237,7 +246,7 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public void put(Key key, byte[] value, @Nullable Timestamp readAt) {
-    requireWritable();
+    beforeWrite(key);
     limitRow(key, value);
     state.buffer.put(key, value, readAt);
     state.reads.written(key, readAt);
@@ -246,7 +255,7 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public void insert(Key key, byte[] value) {
-    requireWritable();
+    beforeWrite(key);
     limitRow(key, value);
     WriteBuffer.Write own = state.buffer.visible(key, Integer.MAX_VALUE);
     if (own == null) {
@@ -276,7 +285,7 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public void delete(Key key, @Nullable Timestamp readAt) {
-    requireWritable();
+    beforeWrite(key);
     WriteBuffer.Write own = state.buffer.visible(key, Integer.MAX_VALUE);
     if (own != null && own.onlyIfAbsent()) {
       // The insert that goes away had a condition that nobody checked yet.
@@ -292,7 +301,7 @@ final class BufferedTransaction implements Transaction {
     limitBuffer();
   }
 
-  private void requireWritable() {
+  private void beforeWrite(Key key) {
     if (state.readOnly) {
       throw new AssertionError("a write in a read-only transaction");
     }
@@ -300,6 +309,7 @@ final class BufferedTransaction implements Transaction {
       throw new AssertionError("a write after the end");
     }
     state.writeThrough.failIfDoomed();
+    state.watcher.writes(key);
   }
 
   /** A row travels in one command. */
@@ -375,7 +385,7 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public PointWriteResult writeAndCommit(Key key, byte[] program) {
-    requireWritable();
+    beforeWrite(key);
     if (!state.buffer.isEmpty() || !state.locked.isEmpty() || state.statementHasRead) {
       throw new AssertionError("a write program is the whole of its transaction");
     }
@@ -412,6 +422,7 @@ final class BufferedTransaction implements Transaction {
   }
 
   private void deregister() {
+    state.watcher.ended();
     TransactionId id = state.idIfBegun();
     if (id != null) {
       state.gateway.registry().deregister(id);

@@ -221,7 +221,13 @@ final class Cleanup {
   }
 
   private void spawn(Runnable task) {
-    scheduler.spawnShort("cleanup", Work.inherit(counted(task)));
+    Runnable counted = counted(task);
+    scheduler.spawnShort(
+        "cleanup",
+        Work.inherit(() -> {
+          Work.waitsFor(null); // no statement waits for this
+          counted.run();
+        }));
   }
 
   private Runnable counted(Runnable task) {

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.txnlayer.ReadSpans.ReadSpan;
+import io.massifdb.txnlayer.TransactionException.Origin;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
 import io.massifdb.txnlayer.routing.RoutingUnavailableException;
@@ -118,7 +119,8 @@ final class Committer {
 
   private static TransactionRetryException conflict() {
     return new TransactionRetryException(
-        "could not serialize access due to read/write dependencies among transactions");
+        "could not serialize access due to read/write dependencies among transactions",
+        Origin.CHANGE);
   }
 
   /** One commit with its plan; confined to the transaction's thread. */

@@ -1,11 +1,13 @@
 package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.txnlayer.ReadSpans.ReadSpan;
 import io.massifdb.txnlayer.routing.Cancellation;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
@@ -13,9 +15,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * changed. Confined to the transaction's thread.
  */
 final class Refresher {
+  private static final Duration ASKING = Duration.ofMillis(200);
+
   private final TransactionState state;
 
   Refresher(TransactionState state) {
@@ -80,9 +86,11 @@ final class Refresher {
       again.addAll(parents);
       parts.forEach(read -> again.add(read.key()));
       again.forEach(key -> requests.add(new Request.Get(key)));
-      if (!send(requests, to, cancellation, rows)
-          || !areStillPresent(parents, rows)
-          || !areAlike(parts, rows)) {
+      if (!send(requests, to, cancellation, rows)) {
+        return false;
+      }
+      if (!areStillPresent(parents, rows) || !areAlike(parts, rows)) {
+        askWhoChanged(parents, parts, rows, to, cancellation);
         return false;
       }
     }
@@ -92,6 +100,30 @@ final class Refresher {
       parents.forEach(key -> state.present.put(key, to));
     }
     return true;
+  }
+
+  /** The change was found here, so the range has not told the session's account of its writer. */
+  private void askWhoChanged(
+      List<Key> parents,
+      List<PartialReads.Read> parts,
+      Map<Key, byte @Nullable []> rows,
+      Timestamp to,
+      @Nullable Cancellation cancellation) {
+    Stream<Request> gone =
+        parents.stream()
+            .filter(key -> rows.get(key) == null)
+            .map(key ->
+                new Request.Refresh(
+                    KeySpan.of(key), Objects.requireNonNull(state.present.get(key)), to));
+    Stream<Request> changed =
+        parts.stream()
+            .filter(read -> !read.holdsFor(rows.get(read.key())))
+            .map(read -> new Request.Refresh(KeySpan.of(read.key()), read.validAt(), to));
+    Request first = Stream.concat(gone, changed).findFirst().orElseThrow();
+    Work.waits().met(Contention.changed(first.span().start(), null));
+    TransactionHeader header =
+        new TransactionHeader(state.id(), state.anchor(), state.gateway.self(), to, 0);
+    var _ = state.gateway.sender().sendAcross(header, List.of(first), ASKING, cancellation);
   }
 
   private static boolean areStillPresent(List<Key> keys, Map<Key, byte @Nullable []> rows) {

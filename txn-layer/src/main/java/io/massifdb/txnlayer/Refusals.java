@@ -1,6 +1,7 @@
 package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.txnlayer.TransactionException.Origin;
 
 /** Refusals of ranges as the exceptions that the session sees. Stateless. */
 final class Refusals {
@@ -10,14 +11,16 @@ final class Refusals {
     String message = refused.message();
     return switch (refused.reason()) {
       case CONFLICT, NEWER_VERSION ->
-          new TransactionRetryException("could not serialize access due to concurrent update");
+          new TransactionRetryException(
+              "could not serialize access due to concurrent update", Origin.CHANGE);
       case DEADLOCK -> new DeadlockException("deadlock detected");
       case LOCK_NOT_AVAILABLE ->
           new LockNotAvailableException("could not obtain lock on row: " + message);
       case LOCK_TIMEOUT -> new LockNotAvailableException("canceling statement due to lock timeout");
       case ABORTED -> new TransactionAbortedException("the transaction was aborted: " + message);
       case DESCRIPTOR_EXPIRED ->
-          new TransactionAbortedException("a schema lease of the transaction ran out");
+          new TransactionAbortedException(
+              "a schema lease of the transaction ran out", Origin.LEASE);
       case TOO_OLD -> new SnapshotTooOldException("snapshot too old");
       case DEADLINE -> new TransactionUnavailableException(message);
       case CANCELLED ->

@@ -3,6 +3,7 @@ package io.massifdb.txnlayer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.txnlayer.TransactionException.Origin;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -88,6 +89,6 @@ final class SnapshotMover {
     String message = "could not serialize access due to concurrent update";
     return state.inFirstStatement || state.isolation == IsolationLevel.READ_COMMITTED
         ? new StatementRetryException(message)
-        : new TransactionRetryException(message);
+        : new TransactionRetryException(message, Origin.CHANGE);
   }
 }

@@ -6,6 +6,6 @@ package io.massifdb.txnlayer;
  */
 public final class StatementRetryException extends TransactionException {
   StatementRetryException(String message) {
-    super("40001", message);
+    super("40001", message, Origin.CHANGE);
   }
 }

@@ -207,4 +207,7 @@ public interface Transaction {
 
   /** Forgets a cancellation that came too late for the call that it was meant for. */
   void clearCancel();
+
+  /** To be called before anything is read or written. */
+  void watch(TransactionWatcher watcher);
 }

@@ -6,6 +6,10 @@ package io.massifdb.txnlayer;
  */
 public final class TransactionAbortedException extends TransactionException {
   TransactionAbortedException(String message) {
-    super("40001", message);
+    this(message, Origin.OTHER);
+  }
+
+  TransactionAbortedException(String message, Origin origin) {
+    super("40001", message, origin);
   }
 }

@@ -5,6 +5,10 @@ package io.massifdb.txnlayer;
  */
 public final class TransactionRetryException extends TransactionException {
   TransactionRetryException(String message) {
-    super("40001", message);
+    this(message, Origin.OTHER);
+  }
+
+  TransactionRetryException(String message, Origin origin) {
+    super("40001", message, origin);
   }
 }

@@ -9,6 +9,9 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.Waits;
+import io.massifdb.kvapi.admission.WaitAccount;
+import io.massifdb.kvapi.admission.WaitEvent;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.txnlayer.routing.Cancellation;
 import io.massifdb.txnlayer.routing.Deadline;
@@ -91,6 +94,8 @@ final class TransactionState {
   /** Is told what each request cost; null when nobody wants to know. */
   @Nullable Consumer<RequestCost> observer;
 
+  TransactionWatcher watcher = TransactionWatcher.NOBODY;
+
   TransactionState(Gateway gateway, IsolationLevel isolation, boolean readOnly) {
     this.gateway = gateway;
     this.home = gateway.self();
@@ -136,6 +141,7 @@ final class TransactionState {
       snapshot = begin;
       snapshotStale = false;
       gateway.registry().register(id, begin);
+      watcher.begun(id);
     }
     return id;
   }
@@ -148,6 +154,7 @@ final class TransactionState {
     id = new TransactionId(drawn);
     moveSnapshot(drawn);
     gateway.registry().register(id, drawn);
+    watcher.begun(id);
   }
 
   /** S; drawn now if it must be. */
@@ -165,7 +172,8 @@ final class TransactionState {
 
   private Timestamp withinLimit(Timestamp drawn) {
     if (!drawn.isBefore(limit.get())) {
-      throw new TransactionRetryException("a lease that the transaction relies on has ended");
+      throw new TransactionRetryException(
+          "a lease that the transaction relies on has ended", TransactionException.Origin.LEASE);
     }
     return drawn;
   }
@@ -182,21 +190,23 @@ final class TransactionState {
 
   Timestamp draw() {
     Cancellation.enter(cancellation);
+    WaitAccount account = Work.waits();
+    long begun = account.begin(WaitEvent.ORACLE);
+    long since = gateway.clock().monotonicNanos();
     try {
       failIfCancelled();
-      long since = gateway.clock().monotonicNanos();
-      Timestamp drawn = gateway.oracle().draw(gateway.limits().requestBudget());
-      if (observer != null) {
-        observer.accept(
-            new RequestCost.OfOracle(new Waits(0, 0, gateway.clock().monotonicNanos() - since)));
-      }
-      return drawn;
+      return gateway.oracle().draw(gateway.limits().requestBudget());
     } catch (TimestampUnavailableException e) {
       failIfCancelled();
       throw new TransactionUnavailableException(
           "the timestamp oracle cannot be reached: " + e.getMessage());
     } finally {
       Cancellation.exit(cancellation);
+      Waits spent = new Waits(0, 0, gateway.clock().monotonicNanos() - since);
+      account.end(WaitEvent.ORACLE, begun, spent);
+      if (observer != null) {
+        observer.accept(new RequestCost.OfOracle(spent));
+      }
     }
   }
 
@@ -325,6 +335,7 @@ final class TransactionState {
   }
 
   void noteLocked(KeySpan span) {
+    watcher.locks(span);
     locked.merge(span.start(), span, (old, now) -> old.end().compareTo(now.end()) >= 0 ? old : now);
     if (locked.size() > LOCKED_MAX) {
       coarsenLocked();

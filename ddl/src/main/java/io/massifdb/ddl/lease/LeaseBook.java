@@ -265,7 +265,7 @@ public final class LeaseBook {
 
   private void requireSame(CatalogLease lease, long tableId) {
     if (!lease.touched().contains(tableId) && !isSame(lease, tableId)) {
-      throw new StaleCatalogException("a table was changed by another transaction");
+      throw new StaleCatalogException("a table was changed by another transaction", tableId);
     }
   }
 

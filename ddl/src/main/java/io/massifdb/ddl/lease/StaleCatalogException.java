@@ -5,7 +5,19 @@ package io.massifdb.ddl.lease;
  * more: another attempt gets the present one.
  */
 public final class StaleCatalogException extends RuntimeException {
+  private final long objectId;
+
   public StaleCatalogException(String message) {
+    this(message, 0);
+  }
+
+  public StaleCatalogException(String message, long objectId) {
     super(message, null, false, false);
+    this.objectId = objectId;
+  }
+
+  /** Of the table or other object that was changed; 0 if the cause is another. */
+  public long objectId() {
+    return objectId;
   }
 }

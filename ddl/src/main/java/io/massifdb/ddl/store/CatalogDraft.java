@@ -136,7 +136,7 @@ public final class CatalogDraft {
           case RoleDescriptor _ -> "role";
         };
     return new StaleCatalogException(
-        "%s \"%s\" %s a concurrent transaction".formatted(kind, object.name(), what));
+        "%s \"%s\" %s a concurrent transaction".formatted(kind, object.name(), what), object.id());
   }
 
   /** The caller has found no {@link #conflictWith} it. */

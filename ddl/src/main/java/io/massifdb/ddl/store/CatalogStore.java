@@ -12,6 +12,8 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.admission.TableWait;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.KvSender;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
@@ -316,8 +318,11 @@ public final class CatalogStore implements AutoCloseable {
     CompletableFuture<Void> removed = fences.removeAll(held);
     List<Long> nonces =
         held.isEmpty() ? List.of(0L) : held.stream().map(TableFence::nonce).toList();
-    for (long nonce : nonces) {
-      broadcast.askAll(CatalogMessage.move(commit, nonce, tables), null, cancelled);
+    long version = commit.after().version();
+    try (var _ = Work.waits().forTables(TableWait.Kind.PUBLISH, tables, version, waits.clock())) {
+      for (long nonce : nonces) {
+        broadcast.askAll(CatalogMessage.move(commit, nonce, tables), null, cancelled);
+      }
     }
     var _ = waits.await(removed, Waits.CALL);
   }

@@ -11,6 +11,8 @@ import io.massifdb.ddl.lease.TableFence;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.TableWait;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.TransactionCoordinator;
@@ -66,20 +68,29 @@ final class TableFences {
   }
 
   void touch(CatalogLease lease, Set<Long> tables, Runnable cancelled) {
-    long lastLook = clock.monotonicNanos();
     while (true) {
       switch (book.touch(lease, tables)) {
         case LeaseBook.Touch.Done _ -> {
           return;
         }
         case LeaseBook.Touch.Lapsed _ -> renewal.awaitRefresh(cancelled);
-        case LeaseBook.Touch.Fenced(long tableId, long nonce, CompletableFuture<Void> change) -> {
-          var _ = waits.await(change, Waits.SLICE);
-          cancelled.run();
-          if (clock.monotonicNanos() - lastLook >= Waits.PATIENCE.toNanos()) {
-            lookAfter(tableId, nonce);
-            lastLook = clock.monotonicNanos();
-          }
+        case LeaseBook.Touch.Fenced fenced ->
+            waitOutside(fenced.tableId(), lease, tables, cancelled);
+      }
+    }
+  }
+
+  /** For as long as this table is the one that keeps the transaction waiting. */
+  private void waitOutside(long table, CatalogLease lease, Set<Long> tables, Runnable cancelled) {
+    long lastLook = clock.monotonicNanos();
+    try (var _ = Work.waits().forTables(TableWait.Kind.USE, Set.of(table), 0, clock)) {
+      while (book.touch(lease, tables) instanceof LeaseBook.Touch.Fenced fenced
+          && fenced.tableId() == table) {
+        var _ = waits.await(fenced.change(), Waits.SLICE);
+        cancelled.run();
+        if (clock.monotonicNanos() - lastLook >= Waits.PATIENCE.toNanos()) {
+          lookAfter(table, fenced.nonce());
+          lastLook = clock.monotonicNanos();
         }
       }
     }
@@ -103,7 +114,7 @@ final class TableFences {
     Timestamp now = transactions.now();
     TableFence fence = new TableFence(new FenceEntry(now.value(), renewal.later(now)));
     ownFences.add(fence);
-    try {
+    try (var _ = Work.waits().forTables(TableWait.Kind.FENCE, tables, 0, clock)) {
       for (long table : new TreeSet<>(tables)) {
         take(table, fence, owner, cancelled);
         book.fence(table, new Fence(fence.nonce(), owner));
@@ -131,7 +142,7 @@ final class TableFences {
       cancelled.run();
       if (book.hasTouched(owner)) {
         // The other change may be waiting for us.
-        throw new StaleCatalogException("a table is being changed by another transaction");
+        throw new StaleCatalogException("a table is being changed by another transaction", table);
       }
       if (clock.monotonicNanos() - started > FENCE_WAIT.toNanos()) {
         throw new SqlException(

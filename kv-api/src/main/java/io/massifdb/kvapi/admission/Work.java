@@ -23,6 +23,7 @@ public final class Work implements AutoCloseable {
   private final SlotQueue.Ticket ticket = new SlotQueue.Ticket();
   private StopSignal stop;
   private Account account;
+  private WaitAccount waits = WaitAccount.NOBODY;
   private int critical;
   private long creditNanos;
   private boolean waiting;
@@ -143,9 +144,11 @@ public final class Work implements AutoCloseable {
       return task;
     }
     Account account = work.account;
+    WaitAccount waits = work.waits;
     Runnable traced = Span.inherit(task);
     return () -> {
-      try (Work _ = new Work(work.admission, account, StopSignal.NEVER)) {
+      try (Work helper = new Work(work.admission, account, StopSignal.NEVER)) {
+        helper.waits = waits;
         traced.run();
       }
     };
@@ -155,6 +158,20 @@ public final class Work implements AutoCloseable {
   public static @Nullable Priority priority() {
     Work work = CURRENT.get();
     return work == null ? null : work.account.priority();
+  }
+
+  /** Of the session that the thread works for; if there is none, one that keeps nothing. */
+  public static WaitAccount waits() {
+    Work work = CURRENT.get();
+    return work == null ? WaitAccount.NOBODY : work.waits;
+  }
+
+  /** From now on the waits of the current work are this session's; null: nobody's. */
+  public static void waitsFor(@Nullable WaitAccount session) {
+    Work work = CURRENT.get();
+    if (work != null) {
+      work.waits = session == null ? WaitAccount.NOBODY : session;
+    }
   }
 
   /** Adds processor time that another node spent for the current work. */
@@ -212,7 +229,9 @@ public final class Work implements AutoCloseable {
   private void nextSlice(boolean mayThrow) {
     Level level = Level.of(account.priority(), admission.sliceNanos());
     boolean mayRefuse = mayThrow && level != Level.SHORT && !account.isAccepted();
-    admission.queue().acquire(ticket, level, mayThrow ? stop : StopSignal.NEVER, mayRefuse);
+    try (Scope _ = waits.during(WaitEvent.ADMISSION)) {
+      admission.queue().acquire(ticket, level, mayThrow ? stop : StopSignal.NEVER, mayRefuse);
+    }
     if (mayRefuse) {
       account.accept();
     }

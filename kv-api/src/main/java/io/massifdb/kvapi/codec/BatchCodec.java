@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
@@ -97,7 +98,11 @@ public final class BatchCodec {
   private static KvProto.BatchResult result(BatchResult result) {
     KvProto.BatchResult.Builder builder = KvProto.BatchResult.newBuilder();
     switch (result) {
-      case BatchResult.Answers(List<Answer> answers, Timestamp begin, Waits waits) -> {
+      case BatchResult.Answers(
+              List<Answer> answers,
+              Timestamp begin,
+              Waits waits,
+              List<Contention> contention) -> {
         KvProto.Answers.Builder list =
             KvProto.Answers.newBuilder()
                 .setLockWaitNanos(waits.lockNanos())
@@ -108,6 +113,9 @@ public final class BatchCodec {
         }
         for (Answer answer : answers) {
           list.addAnswers(AnswerCodec.toProto(answer));
+        }
+        if (!contention.isEmpty()) {
+          list.addAllContention(contention.stream().map(PartsCodec::contention).toList());
         }
         builder.setAnswers(list);
       }
@@ -152,7 +160,10 @@ public final class BatchCodec {
             answers,
             list.hasBegin() ? new Timestamp(list.getBegin()) : null,
             new Waits(
-                list.getLockWaitNanos(), list.getConsensusWaitNanos(), list.getOracleWaitNanos()));
+                list.getLockWaitNanos(), list.getConsensusWaitNanos(), list.getOracleWaitNanos()),
+            list.getContentionCount() == 0
+                ? List.of()
+                : list.getContentionList().stream().map(PartsCodec::contention).toList());
       }
       case NOT_LEASEHOLDER -> {
         KvProto.NotLeaseholder answer = result.getNotLeaseholder();

@@ -2,6 +2,7 @@ package io.massifdb.kvapi.codec;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -108,6 +109,32 @@ final class PartsCodec {
         new Timestamp(header.getReadTimestamp()),
         header.hasReadSequence() ? header.getReadSequence() : Integer.MAX_VALUE,
         header.getLiveSequencesList());
+  }
+
+  static KvProto.Contention contention(Contention contention) {
+    KvProto.Contention.Builder builder =
+        KvProto.Contention.newBuilder()
+            .setKey(bytes(contention.key()))
+            .setShared(contention.shared())
+            .setNanos(contention.nanos())
+            .setGaveUp(contention.kind() == Contention.Kind.GAVE_UP)
+            .setChanged(contention.kind() == Contention.Kind.CHANGED);
+    TransactionId other = contention.other();
+    if (other != null) {
+      builder.setOther(other.begin().value());
+    }
+    return builder.build();
+  }
+
+  static Contention contention(KvProto.Contention contention) {
+    Contention.Kind ofWait =
+        contention.getGaveUp() ? Contention.Kind.GAVE_UP : Contention.Kind.WAITED;
+    return new Contention(
+        contention.getChanged() ? Contention.Kind.CHANGED : ofWait,
+        key(contention.getKey()),
+        contention.hasOther() ? transaction(contention.getOther()) : null,
+        contention.getShared(),
+        contention.getNanos());
   }
 
   static TransactionId transaction(long begin) {

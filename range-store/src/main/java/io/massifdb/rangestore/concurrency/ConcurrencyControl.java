@@ -1,6 +1,7 @@
 package io.massifdb.rangestore.concurrency;
 
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyLock;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
@@ -9,6 +10,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.rangestore.mvcc.Intent;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +34,7 @@ public final class ConcurrencyControl {
   private final LatchTable latches = new LatchTable();
   private final LockTable locks;
   private final Map<LatchTable.Latches, CompletableFuture<Void>> latchWaits = new HashMap<>();
-  private final Map<LockTable.Waiter, CompletableFuture<Void>> lockWaits = new HashMap<>();
+  private final Map<LockTable.Waiter, CompletableFuture<Void>> lockWaits = new LinkedHashMap<>();
   private final Clock clock;
 
   public ConcurrencyControl(Clock clock, LockBudget budget) {
@@ -221,6 +223,7 @@ public final class ConcurrencyControl {
       if (waiter.isGranted()) {
         granted.complete(null);
       } else {
+        waiter.sinceMillis = clock.wallMillis();
         lockWaits.put(waiter, granted);
       }
       return new LockWait(waiter, granted);
@@ -339,6 +342,38 @@ public final class ConcurrencyControl {
     mutex.lock();
     try {
       return locks.isEmpty() && lockWaits.isEmpty() && latchWaits.isEmpty();
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  /** Adds who waits for a lock, and for whom. */
+  public void addWaiting(List<KeyLock> into) {
+    mutex.lock();
+    try {
+      for (LockTable.Waiter waiter : lockWaits.keySet()) {
+        LockTable.Claim claim = waiter.claim;
+        List<TransactionId> blockers =
+            locks.blockersOf(waiter).stream()
+                .map(LockTable.Holder::transaction)
+                .distinct()
+                .toList();
+        if (!blockers.isEmpty()) {
+          boolean shared = claim.strength() != LockStrength.EXCLUSIVE;
+          into.add(
+              new KeyLock(claim.transaction(), claim.key(), shared, blockers, waiter.sinceMillis));
+        }
+      }
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  /** Adds the locks that are held, in the order of their keys, until the list has so many. */
+  public void addHeld(List<KeyLock> into, int limit) {
+    mutex.lock();
+    try {
+      locks.addHeld(into, limit);
     } finally {
       mutex.unlock();
     }

@@ -1,6 +1,7 @@
 package io.massifdb.rangestore.concurrency;
 
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyLock;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
@@ -77,6 +78,9 @@ final class LockTable {
   static final class Waiter {
     final Claim claim;
     private boolean granted;
+
+    /** By the wall clock, for those who look. */
+    long sinceMillis;
 
     private Waiter(Claim claim) {
       this.claim = claim;
@@ -332,6 +336,21 @@ final class LockTable {
                   }
                 }));
     return held;
+  }
+
+  /** Adds the locks that transactions hold in earnest, until the list has so many. */
+  void addHeld(List<KeyLock> into, int limit) {
+    for (Map.Entry<Key, Queue> queue : queues.entrySet()) {
+      for (Holder holder : queue.getValue().locks.values()) {
+        if (into.size() >= limit) {
+          return;
+        }
+        if (holder.strength() != LockStrength.SPECULATIVE) {
+          boolean shared = holder.strength() == LockStrength.SHARED;
+          into.add(new KeyLock(holder.transaction(), queue.getKey(), shared, List.of(), 0));
+        }
+      }
+    }
   }
 
   /** Locks that were held elsewhere are held here. */

@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -7,6 +8,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A cursor over one or more spans in key order. */
@@ -83,6 +85,14 @@ final class ForwardCursor extends VersionCursor {
       }
     }
     return false;
+  }
+
+  /** What {@link #findsForeignVersion} has just found. */
+  Contention change() {
+    byte[] encoded = Objects.requireNonNull(current);
+    return Contention.changed(
+        VersionKey.keyOf(encoded),
+        Version.writerOf(VersionKey.timestampOf(encoded), iterator.value()));
   }
 
   /** No version of the rows since the last call is newer, nor of deleted ones between them. */

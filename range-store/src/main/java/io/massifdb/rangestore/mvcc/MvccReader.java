@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -160,6 +161,15 @@ public final class MvccReader {
     }
     try (ForwardCursor cursor = new ForwardCursor(source, KeySpans.of(span), from)) {
       return cursor.findsForeignVersion(to, own);
+    }
+  }
+
+  /** The row and the writer of the version that {@link #hasForeignVersion} has found. */
+  public Contention firstChange(KeySpan span, Timestamp from, Timestamp to, TransactionId own) {
+    try (ForwardCursor cursor = new ForwardCursor(source, KeySpans.of(span), from)) {
+      return cursor.findsForeignVersion(to, own)
+          ? cursor.change()
+          : Contention.changed(Key.MIN, null);
     }
   }
 

@@ -3,6 +3,7 @@ package io.massifdb.rangestore.replica;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
@@ -17,6 +18,7 @@ import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.trace.Span;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
+import io.massifdb.rangestore.concurrency.ContentionNotes;
 import io.massifdb.rangestore.loop.ProposalOutcome;
 import io.massifdb.rangestore.mvcc.Intent;
 import java.time.Duration;
@@ -54,6 +56,7 @@ final class BatchExecution {
   private long lockNanos;
   private long consensusNanos;
   private long oracleNanos;
+  private List<Contention> contention = List.of();
 
   BatchExecution(Replica replica, BatchRequest batch, Deadline deadline) {
     this(replica, batch, deadline, false);
@@ -79,6 +82,12 @@ final class BatchExecution {
         writtenKeys.add(request.span().start());
       }
     }
+  }
+
+  /** The batch has waited so long for its begin timestamp. */
+  BatchExecution afterDraw(long nanos) {
+    oracleNanos += nanos;
+    return this;
   }
 
   /** How one round ended. */
@@ -162,8 +171,9 @@ final class BatchExecution {
     if (obstacle.scoped()) {
       scopedLocks.add(obstacle.key());
     }
+    TransactionId holder = holder(obstacle);
     long since = nanos();
-    Answer.Refused refused;
+    Answer.Refused refused = null;
     try (Span _ = Span.child("lock wait")) {
       refused =
           new ObstacleWait(
@@ -176,9 +186,30 @@ final class BatchExecution {
                   attempt,
                   until)
               .await();
+      return refused;
+    } finally {
+      long waited = nanos() - since;
+      lockNanos += waited;
+      TransactionId last = refused == null ? null : holder(obstacle);
+      boolean shared = obstacle.strength() != LockStrength.EXCLUSIVE;
+      note(
+          new Contention(
+              ContentionNotes.kind(refused),
+              obstacle.key(),
+              last == null ? holder : last,
+              shared,
+              waited));
     }
-    lockNanos += nanos() - since;
-    return refused;
+  }
+
+  private @Nullable TransactionId holder(Obstacle obstacle) {
+    var blockers =
+        replica.concurrency().blockers(header().id(), obstacle.key(), obstacle.strength());
+    return blockers.isEmpty() ? null : blockers.getFirst().transaction();
+  }
+
+  private void note(Contention met) {
+    contention = ContentionNotes.with(contention, met);
   }
 
   private Round round() throws InterruptedException {
@@ -269,6 +300,9 @@ final class BatchExecution {
     }
     if (evaluated == null) {
       return met(turn);
+    }
+    if (turn.changed != null) {
+      note(turn.changed);
     }
     List<Answer> answers = new ArrayList<>(evaluated);
     Round unlocked = takeLocks(turn, answers);
@@ -420,7 +454,8 @@ final class BatchExecution {
           .tryLock(header.id(), header.gateway(), wish.key(), wish.strength())) {
         return new Round.Met(Obstacle.lock(wish.key(), wish.strength(), false, wish.waitPolicy()));
       }
-      if (wish.hasNewerVersion()) {
+      if (wish.newerWriter() != null) {
+        note(Contention.changed(wish.key(), wish.newerWriter()));
         answers.set(
             wish.index(),
             new Answer.Refused(
@@ -538,7 +573,7 @@ final class BatchExecution {
 
   private BatchResult result(List<Answer> answers) {
     return new BatchResult.Answers(
-        answers, null, new Waits(lockNanos, consensusNanos, oracleNanos));
+        answers, null, new Waits(lockNanos, consensusNanos, oracleNanos), contention);
   }
 
   private boolean awaitQuorum(CompletableFuture<?> answer, Duration limit)

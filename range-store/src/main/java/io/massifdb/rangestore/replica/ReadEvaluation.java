@@ -1,12 +1,14 @@
 package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.admission.Priority;
 import io.massifdb.kvapi.admission.Work;
@@ -223,12 +225,16 @@ final class ReadEvaluation {
       LockStrength strength,
       WaitPolicy waitPolicy,
       int index) {
-    boolean newer =
+    TransactionId newer =
         newest != null
-            && newest.timestamp().isAfter(turn.readTimestamp())
-            && !newest.writer().equals(turn.own());
+                && newest.timestamp().isAfter(turn.readTimestamp())
+                && !newest.writer().equals(turn.own())
+            ? newest.writer()
+            : null;
     Timestamp committed = intent == null ? null : turn.attempt.committedAt(intent);
-    newer |= committed != null && committed.isAfter(turn.readTimestamp());
+    if (intent != null && committed != null && committed.isAfter(turn.readTimestamp())) {
+      newer = intent.transaction();
+    }
     return new Turn.LockWish(key, strength, waitPolicy, index, newer);
   }
 
@@ -264,9 +270,15 @@ final class ReadEvaluation {
     if (turn.isBelowGcThreshold(from)) {
       return tooOld(turn, from);
     }
-    return changed
-        ? turn.refuse(Answer.Reason.CONFLICT, "a row that was read has changed since")
-        : null;
+    if (!changed) {
+      return null;
+    }
+    if (foreign.isEmpty()) {
+      return turn.refuseChanged(turn.reader.firstChange(span, from, to, turn.own()));
+    }
+    Map.Entry<Key, Intent> committed = foreign.entrySet().iterator().next();
+    return turn.refuseChanged(
+        Contention.changed(committed.getKey(), committed.getValue().transaction()));
   }
 
   /**

@@ -248,7 +248,9 @@ public final class Replica {
     if (!isLeaseholder()) {
       return notLeaseholder();
     }
+    long since = services.clock().monotonicNanos();
     Timestamp begin = services.timestamps().draw(deadline.remaining());
+    long drawNanos = services.clock().monotonicNanos() - since;
     BatchRequest begun =
         new BatchRequest(
             batch.range(),
@@ -256,9 +258,9 @@ public final class Replica {
             header.begunAt(begin),
             batch.requests(),
             batch.budgetMillis());
-    BatchResult result = BatchExecution.beginning(this, begun, deadline).run();
-    if (result instanceof BatchResult.Answers(List<Answer> answers, var _, Waits waits)) {
-      return new BatchResult.Answers(answers, begin, waits);
+    BatchResult result = BatchExecution.beginning(this, begun, deadline).afterDraw(drawNanos).run();
+    if (result instanceof BatchResult.Answers(List<Answer> answers, var _, Waits waits, var met)) {
+      return new BatchResult.Answers(answers, begin, waits, met);
     }
     concurrency.release(new TransactionId(begin), KeySpan.ALL); // nobody will hear of this B
     return result;
@@ -483,7 +485,7 @@ public final class Replica {
     return settings;
   }
 
-  ConcurrencyControl concurrency() {
+  public ConcurrencyControl concurrency() {
     return concurrency;
   }
 

@@ -2,6 +2,7 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
@@ -34,6 +35,10 @@ final class Turn {
   final FreshTimestamp fresh;
   final BiPredicate<Key, LockStrength> lockedByOthers;
   final List<LockWish> wishes = new ArrayList<>();
+
+  /** The row for whose change the batch is refused. */
+  @Nullable Contention changed;
+
   private final Supplier<RangeState> state;
   private final LongRead longRead;
   private final Timestamp closed;
@@ -73,7 +78,11 @@ final class Turn {
 
   /** A lock that the answer of request {@code index} needs. */
   record LockWish(
-      Key key, LockStrength strength, WaitPolicy waitPolicy, int index, boolean hasNewerVersion) {}
+      Key key,
+      LockStrength strength,
+      WaitPolicy waitPolicy,
+      int index,
+      @Nullable TransactionId newerWriter) {}
 
   /**
    * Foreign intents in the way.
@@ -172,6 +181,11 @@ final class Turn {
 
   Answer refuse(Answer.Reason reason, String message) {
     return discard(new Answer.Refused(reason, message));
+  }
+
+  Answer refuseChanged(Contention change) {
+    changed = change;
+    return refuse(Answer.Reason.CONFLICT, "a row that was read has changed since");
   }
 
   boolean isDiscarded() {

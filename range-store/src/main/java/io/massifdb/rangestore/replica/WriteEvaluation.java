@@ -1,6 +1,7 @@
 package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
@@ -136,7 +137,7 @@ final class WriteEvaluation {
       return tooOld;
     }
     if (readAt != null && newest != null && newest.timestamp().isAfter(readAt)) {
-      return turn.refuse(Answer.Reason.CONFLICT, "a row that was read has changed since");
+      return turn.refuseChanged(Contention.changed(key, newest.writer()));
     }
     return null;
   }

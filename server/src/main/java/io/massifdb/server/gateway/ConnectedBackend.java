@@ -1,16 +1,22 @@
 package io.massifdb.server.gateway;
 
 import io.massifdb.sqlengine.backend.Backend;
+import io.massifdb.sqlengine.backend.SessionReport;
 import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import io.massifdb.sqlfrontend.system.activity.Activity;
+import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The session of a connection as others see it.
  *
  * @param end the connection, as soon as nothing runs
  */
-record ConnectedBackend(Session session, InetSocketAddress client, Runnable end)
+record ConnectedBackend(
+    Session session, InetSocketAddress client, @Nullable SslHandler tls, Runnable end)
     implements Backend {
   @Override
   public int processId() {
@@ -28,6 +34,16 @@ record ConnectedBackend(Session session, InetSocketAddress client, Runnable end)
     return client.getPort() == 0
         ? session.activity(null, -1)
         : session.activity(client.getAddress().getHostAddress(), client.getPort());
+  }
+
+  @Override
+  public SessionReport report() {
+    SSLSession secure = tls == null ? null : tls.engine().getSession();
+    return session.report(
+        activity(),
+        secure == null
+            ? Activity.Encryption.NONE
+            : new Activity.Encryption(secure.getProtocol(), secure.getCipherSuite()));
   }
 
   @Override

@@ -442,7 +442,9 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
             "ssl",
             offersTls() ? "on" : "off"));
     opened.onNotifications(this::notificationsCame);
-    backends.add(new ConnectedBackend(opened, client, this::shutDown));
+    backends.add(
+        new ConnectedBackend(
+            opened, client, channel.pipeline().get(SslHandler.class), this::shutDown));
     PendingSockets.loggedIn(channel);
     server
         .audit()

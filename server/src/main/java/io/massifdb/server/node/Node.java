@@ -259,7 +259,14 @@ public final class Node implements ClusterService, AutoCloseable {
             localRanges,
             seams.clock(),
             seams.scheduler());
-    this.backends = new ClusterBackends(transport, seams.clock(), seams.scheduler(), addresses);
+    this.backends =
+        new ClusterBackends(
+            transport,
+            seams.clock(),
+            seams.scheduler(),
+            addresses,
+            registry::standings,
+            store::locks);
     this.services = services(metrics, settings, addresses);
     this.statistics =
         new StatisticsCollection(services.statistics(), services.sampler(), catalog, seams.clock());

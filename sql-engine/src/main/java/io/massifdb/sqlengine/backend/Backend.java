@@ -10,6 +10,11 @@ public interface Backend {
 
   SessionActivity activity();
 
+  /** With what it holds and waits for. */
+  default SessionReport report() {
+    return SessionReport.of(activity());
+  }
+
   /** Ends the running statement; nothing happens when none runs. */
   void cancel();
 

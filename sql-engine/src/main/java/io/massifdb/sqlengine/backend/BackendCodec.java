@@ -1,14 +1,18 @@
 package io.massifdb.sqlengine.backend;
 
+import static io.massifdb.sqlengine.backend.Wire.bytes;
+import static io.massifdb.sqlengine.backend.Wire.read;
+import static io.massifdb.sqlengine.backend.Wire.readOptional;
+import static io.massifdb.sqlengine.backend.Wire.writeOptional;
+
 import io.massifdb.sqlfrontend.system.Progress;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,49 +22,35 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * request   1 | 2 process id, flag, secret key | 3 process id, longest wait in ms
  * answer    to 1: count, sessions; to 2 and 3: one byte, whether there was such a session
+ * question  1, topic, content
+ * answer    -1, content | -2 if the topic is unknown
  * </pre>
+ *
+ * <p>A node of format version 4 closes the connection on an unknown kind of request. It takes a
+ * question for request 1, and its answer begins with a count.
  */
 final class BackendCodec {
   private static final int ACTIVITIES = 1;
   private static final int CANCEL = 2;
   private static final int TERMINATE = 3;
 
+  private static final int ANSWERED = -1;
+  private static final int UNKNOWN_TOPIC = -2;
   private static final int NO_PROGRESS = 0;
   private static final int COPY = 1;
   private static final int INDEX_BUILD = 2;
 
   private BackendCodec() {}
 
-  private interface Writing {
-    void write(DataOutputStream out) throws IOException;
-  }
-
-  private interface Reading<T> {
-    T read(DataInputStream in) throws IOException;
-  }
-
-  private static byte[] bytes(Writing writing) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try {
-      writing.write(new DataOutputStream(bytes));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return bytes.toByteArray();
-  }
-
-  private static <T> T read(byte[] bytes, Reading<T> reading) {
-    try {
-      return reading.read(new DataInputStream(new ByteArrayInputStream(bytes)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   static byte[] encode(BackendRequest request) {
     return bytes(out -> {
       switch (request) {
         case BackendRequest.Activities _ -> out.writeByte(ACTIVITIES);
+        case BackendRequest.Question(String topic, byte[] content) -> {
+          out.writeByte(ACTIVITIES);
+          out.writeUTF(topic);
+          out.write(content);
+        }
         case BackendRequest.Cancel(int processId, Integer secretKey) -> {
           out.writeByte(CANCEL);
           out.writeInt(processId);
@@ -82,7 +72,10 @@ final class BackendCodec {
         in -> {
           int kind = in.readByte();
           return switch (kind) {
-            case ACTIVITIES -> new BackendRequest.Activities();
+            case ACTIVITIES ->
+                in.available() == 0
+                    ? new BackendRequest.Activities()
+                    : new BackendRequest.Question(in.readUTF(), in.readAllBytes());
             case CANCEL -> {
               int processId = in.readInt();
               boolean keyed = in.readBoolean();
@@ -93,6 +86,23 @@ final class BackendCodec {
             default -> throw new IOException("no request of kind " + kind);
           };
         });
+  }
+
+  /** {@code content} is null when the topic is unknown. */
+  static byte[] encodeAnswer(byte @Nullable [] content) {
+    return bytes(out -> {
+      out.writeInt(content == null ? UNKNOWN_TOPIC : ANSWERED);
+      if (content != null) {
+        out.write(content);
+      }
+    });
+  }
+
+  /** Null when the node does not know the topic, or no questions at all. */
+  static byte @Nullable [] decodeAnswer(byte[] bytes) {
+    return ByteBuffer.wrap(bytes).getInt() == ANSWERED
+        ? Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length)
+        : null;
   }
 
   static byte[] encode(boolean done) {
@@ -125,7 +135,7 @@ final class BackendCodec {
         });
   }
 
-  private static void write(SessionActivity session, DataOutputStream out) throws IOException {
+  static void write(SessionActivity session, DataOutputStream out) throws IOException {
     out.writeInt(session.processId());
     out.writeLong(session.databaseId());
     out.writeUTF(session.user());
@@ -141,7 +151,7 @@ final class BackendCodec {
     write(session.progress(), out);
   }
 
-  private static SessionActivity readActivity(DataInputStream in) throws IOException {
+  static SessionActivity readActivity(DataInputStream in) throws IOException {
     int processId = in.readInt();
     long databaseId = in.readLong();
     String user = in.readUTF();
@@ -200,14 +210,5 @@ final class BackendCodec {
               in.readLong());
       default -> throw new IOException("no progress of kind " + kind);
     };
-  }
-
-  private static void writeOptional(@Nullable Long value, DataOutputStream out) throws IOException {
-    out.writeLong(value == null ? Long.MIN_VALUE : value);
-  }
-
-  private static @Nullable Long readOptional(DataInputStream in) throws IOException {
-    long value = in.readLong();
-    return value == Long.MIN_VALUE ? null : (Long) value;
   }
 }

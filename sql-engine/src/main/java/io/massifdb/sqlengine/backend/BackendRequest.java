@@ -7,6 +7,9 @@ sealed interface BackendRequest {
   /** All of them. */
   record Activities() implements BackendRequest {}
 
+  /** Of {@link NodeQuestions}. */
+  record Question(String topic, byte[] content) implements BackendRequest {}
+
   /**
    * @param secretKey null if the right to it was checked otherwise
    */

@@ -1,18 +1,25 @@
 package io.massifdb.sqlengine.backend;
 
 import io.massifdb.cluster.membership.NodeAddresses;
+import io.massifdb.cluster.membership.NodeStanding;
+import io.massifdb.kvapi.KeyLock;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.sqlengine.contention.ContentionLog;
+import io.massifdb.sqlengine.locks.LockCensus;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +34,50 @@ public final class ClusterBackends {
   private final Clock clock;
   private final Scheduler scheduler;
   private final NodeAddresses members;
+  private final NodeQuestions questions;
+  private final LockCensus census;
+  private final ContentionLog contention;
 
+  /**
+   * @param storeLocks those who wait at this node, and at most so many locks that are held
+   */
   public ClusterBackends(
-      Transport transport, Clock clock, Scheduler scheduler, NodeAddresses members) {
+      Transport transport,
+      Clock clock,
+      Scheduler scheduler,
+      NodeAddresses members,
+      Supplier<Map<NodeId, NodeStanding>> standings,
+      IntFunction<List<KeyLock>> storeLocks) {
     this.local = new LocalBackends(transport.self());
     this.transport = transport;
     this.clock = clock;
     this.scheduler = scheduler;
     this.members = members;
+    this.questions =
+        new NodeQuestions(
+            transport,
+            clock,
+            scheduler,
+            () ->
+                members.all().stream()
+                    .map(NodeDescriptor::id)
+                    .filter(node -> standings.get().get(node) != NodeStanding.RETIRED)
+                    .toList(),
+            node -> standings.get().get(node) == NodeStanding.DECOMMISSIONING);
+    this.census = new LockCensus(questions, local::reports, storeLocks, this::activitiesOf);
+    this.contention = new ContentionLog(questions, clock, scheduler);
+  }
+
+  public NodeQuestions questions() {
+    return questions;
+  }
+
+  public LockCensus census() {
+    return census;
+  }
+
+  public ContentionLog contention() {
+    return contention;
   }
 
   /** Those of this node. */
@@ -67,10 +110,14 @@ public final class ClusterBackends {
     if (transport.self().equals(node)) {
       there = local.activities();
     } else if (node != null) {
-      byte[] answer = ask(node, new BackendRequest.Activities(), TIMEOUT);
-      there = answer == null ? there : BackendCodec.decodeActivities(answer);
+      there = activitiesOf(node);
     }
     return there.stream().filter(session -> session.processId() == processId).findFirst();
+  }
+
+  private List<SessionActivity> activitiesOf(NodeId node) {
+    byte[] answer = ask(node, new BackendRequest.Activities(), TIMEOUT);
+    return answer == null ? List.of() : BackendCodec.decodeActivities(answer);
   }
 
   private @Nullable NodeId nodeOf(int processId) {
@@ -159,6 +206,7 @@ public final class ClusterBackends {
     return (_, payload, reply) -> {
       switch (BackendCodec.decodeRequest(payload)) {
         case BackendRequest.Activities _ -> reply.ok(BackendCodec.encode(local.activities()));
+        case BackendRequest.Question question -> questions.serve(question, reply);
         case BackendRequest.Cancel(int processId, Integer secretKey) ->
             reply.ok(BackendCodec.encode(local.cancel(processId, secretKey)));
         case BackendRequest.Terminate(int processId, long waitMillis) ->

@@ -60,6 +60,13 @@ public final class LocalBackends {
     }
   }
 
+  List<SessionReport> reports() {
+    return entries.values().stream()
+        .map(entry -> entry.backend.report())
+        .sorted(Comparator.comparingInt(SessionReport::pid))
+        .toList();
+  }
+
   List<SessionActivity> activities() {
     return entries.values().stream()
         .map(entry -> entry.backend.activity())

@@ -5,9 +5,11 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.system.Backends;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.Authorizer;
+import io.massifdb.sqlengine.locks.SessionMonitor;
 import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,11 +20,19 @@ public final class SessionSignals implements Backends {
   private final SessionUser user;
   private final ClusterBackends backends;
   private final MessageWriter writer;
+  private final SessionMonitor monitor;
 
-  public SessionSignals(SessionUser user, ClusterBackends backends, MessageWriter writer) {
+  public SessionSignals(
+      SessionUser user, ClusterBackends backends, MessageWriter writer, SessionMonitor monitor) {
     this.user = user;
     this.backends = backends;
     this.writer = writer;
+    this.monitor = monitor;
+  }
+
+  @Override
+  public List<Integer> blockersOf(int processId) {
+    return monitor.blockersOf(processId);
   }
 
   @Override

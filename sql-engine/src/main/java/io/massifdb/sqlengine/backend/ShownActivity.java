@@ -18,6 +18,9 @@ public final class ShownActivity {
   private final StatementProgress progress = new StatementProgress();
   private volatile String application;
   private volatile Moment moment = new Moment("", 0, 0, "idle");
+  private volatile long changedMicros;
+  private volatile long transactions;
+  private Runnable atRest = () -> {};
 
   /** Times are µs since 1970; 0 for none. */
   private record Moment(String query, long queryStarted, long transactionStarted, String state) {}
@@ -26,6 +29,7 @@ public final class ShownActivity {
     this.nowMicros = nowMicros;
     this.started = nowMicros.getAsLong();
     this.application = application;
+    this.changedMicros = started;
   }
 
   public void application(String name) {
@@ -36,12 +40,49 @@ public final class ShownActivity {
     return progress;
   }
 
+  /** Adds what the session's thread does whenever a statement has ended. */
+  public void atRest(Runnable action) {
+    Runnable before = atRest;
+    atRest =
+        () -> {
+          before.run();
+          action.run();
+        };
+  }
+
+  /** The start of the running statement, or else of the last one. */
+  String query() {
+    return moment.query;
+  }
+
+  /** Since 1970, as the next one. */
+  long changedMicros() {
+    return changedMicros;
+  }
+
+  long transactionStartedMicros() {
+    return moment.transactionStarted;
+  }
+
+  /** How many the session has begun. */
+  long transactions() {
+    return transactions;
+  }
+
+  @SuppressWarnings("NonAtomicVolatileUpdate") // one thread writes
   public void begins(String sql) {
     long now = nowMicros.getAsLong();
     Moment before = moment;
+    changedMicros = now;
+    if (before.transactionStarted == 0) {
+      transactions++;
+    }
     moment =
         new Moment(
-            sql, now, before.transactionStarted == 0 ? now : before.transactionStarted, "active");
+            sql.length() > QUERY_CHARACTERS_MAX ? sql.substring(0, QUERY_CHARACTERS_MAX) : sql,
+            now,
+            before.transactionStarted == 0 ? now : before.transactionStarted,
+            "active");
   }
 
   /**
@@ -49,6 +90,7 @@ public final class ShownActivity {
    */
   public void rests(char status) {
     progress.end();
+    atRest.run();
     Moment before = moment;
     String state =
         switch (status) {
@@ -57,6 +99,7 @@ public final class ShownActivity {
           default -> "idle";
         };
     if (!state.equals(before.state)) {
+      changedMicros = nowMicros.getAsLong();
       long transaction = status == 'I' ? 0 : before.transactionStarted;
       moment = new Moment(before.query, before.queryStarted, transaction, state);
     }
@@ -76,9 +119,7 @@ public final class ShownActivity {
         since2000(now.transactionStarted),
         since2000(now.queryStarted),
         now.state,
-        now.query.length() > QUERY_CHARACTERS_MAX
-            ? now.query.substring(0, QUERY_CHARACTERS_MAX)
-            : now.query,
+        now.query,
         progress.current());
   }
 

@@ -19,6 +19,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.authorization.AccessCheck;
+import io.massifdb.sqlengine.backend.TableMode;
 import io.massifdb.sqlengine.constraint.ReferentialActions;
 import io.massifdb.sqlengine.copy.BulkLoads;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
@@ -139,7 +140,7 @@ public final class PlanExecutor {
         && !(insert.input() instanceof PhysicalPlan.Values)) {
       return Executor.execute(insert, beginInsert(insert, plan.tables(), evaluation, guards));
     }
-    beginStatement(plan.tables());
+    beginStatement(plan);
     return Executor.execute(plan.plan(), context(evaluation, null, guards));
   }
 
@@ -149,7 +150,7 @@ public final class PlanExecutor {
     requireRights(plan);
     requireWritable(plan);
     session.statement().runs(plan.plan());
-    transaction.touch(plan.tables(), session.interruption()::check);
+    transaction.touch(plan.tables(), TableMode.of(plan), session.interruption()::check);
     return Executor.execute(plan.plan(), context(evaluation, null, false).withData(writes));
   }
 
@@ -165,7 +166,7 @@ public final class PlanExecutor {
 
   /** Opens a statement that keeps a constraint and reads the keys as stored rows of that name. */
   ResultCursor openOver(PlannedStatement plan, String name, KeyEvents keys) {
-    beginStatement(plan.tables());
+    beginStatement(plan);
     return Executor.execute(plan.plan(), context(evaluation(List.of()), null, true), name, keys);
   }
 
@@ -177,16 +178,22 @@ public final class PlanExecutor {
   private ExecutionContext beginInsert(
       PhysicalPlan.Insert insert, Set<Long> tables, EvaluationContext evaluation, boolean guards) {
     boolean ingests = bulk.mayIngest(insert);
-    beginStatement(tables);
+    long target = insert.table().tableId();
+    beginStatement(
+        tables, table -> table == target ? TableMode.ROW_EXCLUSIVE : TableMode.ACCESS_SHARE);
     ExecutionContext context = context(evaluation, null, guards);
     return ingests
         ? context.withData(bulk.load(insert, context.data(), context.memory(), evaluation))
         : context;
   }
 
-  public Transaction beginStatement(Set<Long> tables) {
+  public Transaction beginStatement(PlannedStatement plan) {
+    return beginStatement(plan.tables(), TableMode.of(plan));
+  }
+
+  private Transaction beginStatement(Set<Long> tables, TableMode.ByTable modes) {
     transaction.noteUse(tables);
-    transaction.touch(tables, session.interruption()::check);
+    transaction.touch(tables, modes, session.interruption()::check);
     Transaction open = transaction.open();
     open.beginStatement();
     transaction.applyLockTimeout();
@@ -250,7 +257,7 @@ public final class PlanExecutor {
       PlannedStatement plan, Arguments arguments, PlanProfile profile, Runnable atEnd) {
     requireRights(plan);
     requireWritable(plan);
-    Transaction open = beginStatement(plan.tables());
+    Transaction open = beginStatement(plan);
     ExecutionContext context = context(evaluation(arguments.values()), profile, false);
     open.observe(profile::add);
     try {

@@ -133,7 +133,7 @@ public final class PortalRunner {
     if (bound == null) {
       return false;
     }
-    Transaction open = executor.beginStatement(plan.tables());
+    Transaction open = executor.beginStatement(plan);
     if (!(open.writeAndCommit(bound.key(), bound.program())
         instanceof PointWriteResult.Done(long rows, byte[] output))) {
       return false;

@@ -87,7 +87,7 @@ final class LookAhead {
       keysMax = Math.min(KEYS_MAX, keysMax + 1);
       return;
     }
-    Transaction open = executor.beginStatement(plan.tables());
+    Transaction open = executor.beginStatement(plan);
     reader = open;
     catalogVersion = transaction.catalog().version();
     if (open.readAhead(reads) && open.keepReadAhead()) {

@@ -10,6 +10,7 @@ import io.massifdb.pgwire.Upcoming;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.sqlengine.audit.AuditLog;
 import io.massifdb.sqlengine.audit.SessionAudit;
+import io.massifdb.sqlengine.backend.SessionReport;
 import io.massifdb.sqlengine.backend.ShownActivity;
 import io.massifdb.sqlengine.copy.CopySubprotocol;
 import io.massifdb.sqlengine.cursor.Portals;
@@ -20,6 +21,7 @@ import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.RetryUndo;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.system.SystemState;
+import io.massifdb.sqlfrontend.system.activity.Activity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -146,6 +148,11 @@ public final class Session implements SessionPort {
   /** From any thread: what {@code pg_stat_activity} shows. */
   public SystemState.SessionActivity activity(@Nullable String address, int port) {
     return activity.show(processId, context.databaseId(), opening.login(), address, port);
+  }
+
+  /** From any thread: the same, with what it holds and waits for. */
+  public SessionReport report(SystemState.SessionActivity shown, Activity.Encryption encryption) {
+    return transaction.shown().report(shown, encryption);
   }
 
   // ---- simple queries

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.admission.Account;
 import io.massifdb.kvapi.admission.Admission;
 import io.massifdb.kvapi.admission.Priority;
 import io.massifdb.kvapi.admission.StopSignal;
+import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.kvapi.admission.Work;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +23,15 @@ final class SessionAdmission implements StopSignal {
 
   private final Admission admission;
   private final Interruption interruption;
+  private final WaitAccount waits;
   private volatile Account account = new Account(Priority.FRESH);
   private volatile boolean disconnected;
   private @Nullable Work work;
 
-  SessionAdmission(Admission admission, Interruption interruption) {
+  SessionAdmission(Admission admission, Interruption interruption, WaitAccount waits) {
     this.admission = admission;
     this.interruption = interruption;
+    this.waits = waits;
   }
 
   /** The thread serves messages until it closes the result. */
@@ -37,6 +40,7 @@ final class SessionAdmission implements StopSignal {
       account = new Account(Priority.FRESH);
     }
     Work begun = admission.begin(account, this);
+    Work.waitsFor(waits);
     work = begun;
     return begun::close;
   }

@@ -10,6 +10,7 @@ import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.expression.text.TextStyle;
 import io.massifdb.expression.zone.TimeZoneSetting;
 import io.massifdb.expression.zone.Zone;
+import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.settings.SearchPath;
@@ -121,7 +122,7 @@ public final class SessionEvaluation implements EvaluationContext {
     long end = clock.monotonicNanos() + rest;
     for (; rest > 0; rest = end - clock.monotonicNanos()) {
       session.interruption().check();
-      try {
+      try (var _ = transaction.waits().during(WaitEvent.SLEEP)) {
         clock.sleep(Duration.ofNanos(Math.min(rest, SLEEP_PIECE_NANOS)));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

@@ -9,6 +9,7 @@ import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.sqlengine.audit.AuditEvent;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.backend.ShownActivity;
+import io.massifdb.sqlengine.backend.ShownTransaction;
 import io.massifdb.sqlengine.settings.DefaultSettings;
 import io.massifdb.sqlengine.settings.SearchPath;
 import io.massifdb.sqlengine.settings.SessionSettings;
@@ -69,7 +70,12 @@ final class SessionOpening {
     this.activity = new ShownActivity(services::nowMicros, settings.get("application_name"));
     settings.onChange(this::settingChanged);
     this.transaction =
-        new SessionTransaction(services.transactions(), services.catalog(), settings);
+        new SessionTransaction(
+            services.transactions(),
+            services.catalog(),
+            settings,
+            new ShownTransaction(
+                services.backends().contention().recent(), processId, login, activity));
     SessionUser user = new SessionUser(identity, settings, this::catalogOfRights);
     Authorizer.checkConnect(
         user.rights(), database, services.catalog().latest().database(databaseId).orElse(null));

@@ -5,6 +5,7 @@ import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.backend.SessionSignals;
 import io.massifdb.sqlengine.cursor.Portals;
 import io.massifdb.sqlengine.largeobject.SessionLargeObjects;
+import io.massifdb.sqlengine.locks.SessionMonitor;
 import io.massifdb.sqlengine.notification.SessionNotifications;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.sequence.SessionSequences;
@@ -64,11 +65,14 @@ public final class SessionResources {
     this.locks = new SessionLocks(transaction, services.transactions(), databaseId);
     this.largeObjects =
         new SessionLargeObjects(transaction, user, databaseId, services.catalog()::newId);
-    this.signals = new SessionSignals(user, services.backends(), writer);
+    SessionMonitor monitor = new SessionMonitor(services.backends(), writer);
+    transaction.shown().activity().atRest(monitor::statementEnded);
+    this.signals = new SessionSignals(user, services.backends(), writer, monitor);
     this.notifications = new SessionNotifications(services, transaction, databaseId, processId);
     this.state =
         new SessionState(
             services.system(),
+            monitor,
             services::nowMicros,
             statements,
             portals.all(),

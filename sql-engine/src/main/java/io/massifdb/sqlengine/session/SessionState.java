@@ -10,11 +10,13 @@ import io.massifdb.expression.text.TextStyle;
 import io.massifdb.expression.zone.TimeZoneSetting;
 import io.massifdb.expression.zone.Zone;
 import io.massifdb.sqlengine.cursor.Portal;
+import io.massifdb.sqlengine.locks.SessionMonitor;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.sequence.SessionSequences;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.ShownSettings;
 import io.massifdb.sqlfrontend.system.SystemState;
+import io.massifdb.sqlfrontend.system.activity.Activity;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionState implements SystemState {
   private final SystemState node;
+  private final SessionMonitor monitor;
   private final LongSupplier nowMicros;
   private final SessionSequences sequences;
   private final SessionSettings settings;
@@ -45,6 +48,7 @@ public final class SessionState implements SystemState {
 
   SessionState(
       SystemState node,
+      SessionMonitor monitor,
       LongSupplier nowMicros,
       Map<String, PreparedStatement> statements,
       Map<String, Portal> portals,
@@ -56,6 +60,7 @@ public final class SessionState implements SystemState {
     this.notices = notices;
     this.sequences = sequences;
     this.node = node;
+    this.monitor = monitor;
     this.nowMicros = nowMicros;
     this.statements = statements;
     this.portals = portals;
@@ -143,7 +148,19 @@ public final class SessionState implements SystemState {
 
   @Override
   public List<SessionActivity> sessions() {
-    return node.sessions();
+    return monitor.sessions("the list of sessions").stream()
+        .map(Activity.SessionStatus::activity)
+        .toList();
+  }
+
+  @Override
+  public Activity activity() {
+    return monitor;
+  }
+
+  @Override
+  public void warnIncomplete(String view, @Nullable String gaps) {
+    monitor.warnIncomplete(view, gaps);
   }
 
   @Override

@@ -59,7 +59,7 @@ final class SessionWiring {
 
     // What surrounds a statement.
     round = new RetryUndo(statements);
-    admission = new SessionAdmission(services.admission(), interruption);
+    admission = new SessionAdmission(services.admission(), interruption, transaction.waits());
     attempts =
         new Attempts(
             services,
@@ -68,7 +68,9 @@ final class SessionWiring {
             portals,
             interruption,
             this::commitImplicit,
-            error -> ErrorDetails.visible(error, databaseId, session.user()::rights));
+            error -> ErrorDetails.visible(error, databaseId, session.user()::rights),
+            round,
+            session.user());
     timeouts = new Timeouts(settings);
     resources =
         new SessionResources(

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.sqlfrontend.system.activity.LockTarget;
 import java.nio.ByteBuffer;
 
 /** Keys that hold nothing and are there to be locked: {@code 03 20}, database, kind, number. */
@@ -21,6 +22,19 @@ public final class AdvisoryKeys {
             .put((byte) (pair ? 1 : 0))
             .putLong(number)
             .array());
+  }
+
+  /** What a lock on the key stands for. */
+  public static LockTarget target(Key key) {
+    if (!key.startsWith(START)) {
+      return new LockTarget.OnRow(key);
+    }
+    ByteBuffer rest = ByteBuffer.wrap(key.bytes()).position(START.length());
+    long databaseId = rest.getLong();
+    byte kind = rest.get();
+    return kind == GATE
+        ? new LockTarget.OnRelation(rest.getLong())
+        : new LockTarget.Advisory(databaseId, kind == 1, rest.getLong());
   }
 
   /** Where reads queue that lock the rows of a table speculatively and in no fixed order. */

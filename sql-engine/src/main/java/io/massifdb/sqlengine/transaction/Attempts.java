@@ -3,9 +3,12 @@ package io.massifdb.sqlengine.transaction;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.contention.SessionContention;
 import io.massifdb.sqlengine.cursor.Portals;
 import io.massifdb.sqlengine.session.Interruption;
+import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementErrors;
 import java.time.Duration;
@@ -29,6 +32,9 @@ public final class Attempts {
   private final Runnable commit;
   private final UnaryOperator<SqlException> visible;
   private Consumer<RuntimeException> retries = _ -> {};
+  private final SessionContention contention;
+  private final RetryUndo round;
+  private final SessionUser user;
   private boolean alone;
   private boolean conflict;
   private boolean exhausted;
@@ -44,7 +50,9 @@ public final class Attempts {
       Portals portals,
       Interruption interruption,
       Runnable commit,
-      UnaryOperator<SqlException> visible) {
+      UnaryOperator<SqlException> visible,
+      RetryUndo round,
+      SessionUser user) {
     this.services = services;
     this.writer = writer;
     this.transaction = transaction;
@@ -52,6 +60,12 @@ public final class Attempts {
     this.interruption = interruption;
     this.commit = commit;
     this.visible = visible;
+    this.round = round;
+    this.user = user;
+    this.contention =
+        new SessionContention(
+            services.backends().contention(), services.clock(), transaction.shown());
+    transaction.shown().activity().atRest(contention::statementEnded);
   }
 
   /** What runs. */
@@ -109,6 +123,7 @@ public final class Attempts {
           && interruption.reason() == null
           && writer.rewind(mark)) {
         retries.accept(e);
+        contention.retried(e);
         undo(implicit);
         return false;
       }
@@ -147,8 +162,14 @@ public final class Attempts {
     if (reason != null) {
       return reason;
     }
-    return visible.apply(
-        StatementErrors.sql(failure, services.catalog().latest(), EvaluationContext.NONE));
+    SqlException error =
+        visible.apply(
+            StatementErrors.sql(failure, services.catalog().latest(), EvaluationContext.NONE));
+    if (conflict && round.isPossible()) {
+      contention.retried(failure);
+      return error;
+    }
+    return contention.failed(failure, error, user::rights, EvaluationContext.NONE);
   }
 
   /** Whether the last error was a conflict that another attempt may get over; told once. */
@@ -161,7 +182,7 @@ public final class Attempts {
   public void pause(int attempt) {
     services.metrics().restart();
     long millis = Math.min(1L << Math.min(attempt, 6), 50);
-    try {
+    try (var _ = transaction.waits().during(WaitEvent.RETRY_BACKOFF)) {
       services.clock().sleep(Duration.ofMillis(services.random().nextInt((int) millis) + 1));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -37,11 +37,11 @@ public final class SessionLocks implements AdvisoryLocks {
   private record Held(Name name, boolean shared) {}
 
   private static final class Holder {
-    final Transaction transaction;
+    final Runnable release;
     int count = 1;
 
-    Holder(Transaction transaction) {
-      this.transaction = transaction;
+    Holder(Runnable release) {
+      this.release = release;
     }
   }
 
@@ -80,11 +80,12 @@ public final class SessionLocks implements AdvisoryLocks {
       }
     }
     Transaction transaction = coordinator.begin(IsolationLevel.READ_COMMITTED, false);
+    Runnable release = current.shown().lendTo(transaction);
     boolean taken = false;
     try {
       transaction.beginStatement();
       transaction.lock(key, strength, policy);
-      held.put(new Held(name, shared), new Holder(transaction));
+      held.put(new Held(name, shared), new Holder(release));
       taken = true;
       return true;
     } catch (LockNotAvailableException e) {
@@ -94,7 +95,7 @@ public final class SessionLocks implements AdvisoryLocks {
       return false;
     } finally {
       if (!taken) {
-        transaction.rollback();
+        release.run();
       }
     }
   }
@@ -136,7 +137,7 @@ public final class SessionLocks implements AdvisoryLocks {
     holder.count--;
     if (holder.count == 0) {
       held.remove(key);
-      holder.transaction.rollback();
+      holder.release.run();
     }
     return true;
   }
@@ -145,6 +146,6 @@ public final class SessionLocks implements AdvisoryLocks {
   public void unlockAll() {
     List<Holder> all = new ArrayList<>(held.values());
     held.clear();
-    all.forEach(holder -> holder.transaction.rollback());
+    all.forEach(holder -> holder.release.run());
   }
 }

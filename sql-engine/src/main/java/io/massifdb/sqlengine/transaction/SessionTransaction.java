@@ -12,8 +12,11 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.StopSignal;
+import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlengine.audit.SessionAudit;
+import io.massifdb.sqlengine.backend.ShownTransaction;
+import io.massifdb.sqlengine.backend.TableMode;
 import io.massifdb.sqlengine.constraint.DeferredReferences;
 import io.massifdb.sqlengine.notification.NotificationRequests;
 import io.massifdb.sqlengine.schemachange.SchemaWork;
@@ -51,6 +54,7 @@ public final class SessionTransaction {
   private final TransactionCoordinator coordinator;
   private final CatalogStore catalogStore;
   private final SessionSettings settings;
+  private final ShownTransaction shown;
   private final List<NamedSavepoint> savepoints = new ArrayList<>();
   private final SessionAudit audit = new SessionAudit();
   private Status status = Status.IDLE;
@@ -100,10 +104,23 @@ public final class SessionTransaction {
       Runnable settings) {}
 
   public SessionTransaction(
-      TransactionCoordinator coordinator, CatalogStore catalogStore, SessionSettings settings) {
+      TransactionCoordinator coordinator,
+      CatalogStore catalogStore,
+      SessionSettings settings,
+      ShownTransaction shown) {
     this.coordinator = coordinator;
     this.catalogStore = catalogStore;
     this.settings = settings;
+    this.shown = shown;
+  }
+
+  public ShownTransaction shown() {
+    return shown;
+  }
+
+  /** Of the session, over all its transactions. */
+  public WaitAccount waits() {
+    return shown.waits();
   }
 
   public Status status() {
@@ -261,11 +278,13 @@ public final class SessionTransaction {
     LongUnaryOperator chosen = past;
     if (open == null && chosen != null) {
       open = coordinator.beginAsOf(chosen);
+      open.watch(shown.watcher());
       transaction = open;
     }
     if (open == null) {
       CatalogLease held = heldLease();
       open = coordinator.begin(isolation, readOnly && !isChanged());
+      open.watch(shown.watcher());
       open.limitTo(() -> limit(held));
       transaction = open;
       applyLockTimeout();
@@ -281,14 +300,22 @@ public final class SessionTransaction {
     return limit;
   }
 
+  /** Before a statement reads tables. */
+  public void touch(Set<Long> tables, Runnable cancelled) {
+    touch(tables, TableMode.ByTable.READING, cancelled);
+  }
+
   /**
    * Before a statement reads or writes tables.
    *
    * @param cancelled asked while it has to wait; throws to give up
    */
-  public void touch(Set<Long> tables, Runnable cancelled) {
+  public void touch(Set<Long> tables, TableMode.ByTable modes, Runnable cancelled) {
     if (past == null && !tables.isEmpty()) {
-      catalogStore.touch(heldLease(), tables, cancelled);
+      CatalogLease held = heldLease();
+      shown.wants(modes);
+      catalogStore.touch(held, tables, cancelled);
+      shown.uses(tables, modes, held.snapshot().version());
     }
   }
 
@@ -300,7 +327,13 @@ public final class SessionTransaction {
   public boolean fence(Set<Long> tables, Runnable cancelled) {
     Set<Long> wanted = new TreeSet<>(tables);
     fences.forEach(fence -> wanted.removeAll(fence.tables()));
-    return !wanted.isEmpty() && fences.add(catalogStore.fence(wanted, heldLease(), cancelled));
+    if (wanted.isEmpty()) {
+      return false;
+    }
+    shown.fences(wanted);
+    fences.add(catalogStore.fence(wanted, heldLease(), cancelled));
+    shown.uses(wanted, _ -> TableMode.ACCESS_EXCLUSIVE, heldLease().snapshot().version());
+    return true;
   }
 
   /** Nothing was done below yet, nor defined. */
@@ -418,6 +451,7 @@ public final class SessionTransaction {
 
   /** DDL took effect in this transaction: {@code after} was made from {@link #catalog}. */
   public void change(CatalogSnapshot after, List<SchemaWork> work) {
+    after.changesSince(draft().catalog()).forEach(it -> shown.changes(it.descriptor().id()));
     catalogStore.change(open(), draft(), after);
     schemaWork.addAll(work);
   }
@@ -559,6 +593,9 @@ public final class SessionTransaction {
     Transaction open = transaction;
     try {
       CatalogCommit written = isChanged() ? catalogStore.write(open(), draft()) : null;
+      if (written != null) {
+        shown.commitsChanges();
+      }
       if (open != null) {
         try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
           open.commit();
@@ -631,6 +668,7 @@ public final class SessionTransaction {
 
   private void forget() {
     transaction = null;
+    shown.ended();
     fences.forEach(catalogStore::release);
     fences = new ArrayList<>();
     CatalogLease held = lease;

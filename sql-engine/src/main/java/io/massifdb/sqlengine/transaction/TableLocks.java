@@ -4,6 +4,7 @@ import io.massifdb.ddl.Names;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.sqlengine.backend.TableMode;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.session.SessionContext;
@@ -23,7 +24,8 @@ import org.apache.calcite.sql.SqlIdentifier;
 public record TableLocks(
     SessionContext session, Clock clock, SessionTransaction transaction, PlanExecutor executor) {
   void take(Statement.LockTable lock) {
-    boolean excludes = excludesWriters(lock.mode());
+    TableMode mode = mode(lock.mode());
+    boolean excludes = mode == TableMode.ACCESS_EXCLUSIVE;
     Set<Long> tables = new TreeSet<>();
     for (SqlIdentifier name : lock.tables()) {
       // This query finds the tables below views. Authorizer has checked the named relation.
@@ -40,16 +42,20 @@ public record TableLocks(
     }
     Runnable patience = patience(lock.nowait());
     if (!excludes) {
-      transaction.touch(tables, patience);
+      transaction.touch(tables, _ -> mode, patience);
     } else if (transaction.fence(tables, patience)) {
       transaction.seen(); // a silent new attempt would go on without the fence
     }
   }
 
-  private static boolean excludesWriters(String mode) {
+  private static TableMode mode(String mode) {
     return switch (mode) {
-      case "access share", "row share", "row exclusive", "share update exclusive" -> false;
-      case "share", "share row exclusive", "exclusive", "access exclusive" -> true;
+      case "access share" -> TableMode.ACCESS_SHARE;
+      case "row share" -> TableMode.ROW_SHARE;
+      case "row exclusive" -> TableMode.ROW_EXCLUSIVE;
+      case "share update exclusive" -> TableMode.SHARE_UPDATE_EXCLUSIVE;
+      case "share", "share row exclusive", "exclusive", "access exclusive" ->
+          TableMode.ACCESS_EXCLUSIVE;
       default ->
           throw new SqlException(SqlState.SYNTAX_ERROR, "unrecognized lock mode \"" + mode + "\"");
     };

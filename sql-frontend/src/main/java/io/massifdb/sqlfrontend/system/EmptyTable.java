@@ -8,7 +8,6 @@ final class EmptyTable extends ListedTable {
   /// These would have rows in PostgreSQL, so an empty answer could mislead.
   private static final Set<String> UNTRACKED =
       Set.of(
-          "pg_locks",
           "pg_largeobject",
           "pg_shdepend",
           "pg_available_extensions",

@@ -1,6 +1,10 @@
 package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.sqlfrontend.system.activity.MassifContention;
+import io.massifdb.sqlfrontend.system.activity.MassifLockWaits;
+import io.massifdb.sqlfrontend.system.activity.PgLocks;
+import io.massifdb.sqlfrontend.system.activity.PgStatSsl;
 import io.massifdb.sqlfrontend.system.informationschema.InformationCatalogName;
 import io.massifdb.sqlfrontend.system.informationschema.InformationCharacterSets;
 import io.massifdb.sqlfrontend.system.informationschema.InformationCheckConstraints;
@@ -109,6 +113,10 @@ final class StandardTables {
         new PgMatviews(),
         new PgIndexes(),
         new PgStatActivity(),
+        new PgStatSsl(),
+        new PgLocks(),
+        new MassifLockWaits(),
+        new MassifContention(),
         new PgStatProgressCopy(),
         new PgStatProgressCreateIndex(),
         new PgPreparedStatements(),
@@ -174,7 +182,6 @@ final class StandardTables {
           "pg_inherits",
           "pg_init_privs",
           "pg_largeobject",
-          "pg_locks",
           "pg_parameter_acl",
           "pg_partitioned_table",
           "pg_policies",

@@ -9,6 +9,7 @@ import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.sqlfrontend.system.activity.Activity;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,14 @@ public interface SystemState {
 
   /// The sessions of the cluster.
   List<SessionActivity> sessions();
+
+  /// What the sessions of the cluster hold and wait for.
+  default Activity activity() {
+    return Activity.NONE;
+  }
+
+  /// Warns the asking session that a view lacks what some nodes know, unless `gaps` is null.
+  default void warnIncomplete(String view, @Nullable String gaps) {}
 
   /// Rows that the statistics guess for a table, -1 if never analysed.
   long estimatedRows(long tableId);

@@ -356,7 +356,7 @@ public final class RangeSender implements KvSender {
       BatchRequest batch =
           new BatchRequest(
               range.id(), range.epoch(), transaction, requests, Math.max(1, wait.toMillis()));
-      BatchResult result = tries.send(node, batch, wait.plus(REPLY_MARGIN));
+      BatchResult result = WaitReports.send(tries, node, batch, wait.plus(REPLY_MARGIN), clock);
       List<Consumer<RequestCost>> watching =
           transaction == null ? null : observers.get(transaction.id());
       if (watching != null) {

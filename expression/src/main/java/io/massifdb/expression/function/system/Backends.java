@@ -1,7 +1,12 @@
 package io.massifdb.expression.function.system;
 
-/// Port to the sessions of others (`pg_cancel_backend` and `pg_terminate_backend`).
+import java.util.List;
+
+/// Port to the sessions of others (`pg_cancel_backend`, `pg_blocking_pids` ...).
 public interface Backends {
+  /// The sessions that keep this one from getting a lock; empty when it waits for none.
+  List<Integer> blockersOf(int processId);
+
   /// Ends the running statement of a session; false when there is no such session.
   boolean cancel(int processId);
 

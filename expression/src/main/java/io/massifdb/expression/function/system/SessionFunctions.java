@@ -118,6 +118,16 @@ public final class SessionFunctions {
                     .backends()
                     .terminate(Arguments.small(a, 0), a.length > 1 ? Arguments.integer(a, 1) : 0))
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+    registry
+        .strict(
+            "pg_blocking_pids(int4) int4[]",
+            (a, site) ->
+                ArrayValue.of(
+                    SqlType.INT4,
+                    site.context().backends().blockersOf(Arguments.small(a, 0)).stream()
+                        .map(Integer::longValue)
+                        .toList()))
+        .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
     registerSleep(registry, "pg_sleep(float8)", (seconds, _) -> (Double) seconds);
     registerSleep(registry, "pg_sleep_for(interval)", (time, _) -> seconds((Interval) time));
     registerSleep(

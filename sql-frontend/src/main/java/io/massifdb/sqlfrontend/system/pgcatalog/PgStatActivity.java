@@ -1,11 +1,12 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
-import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import io.massifdb.sqlfrontend.system.activity.Activity;
+import io.massifdb.sqlfrontend.system.activity.ShownStatements;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_stat_activity`: the sessions of all nodes. Addresses are text. Of those of other
@@ -19,14 +20,16 @@ public final class PgStatActivity extends ListedTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (SessionActivity session : database.state().sessions()) {
+    for (Activity.SessionStatus status : database.state().activity().sessions(name())) {
+      SessionActivity session = status.activity();
       RowSet.Row row = addSession(rows, database, session);
       row.set("usesysid", database.roleOid(session.user()))
           .set("usename", session.user())
           .set("application_name", session.applicationName())
+          .set("backend_xid", status.xid())
           .set("backend_type", "client backend");
       if (!isVisible(database, session)) {
-        row.set("query", "<insufficient privilege>");
+        row.set("query", ShownStatements.HIDDEN);
         continue;
       }
       row.set("client_addr", session.clientAddress())
@@ -34,14 +37,9 @@ public final class PgStatActivity extends ListedTable {
           .set("backend_start", sinceUnixEpoch(session.startedMicros()))
           .set("xact_start", sinceUnixEpoch(session.transactionStartedMicros()))
           .set("query_start", sinceUnixEpoch(session.queryStartedMicros()))
-          // The end of a statement is not recorded.
-          .set(
-              "state_change",
-              session.state().equals("active")
-                  ? sinceUnixEpoch(session.queryStartedMicros())
-                  : null)
-          .set("wait_event_type", session.state().startsWith("idle") ? "Client" : null)
-          .set("wait_event", session.state().startsWith("idle") ? "ClientRead" : null)
+          .set("state_change", status.changedMicros())
+          .set("wait_event_type", status.waitType())
+          .set("wait_event", status.waitEvent())
           .set("state", session.state())
           .set("query", session.query());
     }
@@ -63,13 +61,7 @@ public final class PgStatActivity extends ListedTable {
 
   /// Whether the asking role may see what the session does.
   public static boolean isVisible(DatabaseView database, SessionActivity session) {
-    Rights rights = database.context().rights();
-    return rights.isUnrestricted()
-        || database
-            .catalog()
-            .role(session.user())
-            .filter(role -> rights.has(role.id()))
-            .isPresent();
+    return ShownStatements.areVisible(session.user(), database.context().rights());
   }
 
   private static @Nullable Long sinceUnixEpoch(@Nullable Long microsSince2000) {

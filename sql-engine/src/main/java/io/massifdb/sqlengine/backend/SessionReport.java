@@ -1,0 +1,62 @@
+package io.massifdb.sqlengine.backend;
+
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.admission.TableWait;
+import io.massifdb.kvapi.admission.WaitAccount;
+import io.massifdb.kvapi.admission.WaitEvent;
+import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import io.massifdb.sqlfrontend.system.activity.Activity;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A session as its gateway knows it. Its locks on rows are known only to the leaseholders, under
+ * the ids of its transactions.
+ *
+ * @param details null if the node does not tell
+ */
+public record SessionReport(
+    SessionActivity activity, @Nullable Details details, Holding holding, Waiting waiting) {
+  /**
+   * @param changedMicros when the state changed, since 1970
+   * @param transactions how many the session has begun
+   */
+  public record Details(long changedMicros, long transactions, Activity.Encryption encryption) {}
+
+  /**
+   * @param rows the transaction has locked or written something
+   * @param advisory the transactions that hold, or wait for, the session's advisory locks
+   */
+  public record Holding(
+      @Nullable TransactionId transaction,
+      boolean rows,
+      List<TransactionId> advisory,
+      List<TableLock> tables) {}
+
+  /**
+   * @param catalogVersion under which the transaction began to use the table
+   */
+  public record TableLock(long table, TableMode mode, long catalogVersion) {}
+
+  /**
+   * @param tableMode in which it wants the tables
+   */
+  public record Waiting(
+      @Nullable WaitEvent event,
+      @Nullable TableWait tables,
+      TableMode tableMode,
+      WaitAccount.@Nullable LongWait row) {}
+
+  /** Of a session of which no more is known. */
+  public static SessionReport of(SessionActivity activity) {
+    return new SessionReport(
+        activity,
+        null,
+        new Holding(null, false, List.of(), List.of()),
+        new Waiting(null, null, TableMode.ACCESS_SHARE, null));
+  }
+
+  public int pid() {
+    return activity.processId();
+  }
+}

@@ -1,0 +1,149 @@
+package io.massifdb.sqlengine.backend;
+
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.admission.TableWait;
+import io.massifdb.kvapi.admission.WaitAccount;
+import io.massifdb.sqlengine.contention.RecentTransactions;
+import io.massifdb.sqlengine.contention.TransactionTracker;
+import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import io.massifdb.sqlfrontend.system.activity.Activity;
+import io.massifdb.sqlfrontend.system.activity.Activity.Party;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionWatcher;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * What others can learn of a session's transaction: the tables that it uses, and the transactions
+ * below it whose locks are the session's. Written by the session's thread, read by any.
+ */
+public final class ShownTransaction {
+  private final RecentTransactions recent;
+  private final int pid;
+  private final String user;
+  private final ShownActivity activity;
+  private final WaitAccount waits = new WaitAccount();
+  private final TransactionTracker tracker;
+
+  /** One for each advisory lock of the session. */
+  private final Set<TransactionTracker> advisory = ConcurrentHashMap.newKeySet();
+
+  /** The statement that changed each object of the catalog, until the commit. */
+  private final Map<Long, String> changed = new TreeMap<>();
+
+  private final UsedTables tables = new UsedTables();
+  private volatile TableMode.ByTable wanted = TableMode.ByTable.READING;
+
+  public ShownTransaction(RecentTransactions recent, int pid, String user, ShownActivity activity) {
+    this.recent = recent;
+    this.pid = pid;
+    this.user = user;
+    this.activity = activity;
+    this.tracker = newTracker();
+  }
+
+  private TransactionTracker newTracker() {
+    return new TransactionTracker(recent, pid, user, activity::query);
+  }
+
+  public WaitAccount waits() {
+    return waits;
+  }
+
+  public ShownActivity activity() {
+    return activity;
+  }
+
+  /** For the session's own transaction. */
+  public TransactionWatcher watcher() {
+    return tracker;
+  }
+
+  /** The transaction is there for an advisory lock of the session; run the result to end it. */
+  public Runnable lendTo(Transaction transaction) {
+    TransactionTracker own = newTracker();
+    transaction.watch(own);
+    advisory.add(own);
+    return () -> {
+      transaction.rollback();
+      advisory.remove(own);
+    };
+  }
+
+  // ---- tables
+
+  /** Before a statement may have to wait for its tables. */
+  public void wants(TableMode.ByTable modes) {
+    wanted = modes;
+  }
+
+  public void uses(Set<Long> ids, TableMode.ByTable modes, long catalogVersion) {
+    tables.add(ids, modes, catalogVersion, activity.query());
+  }
+
+  /** Before it waits for the other users of the tables, whose transactions may fail for it. */
+  public void fences(Set<Long> ids) {
+    ids.forEach(id -> recent.changes(id, party()));
+  }
+
+  /** The running statement has changed an object of the catalog. */
+  public void changes(long objectId) {
+    changed.put(objectId, activity.query());
+  }
+
+  public void commitsChanges() {
+    changed.forEach((id, statement) -> recent.changes(id, new Party(pid, user, statement)));
+  }
+
+  public void ended() {
+    tables.end();
+    changed.clear();
+  }
+
+  // ---- for the account of a conflict, which may have ended the transaction
+
+  /** With the running statement. */
+  public Party party() {
+    return new Party(pid, user, activity.query());
+  }
+
+  /** With the last statement that used the table: a conflict at COMMIT is not that of COMMIT. */
+  public Party lastUserOf(long tableId) {
+    String statement = tables.lastStatement(tableId);
+    return statement == null ? party() : new Party(pid, user, statement);
+  }
+
+  public List<Long> tablesUsed() {
+    return tables.ids();
+  }
+
+  public long startedMillis() {
+    return activity.transactionStartedMicros() / 1000;
+  }
+
+  // ---- for others
+
+  public SessionReport report(SessionActivity shown, Activity.Encryption encryption) {
+    TableWait tableWait = waits.tableWait();
+    TableMode wantedMode =
+        tableWait != null && tableWait.kind() == TableWait.Kind.USE
+            ? wanted.of(tableWait.tables().iterator().next())
+            : TableMode.ACCESS_EXCLUSIVE;
+    List<TransactionId> lent = new ArrayList<>();
+    for (TransactionTracker one : advisory) {
+      TransactionId id = one.id();
+      if (id != null) {
+        lent.add(id);
+      }
+    }
+    return new SessionReport(
+        shown,
+        new SessionReport.Details(activity.changedMicros(), activity.transactions(), encryption),
+        new SessionReport.Holding(tracker.id(), tracker.holdsRows(), lent, tables.held()),
+        new SessionReport.Waiting(waits.event(), tableWait, wantedMode, waits.longWait()));
+  }
+}

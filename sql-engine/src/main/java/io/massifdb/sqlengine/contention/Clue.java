@@ -1,0 +1,23 @@
+package io.massifdb.sqlengine.contention;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.sqlfrontend.system.activity.Activity.Party;
+import java.util.List;
+
+/** What is known of a statement that was in the way, by which its gateway can find it. */
+public sealed interface Clue {
+  /** It belongs to this transaction, and locked or wrote the key. */
+  record Row(TransactionId transaction, Key key) implements Clue {}
+
+  /** It is the last to have changed or fenced one of these objects since then. */
+  record Ddl(List<Long> objects, long sinceMillis) implements Clue {}
+
+  /**
+   * The statement that a clue has led to.
+   *
+   * @param objectId what it changed or fenced; 0 for a row
+   * @param atMillis when it did; 0 for a row
+   */
+  record Found(Party party, long objectId, long atMillis) {}
+}

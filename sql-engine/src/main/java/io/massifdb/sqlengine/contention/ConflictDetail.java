@@ -1,0 +1,59 @@
+package io.massifdb.sqlengine.contention;
+
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.sqlfrontend.system.activity.Activity.Party;
+import io.massifdb.sqlfrontend.system.activity.LockTarget;
+import io.massifdb.sqlfrontend.system.activity.ShownStatements;
+import io.massifdb.sqlfrontend.system.activity.TargetName;
+
+/** The DETAIL of 40001 and 40P01: the table, the key and the other statement. */
+final class ConflictDetail {
+  private ConflictDetail() {}
+
+  /** The key and the statement are left out for a role that may not see them. */
+  static SqlException addTo(
+      SqlException error, Incident incident, Rights rights, EvaluationContext values) {
+    LockTarget target = incident.target();
+    TargetName name = TargetName.of(target, rights, values);
+    Party other = incident.other();
+    if (target == null || (name.equals(TargetName.NONE) && other == null)) {
+      return error;
+    }
+    String who = other == null ? "another transaction" : "process " + other.pid();
+    String what = what(target, name);
+    String cause;
+    if (incident.kind() == Incident.Kind.DEADLOCK) {
+      cause = "Process " + incident.party().pid() + " waits for " + what + ", blocked by " + who;
+    } else if (target instanceof LockTarget.OnRelation) {
+      cause = "A change or lock of " + what + " by " + who + " came in between";
+    } else {
+      cause = Character.toUpperCase(what.charAt(0)) + what.substring(1) + " was changed by " + who;
+    }
+
+    String sentence =
+        other != null && ShownStatements.areVisible(other.user(), rights)
+            ? cause + ": " + other.statement()
+            : cause + ".";
+    String before = error.detail();
+    return error
+        .withDetail(
+            before == null || before.equals(error.message()) ? sentence : before + "\n" + sentence)
+        .withSubject(new SqlException.Subject(name.schema(), name.table(), null, null));
+  }
+
+  private static String what(LockTarget target, TargetName name) {
+    if (target instanceof LockTarget.Advisory) {
+      return "advisory lock " + name.key();
+    }
+    if (name.table() == null) {
+      return "an object of the catalog";
+    }
+    String table = "table \"" + name.qualified() + "\"";
+    if (!(target instanceof LockTarget.OnRow)) {
+      return table;
+    }
+    return (name.key() == null ? "a row" : "key " + name.key()) + " of " + table;
+  }
+}

@@ -1,0 +1,150 @@
+package io.massifdb.sqlengine.contention;
+
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.lease.StaleCatalogException;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.kvapi.Contention;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.admission.WaitAccount;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.sqlengine.backend.ShownTransaction;
+import io.massifdb.sqlengine.session.StatementErrors;
+import io.massifdb.sqlfrontend.system.activity.Activity.Party;
+import io.massifdb.sqlfrontend.system.activity.LockTarget;
+import io.massifdb.txnlayer.DeadlockException;
+import io.massifdb.txnlayer.TransactionException;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Enters a session's waits and conflicts into the node's log, and tells the client of a conflict
+ * who caused it. Confined to the session's thread.
+ */
+public final class SessionContention {
+  /** Shorter waits for a lock are not logged. */
+  private static final long LOGGED_NANOS = 10_000_000;
+
+  /** How far the wall clocks of nodes are taken to differ. */
+  private static final long SKEW_MILLIS = 500;
+
+  /** A longer key is not kept; the log would hold on to too much. */
+  private static final int KEY_BYTES_MAX = 2048;
+
+  private final ContentionLog log;
+  private final Clock clock;
+  private final ShownTransaction shown;
+
+  public SessionContention(ContentionLog log, Clock clock, ShownTransaction shown) {
+    this.log = log;
+    this.clock = clock;
+    this.shown = shown;
+  }
+
+  public void statementEnded() {
+    logWaits(shown.waits().takeMet(), null);
+  }
+
+  /** The server hides the failure from the client, and tries again. */
+  public void retried(RuntimeException failure) {
+    Incident incident = incident(failure, true);
+    if (incident != null) {
+      log.add(incident);
+    }
+  }
+
+  /**
+   * The client is told of the failure.
+   *
+   * @param error what it would be told without the cause
+   */
+  public SqlException failed(
+      RuntimeException failure,
+      SqlException error,
+      Supplier<Rights> rights,
+      EvaluationContext values) {
+    Incident incident = incident(failure, false);
+    if (incident == null) {
+      return error;
+    }
+    if (incident.kind() == Incident.Kind.LOCK_NOT_AVAILABLE) {
+      log.add(incident); // NOWAIT wants its answer at once
+      return error;
+    }
+    Clue clue = incident.clue();
+    Incident known = clue == null ? incident : incident.with(log.search().find(List.of(clue)));
+    log.add(known);
+    return ConflictDetail.addTo(error, known, rights.get(), values);
+  }
+
+  /** Null when the failure is no conflict. */
+  private @Nullable Incident incident(RuntimeException failure, boolean retried) {
+    if (failure instanceof StaleCatalogException stale) {
+      long id = stale.objectId();
+      return ofDdl(retried, id, id == 0 ? List.of() : List.of(id));
+    }
+    if (!(failure instanceof TransactionException answer)) {
+      return null;
+    }
+    WaitAccount.Met met = shown.waits().takeMet();
+    Contention refused = met == null ? null : met.refused();
+    logWaits(met, answer.origin() == TransactionException.Origin.LOCK ? refused : null);
+    Incident.Kind conflict = Incident.Kind.SERIALIZATION_FAILURE;
+    return switch (answer.origin()) {
+      case CHANGE -> ofRow(conflict, retried, met == null ? null : met.changed());
+      case LOCK ->
+          ofRow(
+              answer instanceof DeadlockException
+                  ? Incident.Kind.DEADLOCK
+                  : Incident.Kind.LOCK_NOT_AVAILABLE,
+              retried,
+              refused);
+      case LEASE -> ofDdl(retried, 0, shown.tablesUsed());
+      case OTHER -> StatementErrors.isRetryable(answer) ? ofRow(conflict, retried, null) : null;
+    };
+  }
+
+  private void logWaits(WaitAccount.@Nullable Met met, @Nullable Contention except) {
+    if (met == null) {
+      return;
+    }
+    for (Contention wait : met.waits()) {
+      if (wait.nanos() >= LOGGED_NANOS && !wait.equals(except)) {
+        log.add(ofRow(Incident.Kind.LOCK_WAIT, false, wait));
+      }
+    }
+  }
+
+  private Incident ofRow(Incident.Kind kind, boolean retried, @Nullable Contention cause) {
+    long now = clock.wallMillis();
+    if (cause == null || cause.key().equals(Key.MIN)) {
+      return new Incident(now, kind, retried, 0, null, 0, shown.party(), null, null);
+    }
+    Key key = cause.key();
+    long table = new LockTarget.OnRow(key).tableId();
+    Party party = shown.lastUserOf(table);
+    if (key.length() > KEY_BYTES_MAX) {
+      return new Incident(now, kind, retried, cause.nanos(), null, table, party, null, null);
+    }
+    TransactionId other = cause.other();
+    Clue clue = other == null ? null : new Clue.Row(other, key);
+    return new Incident(now, kind, retried, cause.nanos(), key, 0, party, clue, null);
+  }
+
+  private Incident ofDdl(boolean retried, long objectId, List<Long> suspects) {
+    Clue clue =
+        suspects.isEmpty() ? null : new Clue.Ddl(suspects, shown.startedMillis() - SKEW_MILLIS);
+    return new Incident(
+        clock.wallMillis(),
+        Incident.Kind.SERIALIZATION_FAILURE,
+        retried,
+        0,
+        null,
+        objectId,
+        shown.party(),
+        clue,
+        null);
+  }
+}

@@ -1,0 +1,106 @@
+package io.massifdb.sqlengine.locks;
+
+import io.massifdb.kvapi.KeyLock;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.sqlengine.backend.NodeQuestions;
+import io.massifdb.sqlengine.backend.SessionReport;
+import io.massifdb.sqlengine.backend.SessionReportCodec;
+import io.massifdb.sqlengine.backend.Wire;
+import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Asks every node for its sessions and for the locks of its ranges. Thread-safe. */
+public final class LockCensus {
+  private static final String TOPIC = "locks";
+
+  /** Of the locks that are held at one node. All waiters are listed. */
+  static final int HELD_MAX = 10_000;
+
+  private final NodeQuestions questions;
+  private final Function<NodeId, List<SessionActivity>> sessionsOfOlder;
+
+  /**
+   * What the nodes have said.
+   *
+   * @param gaps what is missing, in words; null if nothing is
+   */
+  record Result(List<SessionReport> sessions, List<KeyLock> locks, @Nullable String gaps) {}
+
+  /**
+   * @param storeLocks those who wait at this node, and at most so many locks that are held
+   * @param sessionsOfOlder asks a node that knows no questions
+   */
+  public LockCensus(
+      NodeQuestions questions,
+      Supplier<List<SessionReport>> ownSessions,
+      IntFunction<List<KeyLock>> storeLocks,
+      Function<NodeId, List<SessionActivity>> sessionsOfOlder) {
+    this.questions = questions;
+    this.sessionsOfOlder = sessionsOfOlder;
+    questions.answer(
+        TOPIC,
+        question ->
+            Wire.bytes(out -> {
+              Wire.writeList(ownSessions.get(), out, SessionReportCodec::write);
+              Wire.writeList(
+                  storeLocks.apply(question[0] == 1 ? HELD_MAX : 0), out, LockCensus::write);
+            }));
+  }
+
+  /**
+   * @param held also the locks on keys that are held, not only who waits
+   */
+  Result take(boolean held) {
+    NodeQuestions.Answers answers = questions.ask(TOPIC, new byte[] {(byte) (held ? 1 : 0)});
+    List<SessionReport> sessions = new ArrayList<>();
+    List<KeyLock> locks = new ArrayList<>();
+    List<String> gaps = new ArrayList<>();
+    Optional.ofNullable(answers.gaps()).ifPresent(gaps::add);
+    answers
+        .byNode()
+        .forEach((node, answer) -> {
+          List<KeyLock> there =
+              Wire.read(
+                  answer,
+                  in -> {
+                    sessions.addAll(Wire.readList(in, SessionReportCodec::read));
+                    return Wire.readList(in, LockCensus::read);
+                  });
+          locks.addAll(there);
+          if (there.stream().filter(KeyLock::isHeld).count() == HELD_MAX) {
+            gaps.add(
+                "node " + node.value() + " lists only its first " + HELD_MAX + " locks on rows");
+          }
+        });
+    for (NodeId node : answers.older()) {
+      sessionsOfOlder.apply(node).forEach(session -> sessions.add(SessionReport.of(session)));
+    }
+    return new Result(sessions, locks, gaps.isEmpty() ? null : String.join("; ", gaps));
+  }
+
+  private static void write(KeyLock lock, DataOutputStream out) throws IOException {
+    Wire.writeTransaction(lock.transaction(), out);
+    Wire.writeKey(lock.key(), out);
+    out.writeBoolean(lock.shared());
+    Wire.writeList(lock.blockers(), out, Wire::writeTransaction);
+    out.writeLong(lock.sinceMillis());
+  }
+
+  private static KeyLock read(DataInputStream in) throws IOException {
+    return new KeyLock(
+        Wire.readTransaction(in),
+        Wire.readKey(in),
+        in.readBoolean(),
+        Wire.readList(in, Wire::readTransaction),
+        in.readLong());
+  }
+}

@@ -1,0 +1,76 @@
+package io.massifdb.sqlengine.locks;
+
+import io.massifdb.kvapi.admission.TableWait;
+import io.massifdb.sqlengine.backend.SessionReport;
+import io.massifdb.sqlengine.backend.TableMode;
+import io.massifdb.sqlfrontend.system.activity.LockTarget;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds who is in the way of a session that waits for tables. */
+final class TableBlocking {
+  private TableBlocking() {}
+
+  /** Null when it waits for none, or only for the nodes to take note of a change. */
+  static @Nullable Blocked of(SessionReport waiter, List<SessionReport> all) {
+    TableWait wait = waiter.waiting().tables();
+    if (wait == null) {
+      return null;
+    }
+    long awaited = wait.tables().iterator().next();
+    List<SessionReport> blockers = new ArrayList<>();
+    for (long table : wait.tables()) {
+      blockers.addAll(
+          all.stream().filter(it -> it.pid() != waiter.pid() && holds(it, table, wait)).toList());
+      all.stream()
+          .filter(
+              it -> it.pid() != waiter.pid() && isAhead(it, table, wait) && !blockers.contains(it))
+          .forEachOrdered(blockers::add);
+      if (!blockers.isEmpty()) {
+        awaited = table; // as in PostgreSQL, a session waits for one lock at a time
+        break;
+      }
+    }
+    LockTarget table = new LockTarget.OnRelation(awaited);
+    String mode = waiter.waiting().tableMode().text();
+    if (wait.kind() != TableWait.Kind.PUBLISH) {
+      return new Blocked(table, mode, wait.sinceMillis(), blockers, null, table, mode);
+    }
+    // It keeps nobody out and waits for older transactions, as CREATE INDEX CONCURRENTLY does.
+    return blockers.isEmpty()
+        ? null
+        : new Blocked(
+            table,
+            LockGraph.SHARE,
+            wait.sinceMillis(),
+            blockers,
+            null,
+            new LockTarget.OnVirtualTransaction(LockGraph.virtualId(blockers.getFirst())),
+            LockGraph.SHARE);
+  }
+
+  private static boolean holds(SessionReport session, long table, TableWait wait) {
+    return session.holding().tables().stream()
+        .filter(lock -> lock.table() == table)
+        .anyMatch(lock ->
+            switch (wait.kind()) {
+              case USE -> lock.mode() == TableMode.ACCESS_EXCLUSIVE;
+              case FENCE -> true;
+              case PUBLISH -> lock.catalogVersion() < wait.version();
+            });
+  }
+
+  /** A fence keeps others out while it still waits for the table's users. */
+  private static boolean isAhead(SessionReport session, long table, TableWait wait) {
+    TableWait other = session.waiting().tables();
+    return other != null
+        && other.kind() == TableWait.Kind.FENCE
+        && other.tables().contains(table)
+        && switch (wait.kind()) {
+          case USE -> true;
+          case FENCE -> other.sinceMillis() < wait.sinceMillis();
+          case PUBLISH -> false;
+        };
+  }
+}

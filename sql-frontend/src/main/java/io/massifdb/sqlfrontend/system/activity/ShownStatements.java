@@ -1,0 +1,23 @@
+package io.massifdb.sqlfrontend.system.activity;
+
+import io.massifdb.catalog.privilege.Rights;
+import org.jspecify.annotations.Nullable;
+
+/// A role sees the statements of the roles whose privileges it has, as in PostgreSQL.
+public final class ShownStatements {
+  public static final String HIDDEN = "<insufficient privilege>";
+
+  private ShownStatements() {}
+
+  public static boolean areVisible(String user, Rights rights) {
+    return rights.isUnrestricted()
+        || rights.catalog().role(user).filter(role -> rights.has(role.id())).isPresent();
+  }
+
+  static @Nullable String of(Activity.@Nullable Party party, Rights rights) {
+    if (party == null) {
+      return null;
+    }
+    return areVisible(party.user(), rights) ? party.statement() : HIDDEN;
+  }
+}

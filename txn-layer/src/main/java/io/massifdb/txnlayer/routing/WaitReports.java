@@ -1,0 +1,88 @@
+package io.massifdb.txnlayer.routing;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.Contention;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Waits;
+import io.massifdb.kvapi.admission.WaitAccount;
+import io.massifdb.kvapi.admission.WaitEvent;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.port.RangeClient;
+import io.massifdb.kvapi.seam.Clock;
+import java.time.Duration;
+import java.util.List;
+
+/** Enters what a range says of a batch's waits into the account of the session that sent it. */
+final class WaitReports {
+  private WaitReports() {}
+
+  /** Sends one try of a batch. */
+  static BatchResult send(
+      RangeClient.Tries tries, NodeId node, BatchRequest batch, Duration timeout, Clock clock) {
+    WaitAccount account = Work.waits();
+    WaitEvent event = batch.isReadOnly() ? WaitEvent.RANGE_READ : WaitEvent.RANGE_WRITE;
+    long begun = account.begin(event);
+    Waits spent = Waits.NONE;
+    try {
+      BatchResult result = tries.send(node, batch, timeout);
+      boolean waitsOn = false;
+      if (result instanceof BatchResult.Answers answers) {
+        spent = answers.waits();
+        waitsOn = note(account, batch, answers, clock);
+      }
+      WaitAccount.LongWait before = account.longWait();
+      if (!waitsOn && before != null && covers(batch, before.contention().key())) {
+        account.endLongWait();
+      }
+      return result;
+    } finally {
+      account.end(event, begun, spent);
+    }
+  }
+
+  /** Returns whether the batch is to wait on for a lock. */
+  private static boolean note(
+      WaitAccount account, BatchRequest batch, BatchResult.Answers result, Clock clock) {
+    if (result.contention().isEmpty()) {
+      noteUnexplained(account, batch.requests(), result.answers());
+      return false;
+    }
+    result.contention().forEach(account::met);
+    Contention last = result.contention().getLast();
+    boolean waitsOn =
+        last.kind() == Contention.Kind.GAVE_UP
+            && isRefused(result.answers().getFirst(), Answer.Reason.DEADLINE);
+    if (waitsOn) {
+      account.waitsOn(last, clock.wallMillis());
+    }
+    return waitsOn;
+  }
+
+  /** A node of format version 4 names no key, but the request for a single row does. */
+  private static void noteUnexplained(
+      WaitAccount account, List<Request> requests, List<Answer> answers) {
+    for (int i = 0; i < Math.min(answers.size(), requests.size()); i++) {
+      Answer answer = answers.get(i);
+      if (isRefused(answer, Answer.Reason.CONFLICT)
+          || isRefused(answer, Answer.Reason.NEWER_VERSION)) {
+        Request request = requests.get(i);
+        boolean isRow = request.span().isPoint() && !(request instanceof Request.EndTransaction);
+        account.met(Contention.changed(isRow ? request.span().start() : Key.MIN, null));
+        return;
+      }
+    }
+  }
+
+  private static boolean isRefused(Answer answer, Answer.Reason reason) {
+    return answer instanceof Answer.Refused refused && refused.reason() == reason;
+  }
+
+  private static boolean covers(BatchRequest batch, Key key) {
+    return batch.transaction() != null
+        && batch.requests().stream().anyMatch(request -> request.span().contains(key));
+  }
+}
