@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * totals together grow by no more than the time that has passed. Thread-safe.
  */
 public final class WaitAccount {
-  /** Of work that belongs to no session; it keeps nothing. */
-  static final WaitAccount NOBODY = new WaitAccount(false);
-
   private static final List<WaitEvent> EVENTS = List.of(WaitEvent.values());
   private static final int KEYS_MAX = 8;
+
+  /** Of work that belongs to no session; it keeps nothing. */
+  static final WaitAccount NOBODY = new WaitAccount(false);
 
   private final boolean keeps;
   private final ReentrantLock lock = new ReentrantLock();
