@@ -1,4 +1,5 @@
-# "docker compose up": three nodes and a bank at work. See docs/operations/docker-demo.md.
+# "docker compose up": three nodes, a bank at work, and its monitoring.
+# See docs/operations/docker-demo.md.
 name: massif
 include:
   - docker/docker-compose.yml

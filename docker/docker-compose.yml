@@ -1,4 +1,5 @@
-# Three nodes, their initialisation, and a bank at work. See ../docs/operations/docker-demo.md.
+# Three nodes, their initialisation, a bank at work, Prometheus and Grafana.
+# See ../docs/operations/docker-demo.md.
 
 x-image: &image
   image: massifdb
@@ -57,6 +58,34 @@ services:
     environment:
       MASSIF_JAVA_OPTS: "-Xmx256m"
     command: workload bank --url "jdbc:massif://n1:7432,n2:7432,n3:7432/massif?socketTimeout=10" --init --ranges 4 --connections 4 --seconds 86400
+
+  prometheus:
+    image: prom/prometheus:v2.53.5
+    restart: unless-stopped
+    ports: ["127.0.0.1:9090:9090"]
+    volumes:
+      - ./prometheus.yml:/etc/prometheus/prometheus.yml:ro
+      - ../monitoring/alerts.yml:/etc/prometheus/alerts.yml:ro
+
+  grafana:
+    image: grafana/grafana:11.6.0
+    depends_on: [prometheus]
+    restart: unless-stopped
+    # Anybody on this host may look, nobody logs in, and no usage is reported.
+    environment:
+      GF_AUTH_ANONYMOUS_ENABLED: "true"
+      GF_AUTH_DISABLE_LOGIN_FORM: "true"
+      GF_AUTH_BASIC_ENABLED: "false"
+      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/dashboards/massif.json
+      GF_ANALYTICS_REPORTING_ENABLED: "false"
+      GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
+      GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES: "false"
+      GF_PLUGINS_PREINSTALL_DISABLED: "true"
+    ports: ["127.0.0.1:3000:3000"]
+    volumes:
+      - ./grafana/datasources.yml:/etc/grafana/provisioning/datasources/massif.yml:ro
+      - ./grafana/dashboards.yml:/etc/grafana/provisioning/dashboards/massif.yml:ro
+      - ../monitoring/dashboard.json:/etc/grafana/dashboards/massif.json:ro
 
 volumes:
   data1:

@@ -15,7 +15,9 @@ import io.massifdb.kvapi.port.RangeService;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.log.RaftLogStore;
 import io.massifdb.rangestore.loop.LoopSeams;
+import io.massifdb.rangestore.loop.RaftActivity;
 import io.massifdb.rangestore.loop.RaftLoop;
+import io.massifdb.rangestore.loop.RaftStatus;
 import io.massifdb.rangestore.loop.RangeStateMachine;
 import io.massifdb.rangestore.loop.ReplicaFactory;
 import io.massifdb.rangestore.loop.ReplicaGroup;
@@ -46,7 +48,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * replicas of a new cluster, every other one comes from splits and snapshots. Safe for all threads.
  */
 public final class Store implements RangeService, LeaseView, AutoCloseable {
-  private static final String LOG_DIRECTORY = "raft";
+  /** Of the Raft log, on the disk of the store. */
+  public static final String LOG_DIRECTORY = "raft";
 
   private final StoreConfiguration configuration;
   private final StoreServices services;
@@ -211,6 +214,14 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return loop.stall();
   }
 
+  public RaftActivity activity() {
+    return loop.activity();
+  }
+
+  public RaftStatus raftStatus() {
+    return loop.status();
+  }
+
   /** All replicas of this store, by range. */
   public List<ReplicaStatus> replicas() {
     List<ReplicaStatus> statuses = new ArrayList<>();
@@ -358,6 +369,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
       if (right.replicaOn(configuration.node()).isEmpty()) {
         return;
       }
+      loop.activity().add(RaftActivity.Event.SPLIT);
       // The group begins to vote and to store at once, and its log survives a power failure. Its
       // state must too: were it lost on two nodes of three, nobody could lead and bring it back.
       services.engine().flush();
@@ -409,6 +421,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
 
     @Override
     public void absorbed(RangeDescriptor right) {
+      loop.activity().add(RaftActivity.Event.MERGE);
       loop.absorptions().finish(right.id());
     }
 

@@ -27,6 +27,7 @@ import io.massifdb.server.console.HttpLogin;
 import io.massifdb.server.diagnostics.NodeDiagnostics;
 import io.massifdb.server.gateway.SqlServer;
 import io.massifdb.server.memory.NodeMemory;
+import io.massifdb.server.metrics.CertificateMetrics;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.node.NodeGauges;
 import io.massifdb.server.node.NodeSeams;
@@ -86,6 +87,7 @@ public final class NodeProcess implements AutoCloseable {
   private volatile @Nullable Node node;
   private Tracer tracer = Tracer.OFF;
   private @Nullable RocksEngine engine;
+  private long diskQuota;
   private boolean closed;
   private final ReentrantLock life = new ReentrantLock();
 
@@ -271,8 +273,35 @@ public final class NodeProcess implements AutoCloseable {
             });
     transport.followActiveVersion(member.version()::active);
     NodeGauges.register(metrics, member, sql::connections);
+    reportLimits();
+    member.diskWatch().quota(diskQuota);
+    member.diskWatch().start(scheduler);
     node = member;
     return member;
+  }
+
+  private void reportLimits() {
+    metrics.gauge(
+        "massif_sql_connections_max",
+        "SQL sessions that the node admits",
+        configuration.logins()::maxConnections);
+    Certificates certificates = configuration.certificates();
+    if (certificates != null) {
+      metrics.source(CertificateMetrics.of(certificates.node()));
+    }
+  }
+
+  /** See {@link io.massifdb.server.metrics.DiskWatch#quota}. */
+  public void diskQuota(long bytes) {
+    life.lock();
+    try {
+      diskQuota = bytes;
+      if (node != null) {
+        node.diskWatch().quota(bytes);
+      }
+    } finally {
+      life.unlock();
+    }
   }
 
   private static NodeSettings settings(NodeConfiguration configuration) {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ public final class HealthMonitor implements AutoCloseable {
   private final AtomicInteger failures = new AtomicInteger();
   private long refusals;
   private volatile String lastFailure = "";
+  private volatile Liveness liveness = Liveness.UNCHECKED;
   private volatile boolean ready;
   private volatile boolean closed;
 
@@ -80,6 +82,15 @@ public final class HealthMonitor implements AutoCloseable {
   /** Why the node cannot serve SQL; empty if it can. */
   public Optional<String> trouble() {
     return store.stall().map(cause -> "the node is stalled: " + cause).or(this::probeFailure);
+  }
+
+  /** It has started, and has no {@link #trouble}. */
+  public boolean isServing() {
+    return ready && trouble().isEmpty();
+  }
+
+  public Liveness liveness() {
+    return liveness;
   }
 
   private Optional<String> probeFailure() {
@@ -128,7 +139,13 @@ public final class HealthMonitor implements AutoCloseable {
             .filter(
                 it -> standing.getOrDefault(it.id(), NodeStanding.ACTIVE) == NodeStanding.ACTIVE)
             .count();
-    replication.check(store.descriptors(), peers.check(all, standing, now), active, now);
+    SortedSet<NodeId> down = peers.check(all, standing, now);
+    replication.check(store.descriptors(), down, active, now);
+    long lost =
+        down.stream()
+            .filter(it -> standing.getOrDefault(it, NodeStanding.ACTIVE) == NodeStanding.ACTIVE)
+            .count();
+    liveness = new Liveness(down, (int) lost, replication.wantedVoters(active));
     Load present = load.get();
     boolean refuses = present.overloaded() || present.refusals() > refusals;
     refusals = present.refusals();

@@ -29,8 +29,12 @@ final class Replication {
   }
 
   /** With fewer {@code activeNodes} than replicas, the allocator adds no voters and none lack. */
+  int wantedVoters(long activeNodes) {
+    return activeNodes >= replicas ? replicas : 0;
+  }
+
   void check(List<RangeDescriptor> ranges, SortedSet<NodeId> down, long activeNodes, long now) {
-    int wanted = activeNodes >= replicas ? replicas : 0;
+    int wanted = wantedVoters(activeNodes);
     long since = shortSince == null ? now : shortSince;
     boolean overdue = now - since >= GRACE.toNanos();
     int tooFew = 0;

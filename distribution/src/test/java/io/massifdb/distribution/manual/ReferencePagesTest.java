@@ -31,6 +31,11 @@ class ReferencePagesTest {
     check("driver-properties.md", DriverReference.page());
   }
 
+  @Test
+  void metrics() throws Exception {
+    check("metrics.md", MetricReference.page());
+  }
+
   private static void check(String name, Page page) throws IOException {
     Path file = FOLDER.resolve(name);
     if (Boolean.getBoolean("massif.record")) {

@@ -3,6 +3,8 @@ package io.massifdb.kvapi.seam;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Files below one directory, for the Raft log and small metadata. Names are relative, with '/'
@@ -38,6 +40,23 @@ public interface Disk {
   void syncDirectory(String directory) throws IOException;
 
   void createDirectories(String directory) throws IOException;
+
+  /** Of the file system; empty if there is none. */
+  default Optional<Space> space() throws IOException {
+    return Optional.empty();
+  }
+
+  /** What all files below the directory take. It may have to look at each of them. */
+  default OptionalLong usedBytes() throws IOException {
+    return OptionalLong.empty();
+  }
+
+  /**
+   * The size of a disk.
+   *
+   * @param availableBytes what this process can still write
+   */
+  record Space(long capacityBytes, long availableBytes) {}
 
   /** An open file. Confined to one writer at a time. */
   interface AppendFile extends AutoCloseable {

@@ -1,5 +1,6 @@
 package io.massifdb.kvapi.seam;
 
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -47,6 +48,11 @@ public interface Engine extends EngineReader, AutoCloseable {
    * whose content was deleted before. Deleted versions may become visible to nobody by it.
    */
   default void dropFiles(byte[] lower, byte[] upper) {}
+
+  /** Empty for an engine that keeps no files. */
+  default Optional<EngineStatistics> statistics() {
+    return Optional.empty();
+  }
 
   @Override
   void close();

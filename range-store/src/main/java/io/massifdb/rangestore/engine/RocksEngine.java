@@ -2,6 +2,7 @@ package io.massifdb.rangestore.engine;
 
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineIterator;
+import io.massifdb.kvapi.seam.EngineStatistics;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -301,6 +303,18 @@ public final class RocksEngine implements Engine {
               SizeApproximationFlag.INCLUDE_FILES,
               SizeApproximationFlag.INCLUDE_MEMTABLES);
       return sizes[0];
+    } finally {
+      exit();
+    }
+  }
+
+  @Override
+  public Optional<EngineStatistics> statistics() {
+    enter();
+    try {
+      return Optional.of(RocksProperties.read(database, handles));
+    } catch (RocksDBException e) {
+      throw new EngineFailure("reading the store's properties failed: " + e.getMessage(), e);
     } finally {
       exit();
     }

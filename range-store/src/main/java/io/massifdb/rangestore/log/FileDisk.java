@@ -1,16 +1,24 @@
 package io.massifdb.rangestore.log;
 
 import io.massifdb.kvapi.seam.Disk;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -123,6 +131,39 @@ public final class FileDisk implements Disk {
   @Override
   public void createDirectories(String directory) throws IOException {
     Files.createDirectories(path(directory));
+  }
+
+  @Override
+  public Optional<Space> space() {
+    // Files.getFileStore would read the table of mounts each time.
+    File directory = root.toFile();
+    long capacity = directory.getTotalSpace();
+    return capacity == 0
+        ? Optional.empty()
+        : Optional.of(new Space(capacity, directory.getUsableSpace()));
+  }
+
+  @Override
+  public OptionalLong usedBytes() throws IOException {
+    FileSizes sizes = new FileSizes();
+    Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, sizes);
+    return OptionalLong.of(sizes.bytes);
+  }
+
+  private static final class FileSizes extends SimpleFileVisitor<Path> {
+    long bytes;
+
+    @Override
+    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+      bytes += attributes.size();
+      return FileVisitResult.CONTINUE;
+    }
+
+    /** A compaction has just deleted it, or it is somebody else's, as lost+found is. */
+    @Override
+    public FileVisitResult visitFileFailed(Path file, IOException failure) {
+      return FileVisitResult.CONTINUE;
+    }
   }
 
   private static byte[] readFully(FileChannel channel, long offset, int length) throws IOException {

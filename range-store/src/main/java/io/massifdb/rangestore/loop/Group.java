@@ -357,6 +357,7 @@ final class Group {
     Applier.Applied applied = applier.apply(work.entries());
     handle.publishApplied(applied.state().index());
     PendingProposals.tell(proposals, applied.results());
+    loop.activity().add(RaftActivity.Event.ENTRY_APPLIED, work.entries().size());
     if (isRoutine(work.entries())) {
       loop.postForLater(() -> applied(work, applied));
     } else {

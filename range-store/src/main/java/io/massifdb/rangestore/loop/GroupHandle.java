@@ -158,6 +158,9 @@ final class GroupHandle implements ReplicaGroup {
       throw new IllegalArgumentException("empty command");
     }
     CompletableFuture<ProposalOutcome> outcome = new CompletableFuture<>();
+    long proposed = loop.nowNanos();
+    var _ =
+        outcome.thenAccept(end -> loop.activity().proposalEnded(end, loop.nowNanos() - proposed));
     Span span = ProposalSpans.begin(range(), commandBytes, outcome);
     if (!loop.post(() -> group.propose(term, proposal, outcome, span))) {
       outcome.complete(new ProposalOutcome.Dropped("the store is closing"));

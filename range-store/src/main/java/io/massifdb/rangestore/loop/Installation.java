@@ -139,6 +139,7 @@ final class Installation {
       AppliedState state, Message.StorageAppend append, Optional<RangeDescriptor> descriptor) {
     underWay = false;
     installing = null;
+    loop.activity().add(RaftActivity.Event.SNAPSHOT_INSTALLED);
     group.installed(state, descriptor, append.responses());
     while (!underWay && !held.isEmpty()) {
       store(held.removeFirst());

@@ -59,10 +59,12 @@ final class Publication {
   private void tellTenure(GroupHandle.View before, boolean leading) {
     if (before.leading()) {
       lease.drop();
+      loop.activity().add(RaftActivity.Event.LEADERSHIP_LOST);
       pending.leadershipLost(before.term(), loop.ticks() + AMBIGUOUS_AFTER_TICKS);
       group.machine().leadershipChanged(before.term(), false);
     }
     if (leading) {
+      loop.activity().add(RaftActivity.Event.LEADERSHIP_WON);
       group.machine().leadershipChanged(node.term(), true);
     }
   }

@@ -72,6 +72,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private final ReplicaFactory replicas;
   private final StoreFailure failure;
   private final Mailbox mailbox = new Mailbox();
+  private final RaftActivity activity = new RaftActivity();
   private final ConcurrentSkipListMap<RangeId, Group> groups = new ConcurrentSkipListMap<>();
   private final Map<RangeId, Long> leaving = new ConcurrentHashMap<>();
   private final NavigableMap<RangeId, Group> awake = new TreeMap<>();
@@ -236,6 +237,15 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   /** Why this store cannot serve although the loop ticks; empty while it can. Any thread. */
   public Optional<String> stall() {
     return Optional.ofNullable(stalls.cause());
+  }
+
+  public RaftActivity activity() {
+    return activity;
+  }
+
+  /** Any thread. */
+  public RaftStatus status() {
+    return RaftStatus.of(groups.values(), sleepers(), log.bytes());
   }
 
   // The loop

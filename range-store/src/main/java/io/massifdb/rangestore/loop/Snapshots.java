@@ -72,7 +72,12 @@ final class Snapshots {
         : OptionalLong.empty();
   }
 
+  private void publishPending() {
+    loop.activity().snapshotsPending(waiting.size() + (current == null ? 0 : 1));
+  }
+
   private void next() {
+    publishPending();
     Job job = waiting.peekFirst();
     if (current != null || job == null) {
       return;
@@ -143,6 +148,8 @@ final class Snapshots {
 
   private void finished(Job job, boolean succeeded) {
     current = null;
+    loop.activity()
+        .add(succeeded ? RaftActivity.Event.SNAPSHOT_SENT : RaftActivity.Event.SNAPSHOT_FAILED);
     if (succeeded) {
       failures.succeeded(job.group.range(), job.node);
     }
@@ -154,6 +161,7 @@ final class Snapshots {
   void forget(Group group) {
     List<Job> gone = waiting.stream().filter(job -> job.group == group).toList();
     waiting.removeAll(gone);
+    publishPending();
     failures.forget(group.range());
   }
 

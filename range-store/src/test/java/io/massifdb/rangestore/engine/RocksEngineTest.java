@@ -48,6 +48,22 @@ class RocksEngineTest extends EngineContract {
   }
 
   @Test
+  void statisticsFollowWritesAndFlushes() {
+    assertThat(engine.statistics().orElseThrow().fileBytes()).isZero();
+    put(Family.DATA, "a".repeat(100_000));
+    engine.flush();
+
+    var statistics = engine.statistics().orElseThrow();
+    assertThat(statistics.writtenBytes()).isBetween(200_000L, 201_000L);
+    assertThat(statistics.levelZeroFiles()).isOne();
+    assertThat(statistics.fileBytes()).isPositive();
+    assertThat(statistics.compactionWrittenBytes())
+        .isBetween(statistics.fileBytes() - 4096, statistics.fileBytes() + 4096);
+    assertThat(statistics.cacheCapacityBytes()).isEqualTo(SMALL.cacheBytes());
+    assertThat(statistics.backgroundErrors()).isZero();
+  }
+
+  @Test
   void aReaderThatComesLateIsRefusedAndDoesNotEndTheProcess() {
     put(Family.DATA, "a");
     CompletableFuture<Void> reading = new CompletableFuture<>();

@@ -76,6 +76,15 @@ public final class StartCommand implements Callable<Integer> {
   private long rangeSplitBytes = NodeConfiguration.RANGE_SPLIT_BYTES;
 
   @Option(
+      names = "--disk-quota",
+      paramLabel = "SIZE",
+      converter = SizeConverter.class,
+      description =
+          "the data directory's share of its disk, for metrics and warnings; writes are not"
+              + " limited (default: the whole file system)")
+  private long diskQuotaBytes;
+
+  @Option(
       names = "--gc-ttl",
       paramLabel = "DURATION",
       converter = DurationConverter.class,
@@ -158,6 +167,7 @@ public final class StartCommand implements Callable<Integer> {
     boolean fresh = !DataDirectory.isMember(configuration.data());
     StartedNode started = StartedNode.start(configuration);
     NodeProcess node = started.process();
+    node.diskQuota(diskQuotaBytes);
     if (configuration.trust() && !security.saysInsecure()) {
       say("no --certs: every user of this machine can connect as a superuser, without a password");
     }

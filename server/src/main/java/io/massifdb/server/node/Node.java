@@ -38,6 +38,12 @@ import io.massifdb.rangestore.StoreConfiguration;
 import io.massifdb.rangestore.StorePorts;
 import io.massifdb.rangestore.StoreSeams;
 import io.massifdb.rangestore.loop.StoreFailure;
+import io.massifdb.server.metrics.AdmissionMetrics;
+import io.massifdb.server.metrics.DiskWatch;
+import io.massifdb.server.metrics.EngineMetrics;
+import io.massifdb.server.metrics.HealthMetrics;
+import io.massifdb.server.metrics.RaftMetrics;
+import io.massifdb.server.metrics.ReplicaMetrics;
 import io.massifdb.sqlengine.backend.ClusterBackends;
 import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.notification.NotificationHub;
@@ -114,6 +120,8 @@ public final class Node implements ClusterService, AutoCloseable {
   private final RangeMoves moves;
   private final Allocator allocator;
   private final HealthMonitor health;
+  private final DiskWatch diskWatch;
+  private final ClusterMetrics clusterMetrics;
   private volatile boolean closed;
 
   /**
@@ -283,7 +291,14 @@ public final class Node implements ClusterService, AutoCloseable {
             settings.allocator().replicas());
     Supplier<@Nullable NodeId> systemLeader =
         () -> store.leaderOf(RangeId.SYSTEM).orElseGet(this::systemLeaderElsewhere);
-    AdmissionMetrics.register(metrics, admission);
+    this.diskWatch = new DiskWatch(seams.disk(), given.clock());
+    this.clusterMetrics = new ClusterMetrics(backends.questions(), metrics);
+    metrics.source(diskWatch);
+    metrics.source(new AdmissionMetrics(admission));
+    metrics.source(new HealthMetrics(self.id(), health, store));
+    metrics.source(new ReplicaMetrics(store));
+    metrics.source(new RaftMetrics(store, metrics));
+    metrics.source(new EngineMetrics(seams.engine()));
     metrics.counter(
         "massif_range_requests_total",
         "Batches sent to ranges, here or elsewhere",
@@ -424,6 +439,7 @@ public final class Node implements ClusterService, AutoCloseable {
   public void close() {
     closed = true;
     health.close();
+    diskWatch.close();
     admission.close();
     registry.close();
     version.close();
@@ -472,6 +488,14 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public HealthMonitor health() {
     return health;
+  }
+
+  public DiskWatch diskWatch() {
+    return diskWatch;
+  }
+
+  public ClusterMetrics clusterMetrics() {
+    return clusterMetrics;
   }
 
   public Store store() {

@@ -1,37 +1,32 @@
 package io.massifdb.server.node;
 
-import com.sun.management.ThreadMXBean;
+import io.massifdb.sqlengine.metrics.JvmSource;
 import io.massifdb.sqlengine.metrics.Metrics;
-import java.lang.management.ManagementFactory;
+import io.massifdb.sqlengine.metrics.Scrape;
+import io.massifdb.sqlengine.session.Version;
 import java.util.function.DoubleSupplier;
 
-/** The gauges of {@code /metrics} that read a running node. */
+/** The metrics that a node has in a real process, with clients and a JVM to speak of. */
 public final class NodeGauges {
   private NodeGauges() {}
 
   public static void register(Metrics metrics, Node node, DoubleSupplier connections) {
-    metrics.gauge("massif_sql_connections", "Open SQL connections", connections);
-    metrics.gauge("massif_replicas", "Replicas of this node", () -> node.store().replicas().size());
-    metrics.gauge(
-        "massif_follower_reads",
-        "Batches served by replicas without a lease",
-        () -> node.store().followerReads());
-    metrics.gauge(
-        "massif_leases",
-        "Ranges whose lease this node holds",
-        () -> node.store().replicas().stream().filter(it -> it.isLeaseholder()).count());
-    metrics.gauge(
-        "massif_query_memory_bytes", "Memory held by queries", node.services().memory()::usedBytes);
-    metrics.gauge(
-        "massif_spill_bytes", "Temporary files of queries", node.services().spill()::usedBytes);
-    // An application may embed the database on a runtime without that module.
-    if (ModuleLayer.boot().findModule("jdk.management").isPresent()
-        && ManagementFactory.getThreadMXBean() instanceof ThreadMXBean threads
-        && threads.isThreadAllocatedMemorySupported()) {
-      metrics.counter(
-          "massif_allocated_bytes_total",
-          "Bytes that the process has allocated on the Java heap",
-          threads::getTotalThreadAllocatedBytes);
-    }
+    metrics.source(scrape -> report(scrape, node, connections.getAsDouble()));
+    metrics.source(new JvmSource());
+  }
+
+  private static void report(Scrape scrape, Node node, double connections) {
+    scrape.info("massif_build_info", "The node's release", "version", Version.NUMBER);
+    scrape.gauge(
+        "massif_format_version",
+        "The cluster's active format version, as far as this node knows",
+        node.version().active());
+    scrape.gauge("massif_sql_connections", "Open SQL connections", connections);
+    scrape.gauge(
+        "massif_query_memory_bytes",
+        "Memory held by queries",
+        node.services().memory().usedBytes());
+    scrape.gauge(
+        "massif_spill_bytes", "Temporary files of queries", node.services().spill().usedBytes());
   }
 }

@@ -10,6 +10,8 @@ import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.trace.Tracer;
+import io.massifdb.server.metrics.CountingTransport;
+import io.massifdb.server.metrics.TimedDisk;
 import io.massifdb.sqlengine.metrics.Metrics;
 
 /** All by which a node touches the world. */
@@ -33,16 +35,16 @@ public record NodeSeams(
   }
 
   /**
-   * The same seams, with waits and background jobs known to the admission control, and messages
-   * counted.
+   * The same seams, with waits and background jobs known to the admission control, and messages and
+   * syncs measured.
    */
   NodeSeams under(Admission admission, Metrics metrics) {
     return new NodeSeams(
         new AdmittingClock(clock),
         random,
         new AdmittingScheduler(scheduler, admission),
-        new CountingTransport(transport, metrics),
-        disk,
+        new CountingTransport(transport, clock, metrics),
+        new TimedDisk(disk, clock, metrics),
         engine,
         tracer);
   }

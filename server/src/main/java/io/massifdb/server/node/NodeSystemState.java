@@ -15,6 +15,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.planner.statistics.TableStatistics;
 import io.massifdb.rangestore.RangeLoad;
 import io.massifdb.sqlengine.settings.ShownSettings;
+import io.massifdb.sqlfrontend.system.NodeMetrics;
 import io.massifdb.sqlfrontend.system.RangeActivity;
 import io.massifdb.sqlfrontend.system.SystemState;
 import java.util.HexFormat;
@@ -80,6 +81,11 @@ final class NodeSystemState implements SystemState {
                 -1,
                 member.id().equals(node.id())))
         .toList();
+  }
+
+  @Override
+  public NodeMetrics metrics() {
+    return node.clusterMetrics().table();
   }
 
   private String zone(NodeId member) {

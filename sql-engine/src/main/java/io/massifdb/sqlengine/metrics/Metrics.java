@@ -1,62 +1,118 @@
 package io.massifdb.sqlengine.metrics;
 
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.CounterWithCallback;
-import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongConsumer;
 
 /**
- * The metrics of one node; each node of a process has its own registry. No exemplars: there are no
- * traces to point at, and their sampling runs on a thread and a clock of the library. Thread-safe.
+ * The metrics of one node; each node of a process has its own registry. What statements do is
+ * counted here, and everything else is read from a {@link MetricSource} when somebody asks. No
+ * exemplars: their sampling runs on a thread and a clock of the library. Thread-safe.
  */
 public final class Metrics {
+  private static final double[] SECONDS = {
+    0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10,
+    30
+  };
+
+  /** A rate misses the first increase of a series that appears with it, so these start at 0. */
+  private static final List<String> WATCHED_STATES =
+      List.of("40001", "40003", "40P01", "53000", "53100", "53200", "57P03", "XX000");
+
   private final PrometheusRegistry registry = new PrometheusRegistry();
+  private final List<MetricSource> sources = new CopyOnWriteArrayList<>();
   private final Counter statements =
-      Counter.builder()
-          .name("massif_sql_statements_total")
-          .help("Statements by kind of outcome")
-          .labelNames("outcome")
-          .withoutExemplars()
-          .register(registry);
-  private final Histogram latency =
-      Histogram.builder()
-          .name("massif_sql_statement_seconds")
-          .help("Time from the statement's arrival to its last row")
-          .classicUpperBounds(0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1, 5, 30)
-          .classicOnly()
-          .withoutExemplars()
-          .register(registry);
+      counted("massif_sql_statements_total", "Statements by kind of outcome", "outcome");
+  private final Counter errors =
+      counted("massif_sql_errors_total", "Errors of statements and commits", "sqlstate");
+  private final Counter transactions =
+      counted(
+          "massif_transactions_total",
+          "Ended transactions; one that is restarted may count as a rollback first",
+          "outcome");
   private final Counter retries =
-      Counter.builder()
-          .name("massif_transaction_restarts_total")
-          .help("Transactions that the session ran again before the client had seen anything")
-          .withoutExemplars()
-          .register(registry);
+      counted(
+          "massif_transaction_restarts_total",
+          "Transactions that the session ran again before the client had seen anything");
+  private final Counter deadlocks =
+      counted(
+          "massif_transaction_deadlocks_total",
+          "Transactions that were aborted to end a deadlock, whether or not the client was told");
+  private final Counter waits =
+      counted(
+          "massif_sql_wait_seconds_total",
+          "Time that statements have waited for locks, for ranges (consensus) and for timestamps"
+              + " (oracle)",
+          "wait");
+  private final Counter planning =
+      counted("massif_sql_planning_seconds_total", "Time that statements have spent on planning");
   private final Counter planCache =
-      Counter.builder()
-          .name("massif_plan_cache_lookups_total")
-          .help("Lookups in the plan cache")
-          .labelNames("result")
-          .withoutExemplars()
-          .register(registry);
+      counted("massif_plan_cache_lookups_total", "Lookups in the plan cache", "result");
+  private final LongConsumer latency =
+      timer("massif_sql_statement_seconds", "Time from the statement's arrival to its last row");
 
   // Looked up once: each statement counts.
   private final CounterDataPoint successes = statements.labelValues("ok");
   private final CounterDataPoint failures = statements.labelValues("error");
+  private final CounterDataPoint commits = transactions.labelValues("commit");
+  private final CounterDataPoint rollbacks = transactions.labelValues("rollback");
+  private final CounterDataPoint lockWaits = waits.labelValues("lock");
+  private final CounterDataPoint consensusWaits = waits.labelValues("consensus");
+  private final CounterDataPoint oracleWaits = waits.labelValues("oracle");
   private final CounterDataPoint planHits = planCache.labelValues("hit");
   private final CounterDataPoint planMisses = planCache.labelValues("miss");
   private final CounterDataPoint planShapes = planCache.labelValues("shape");
 
+  public Metrics() {
+    for (String state : WATCHED_STATES) {
+      errors.initLabelValues(state);
+    }
+  }
+
   public void statement(boolean failed, long nanos) {
     (failed ? failures : successes).inc();
-    latency.observe(nanos / 1e9);
+    latency.accept(nanos);
+  }
+
+  public void error(String sqlState) {
+    errors.labelValues(sqlState).inc();
+  }
+
+  public void transactionEnded(boolean committed) {
+    (committed ? commits : rollbacks).inc();
+  }
+
+  public void waited(long lockNanos, long consensusNanos, long oracleNanos) {
+    addSeconds(lockWaits, lockNanos);
+    addSeconds(consensusWaits, consensusNanos);
+    addSeconds(oracleWaits, oracleNanos);
+  }
+
+  public void planned(long nanos) {
+    addSeconds(planning, nanos);
+  }
+
+  private static void addSeconds(CounterDataPoint seconds, long nanos) {
+    if (nanos > 0) {
+      seconds.inc(nanos / 1e9);
+    }
+  }
+
+  public void deadlocks(int count) {
+    if (count > 0) {
+      deadlocks.inc(count);
+    }
   }
 
   public void restart() {
@@ -72,34 +128,85 @@ public final class Metrics {
     planShapes.inc();
   }
 
-  /** A value that is read when the metrics are asked for. */
+  /** Adds metrics that are read when they are asked for. */
+  public void source(MetricSource source) {
+    sources.add(source);
+  }
+
+  /** A value that is read when it is asked for. */
   public void gauge(String name, String help, DoubleSupplier value) {
-    var _ =
-        GaugeWithCallback.builder()
-            .name(name)
-            .help(help)
-            .callback(callback -> callback.call(value.getAsDouble()))
-            .register(registry);
+    source(scrape -> {
+      if (scrape.includes(name)) {
+        scrape.gauge(name, help, value.getAsDouble());
+      }
+    });
   }
 
-  /** A count that something else keeps; it is read when the metrics are asked for. */
+  /** A count that something else keeps; it is read when it is asked for. */
   public void counter(String name, String help, DoubleSupplier value) {
-    var _ =
-        CounterWithCallback.builder()
-            .name(name)
-            .help(help)
-            .callback(callback -> callback.call(value.getAsDouble()))
-            .register(registry);
+    source(scrape -> {
+      if (scrape.includes(name)) {
+        scrape.counter(name, help, value.getAsDouble());
+      }
+    });
   }
 
-  /** Prometheus text exposition format 0.0.4. */
+  /** A histogram of seconds. What is returned takes nanoseconds. */
+  public LongConsumer timer(String name, String help) {
+    return inNanos(histogram(name, help));
+  }
+
+  /** As {@link #timer}, one for each value of a label. */
+  public List<LongConsumer> timers(String name, String help, String label, List<String> values) {
+    Histogram histogram = histogram(name, help, label);
+    return values.stream().map(value -> inNanos(histogram.labelValues(value))).toList();
+  }
+
+  private static LongConsumer inNanos(DistributionDataPoint seconds) {
+    return nanos -> seconds.observe(nanos / 1e9);
+  }
+
+  private Histogram histogram(String name, String help, String... labels) {
+    return Histogram.builder()
+        .name(name)
+        .help(help)
+        .labelNames(labels)
+        .classicUpperBounds(SECONDS)
+        .classicOnly()
+        .withoutExemplars()
+        .register(registry);
+  }
+
+  private Counter counted(String name, String help, String... labels) {
+    return Counter.builder()
+        .name(name)
+        .help(help)
+        .labelNames(labels)
+        .withoutExemplars()
+        .register(registry);
+  }
+
+  /** All metrics in Prometheus' text exposition format 0.0.4. */
   public byte[] text() {
+    return text(List.of());
+  }
+
+  /** As {@link #text()}, but only the metrics of these names, if there are any. */
+  public byte[] text(List<String> names) {
+    Scrape scrape = new Scrape(Set.copyOf(names));
+    registry.scrape(scrape::includes).forEach(scrape::add);
+    sources.forEach(source -> source.report(scrape));
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     try {
-      PrometheusTextFormatWriter.create().write(output, registry.scrape());
+      PrometheusTextFormatWriter.create().write(output, scrape.snapshots());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return output.toByteArray();
+  }
+
+  /** The metrics of these names, or all if none is named. */
+  public MetricValues values(String... names) {
+    return MetricValues.parse(text(List.of(names)));
   }
 }

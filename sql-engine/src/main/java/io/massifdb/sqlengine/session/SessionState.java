@@ -15,6 +15,7 @@ import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.sequence.SessionSequences;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.ShownSettings;
+import io.massifdb.sqlfrontend.system.NodeMetrics;
 import io.massifdb.sqlfrontend.system.SystemState;
 import io.massifdb.sqlfrontend.system.activity.Activity;
 import java.util.ArrayList;
@@ -191,6 +192,11 @@ public final class SessionState implements SystemState {
   @Override
   public List<NodeStatus> nodes() {
     return node.nodes();
+  }
+
+  @Override
+  public NodeMetrics metrics() {
+    return node.metrics();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.massifdb.sqlengine.session;
 
-import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.telemetry.SlowStatements;
 import io.massifdb.sqlengine.telemetry.StatementTrace;
 import java.util.ArrayList;
@@ -18,17 +17,7 @@ final class StatementListeners {
           new StatementTrace(services, opening.context(), opening.transaction(), processId));
     }
     listeners.add(new SlowStatements(services, opening.context(), processId));
-    listeners.add(new Measured(services.metrics()));
+    listeners.add(new StatementMetrics(services.metrics(), opening.transaction()));
     return listeners;
-  }
-
-  private record Measured(Metrics metrics) implements StatementListener {
-    @Override
-    public void ends(RunningStatement statement) {
-      boolean failed = statement.failure() != null;
-      if (failed || !statement.isRemainder()) {
-        metrics.statement(failed, statement.nanos());
-      }
-    }
   }
 }

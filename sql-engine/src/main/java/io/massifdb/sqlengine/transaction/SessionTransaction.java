@@ -35,6 +35,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,7 @@ public final class SessionTransaction {
   private final SessionSettings settings;
   private final ShownTransaction shown;
   private final List<NamedSavepoint> savepoints = new ArrayList<>();
+  private final List<Consumer<Boolean>> ends = new ArrayList<>();
   private final SessionAudit audit = new SessionAudit();
   private Status status = Status.IDLE;
   private volatile @Nullable Transaction transaction;
@@ -655,7 +657,15 @@ public final class SessionTransaction {
     forget();
   }
 
+  /** {@code listener} is told of each transaction that ends whether it has committed. */
+  public void onEnd(Consumer<Boolean> listener) {
+    ends.add(listener);
+  }
+
   private void end(boolean committed) {
+    for (int i = 0; status != Status.IDLE && i < ends.size(); i++) {
+      ends.get(i).accept(committed);
+    }
     audit.transactionEnded(committed);
     forget();
     status = Status.IDLE;

@@ -66,6 +66,11 @@ public interface SystemState {
     return List.of();
   }
 
+  /// The metrics of all members.
+  default NodeMetrics metrics() {
+    return new NodeMetrics(List.of(), null);
+  }
+
   /// The ranges of the cluster, in the order of their keys.
   default List<RangeStatus> ranges() {
     return List.of();

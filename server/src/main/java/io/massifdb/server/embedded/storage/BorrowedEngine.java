@@ -2,8 +2,10 @@ package io.massifdb.server.embedded.storage;
 
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineIterator;
+import io.massifdb.kvapi.seam.EngineStatistics;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
+import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +78,11 @@ public final class BorrowedEngine implements Engine {
   @Override
   public long approximateBytes(byte[] lower, byte[] upper) {
     return engine.approximateBytes(lower, upper);
+  }
+
+  @Override
+  public Optional<EngineStatistics> statistics() {
+    return engine.statistics();
   }
 
   @Override

@@ -1,0 +1,109 @@
+package io.massifdb.distribution.manual;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.server.metrics.CertificateMetrics;
+import io.massifdb.sqlengine.metrics.MetricValues;
+import io.massifdb.sqlengine.metrics.Metrics;
+import java.time.Instant;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The page of metrics, from what a running node exposes. */
+final class MetricReference {
+  private static final Pattern FAMILY =
+      Pattern.compile("(?m)^# HELP (massif_\\w+) (.*)\\n# TYPE \\1 (\\w+)$");
+
+  /** Their values depend on what has happened, or are many. */
+  private static final Set<String> OPEN_LABELS = Set.of("channel", "node", "sqlstate", "version");
+
+  /** A metric is in the first section that its name fits. */
+  private static final List<Section> SECTIONS =
+      List.of(
+          new Section("Health", "healthy|store_stalled|peers_|node_info|build_|format_|cert"),
+          new Section("SQL", "sql_|plan_|query_|spill_"),
+          new Section("Transactions", "transaction|oracle_|lock"),
+          new Section("Admission control", "admission_"),
+          new Section("Ranges", "range|replica|leases|follower_"),
+          new Section("Raft and snapshots", "raft_|snapshots_"),
+          new Section("Disk and RocksDB", "disk_|rocksdb_"),
+          new Section("Calls between nodes", "rpc_|node_"),
+          new Section("Process", ""));
+
+  private record Section(String title, String prefixes) {
+    boolean holds(String name) {
+      return name.matches("massif_(" + prefixes + ").*");
+    }
+  }
+
+  private MetricReference() {}
+
+  static Page page() {
+    byte[] text = scrape();
+    MetricValues values = MetricValues.parse(text);
+    NavigableMap<String, List<String>> rows = new TreeMap<>();
+    FAMILY
+        .matcher(new String(text, UTF_8))
+        .results()
+        .forEach(family ->
+            rows.put(
+                family.group(1),
+                List.of(
+                    Page.code(family.group(1)),
+                    family.group(3),
+                    labels(family.group(1), values),
+                    Page.plain(family.group(2)))));
+    assertThat(rows).isNotEmpty();
+    Page page = new Page("Metrics");
+    page.add(
+        "Each node serves its own values at `/metrics`. Counters start at 0 when it starts."
+            + " [Monitoring](../operations/monitoring.md) says how to collect them and which to"
+            + " watch.");
+    for (Section section : SECTIONS) {
+      List<String> names = rows.keySet().stream().filter(section::holds).toList();
+      page.add("## " + section.title())
+          .table(
+              List.of("name", "type", "labels", "meaning"),
+              names.stream().map(rows::remove).toList());
+    }
+    return page.add(
+        "The standard metrics of Prometheus' Java client are there too: `jvm_memory_*`,"
+            + " `jvm_gc_collection_seconds`, `jvm_buffer_pool_*`, `jvm_threads_*` and `process_*`."
+            + " Nodes that share a process, as in `massif demo`, each report all of it.");
+  }
+
+  private static byte[] scrape() {
+    try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
+      Metrics metrics = requireNonNull(cluster.nodes().getFirst().node()).services().metrics();
+      metrics.source(new CertificateMetrics(Instant.EPOCH)); // as a secure node has
+      return metrics.text();
+    }
+  }
+
+  private static String labels(String family, MetricValues values) {
+    NavigableMap<String, Set<String>> labels = new TreeMap<>();
+    for (MetricValues.Sample sample : values.samples()) {
+      if (sample.name().equals(family) || sample.name().equals(family + "_sum")) {
+        sample
+            .labels()
+            .forEach(
+                (name, value) -> labels.computeIfAbsent(name, _ -> new TreeSet<>()).add(value));
+      }
+    }
+    return labels.entrySet().stream()
+        .map(label ->
+            Page.code(label.getKey())
+                + (OPEN_LABELS.contains(label.getKey())
+                    ? ""
+                    : ": " + String.join(", ", label.getValue())))
+        .collect(Collectors.joining("; "));
+  }
+}

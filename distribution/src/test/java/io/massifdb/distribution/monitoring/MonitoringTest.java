@@ -1,0 +1,173 @@
+package io.massifdb.distribution.monitoring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.massifdb.server.NodeProcess;
+import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.sqlengine.metrics.MetricValues;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three nodes, scraped by Prometheus. The last test takes their quorum away. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class MonitoringTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Path FOLDER = Path.of("../monitoring");
+  private static final Pattern METRIC = Pattern.compile("\\b(?:massif|jvm|process)_\\w+");
+
+  private static EmbeddedCluster cluster;
+  private static Prometheus prometheus;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) throws Exception {
+    assumeTrue(Prometheus.isInstalled(), "SKIPPED: prometheus or promtool is not installed");
+    cluster = EmbeddedCluster.start(3, 0, 0, null);
+    prometheus =
+        new Prometheus(directory, cluster.nodes().stream().map(NodeProcess::httpAddress).toList());
+  }
+
+  @AfterAll
+  static void stop() {
+    if (prometheus != null) {
+      prometheus.close();
+    }
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  @Test
+  @Order(1)
+  void everyRuleHasATestAndPassesIt() throws Exception {
+    String rules = Files.readString(FOLDER.resolve("alerts.yml"));
+    List<String> names = matches(Pattern.compile("(?<=- alert: )\\w+"), rules);
+    assertThat(names).hasSizeGreaterThan(10);
+    assertThat(Files.readString(FOLDER.resolve("alerts-test.yml"))).contains(names);
+    assertThat(Files.readString(Path.of("../docs/operations/monitoring.md"))).contains(names);
+
+    assertThat(Prometheus.promtool("", "check", "rules", FOLDER + "/alerts.yml"))
+        .contains("SUCCESS");
+    assertThat(Prometheus.promtool("", "test", "rules", FOLDER + "/alerts-test.yml"))
+        .contains("SUCCESS");
+  }
+
+  @Test
+  @Order(2)
+  void metricsKeepTheConventions() throws Exception {
+    assertThat(Prometheus.promtool(scrape(), "check", "metrics")).isEmpty();
+  }
+
+  @Test
+  @Order(3)
+  void rulesAndManualNameMetricsThatExist() throws Exception {
+    // Two are not of this node: one is of secure nodes, one is the schema of an SQL view.
+    String exposed = scrape() + "massif_certificate_expiry_timestamp_seconds massif_internal";
+    List<String> known = new ArrayList<>(matches(METRIC, exposed));
+    known.addAll(List.of("massif_metrics", "massif_hot_ranges", "massif_statements"));
+    known.addAll(List.of("massif_lock_waits", "massif_contention", "massif_nodes"));
+
+    assertThat(matches(METRIC, Files.readString(FOLDER.resolve("alerts.yml")))).isSubsetOf(known);
+    assertThat(matches(METRIC, Files.readString(Path.of("../docs/operations/monitoring.md"))))
+        .isSubsetOf(known);
+  }
+
+  @Test
+  @Order(4)
+  void everyQueryOfTheDashboardHasNumbers() throws Exception {
+    JsonNode dashboard = new ObjectMapper().readTree(FOLDER.resolve("dashboard.json").toFile());
+    List<String> open = new ArrayList<>();
+    for (String query : dashboard.findValuesAsText("expr")) {
+      open.add(
+          query
+              .replace("$job", "massif")
+              .replace("$instance", ".*")
+              .replace("$__rate_interval", "1m"));
+    }
+    assertThat(open).hasSizeGreaterThan(40);
+    await("Prometheus is ready", prometheus::isReady);
+
+    String url = "jdbc:massif://" + cluster.nodes().getFirst().sqlAddress() + "/massif";
+    try (Connection connection = DriverManager.getConnection(url, "massif", "");
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE TABLE t (id bigserial PRIMARY KEY)");
+      await(
+          open,
+          () -> {
+            statement.execute("INSERT INTO t DEFAULT VALUES");
+            while (!open.isEmpty() && hasNumbers(open.getFirst())) {
+              open.removeFirst();
+            }
+            return open.isEmpty();
+          });
+    }
+    assertThat(prometheus.api("label/job/values?match%5B%5D=massif_build_info"))
+        .hasToString("[\"massif\"]");
+    assertThat(prometheus.api("rules").findValuesAsText("health"))
+        .contains("ok")
+        .doesNotContain("err");
+  }
+
+  @Test
+  @Order(5)
+  void aFillingDiskAndALostQuorumRaiseAlerts() throws Exception {
+    await("Prometheus is ready", prometheus::isReady);
+    NodeProcess first = cluster.nodes().getFirst();
+    double used = MetricValues.parse(scrape().getBytes(UTF_8)).sum("massif_disk_used_bytes");
+    requireNonNull(first.node()).diskWatch().quota((long) (used * 1.1));
+    cluster.nodes().subList(1, 3).parallelStream().forEach(NodeProcess::close);
+
+    for (String alert : List.of("DiskLow", "NodeDown", "RangesUnavailable", "NodeCannotServe")) {
+      await(alert, () -> !prometheus.query("ALERTS{alertname='Massif" + alert + "'}").isEmpty());
+    }
+    String text = scrape();
+    assertThat(Prometheus.promtool(text, "check", "metrics")).isEmpty();
+    MetricValues values = MetricValues.parse(text.getBytes(UTF_8));
+    assertThat(values.sum("massif_healthy")).isZero();
+    assertThat(values.sum("massif_ranges_unavailable")).isPositive();
+    assertThat(values.sum("massif_rpc_failures_total")).isPositive();
+  }
+
+  private static String scrape() throws Exception {
+    var answer = Prometheus.get(cluster.nodes().getFirst().httpAddress(), "/metrics");
+    assertThat(answer.statusCode()).isEqualTo(200);
+    return answer.body();
+  }
+
+  private static boolean hasNumbers(String query) throws Exception {
+    return prometheus.query(query).findValues("value").stream()
+        .anyMatch(value -> !value.get(1).asText().equals("NaN"));
+  }
+
+  private static List<String> matches(Pattern pattern, String text) {
+    return pattern.matcher(text).results().map(MatchResult::group).toList();
+  }
+
+  private static void await(Object what, Callable<Boolean> condition) throws Exception {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (!condition.call()) {
+      assertThat(deadline - System.nanoTime()).as("time left for %s", what).isPositive();
+      Thread.sleep(100);
+    }
+  }
+}

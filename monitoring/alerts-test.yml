@@ -1,0 +1,223 @@
+# Run with: promtool test rules monitoring/alerts-test.yml
+# Each rule has a case in which it fires, and a node or a moment at which it must not.
+rule_files: [alerts.yml]
+evaluation_interval: 30s
+tests:
+  - name: a dead node
+    interval: 1m
+    input_series:
+      - {series: 'up{job="massif", instance="n1"}', values: '1 0x10'}
+      - {series: 'up{job="massif", instance="n2"}', values: '1x11'}
+      - {series: 'up{job="other", instance="db"}', values: '0x11'}
+      - {series: 'massif_peers_down{job="massif", instance="n2"}', values: '0 1x10'}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: MassifNodeDown, exp_alerts: []}
+      - eval_time: 3m
+        alertname: MassifNodeDown
+        exp_alerts:
+          - exp_labels: {severity: critical, job: massif, instance: n1}
+            exp_annotations: {summary: "n1 does not answer Prometheus"}
+      - {eval_time: 10m, alertname: MassifPeersLost, exp_alerts: []}
+  - name: a node that is cut off
+    interval: 1m
+    input_series:
+      - {series: 'up{job="massif", instance="n1"}', values: '1x10'}
+      - {series: 'up{job="massif", instance="n2"}', values: '1x10'}
+      - {series: 'massif_peers_down{job="massif", instance="n1"}', values: '0 2x10'}
+      - {series: 'massif_healthy{job="massif", instance="n1"}', values: '1 0x10'}
+      - {series: 'massif_healthy{job="massif", instance="n2"}', values: '1x10'}
+      - {series: 'massif_ranges_unavailable{job="massif", instance="n1"}', values: '0 7x10'}
+      - {series: 'massif_ranges_unavailable{job="massif", instance="n2"}', values: '0x10'}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: MassifRangesUnavailable, exp_alerts: []}
+      - eval_time: 2m
+        alertname: MassifRangesUnavailable
+        exp_alerts:
+          - exp_labels: {severity: critical, job: massif, instance: n1}
+            exp_annotations: {summary: "n1 reaches no quorum of 7 ranges"}
+      - eval_time: 3m
+        alertname: MassifNodeCannotServe
+        exp_alerts:
+          - exp_labels: {severity: critical, job: massif, instance: n1}
+            exp_annotations: {summary: "n1 cannot serve SQL; its /health says why"}
+      - {eval_time: 2m, alertname: MassifPeersLost, exp_alerts: []}
+      - eval_time: 4m
+        alertname: MassifPeersLost
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1}
+            exp_annotations: {summary: "n1 cannot reach 2 members"}
+  - name: ranges that are not repaired
+    interval: 1m
+    input_series:
+      - {series: 'massif_ranges_under_replicated{job="massif", instance="n1"}', values: '3x15'}
+      - {series: 'massif_ranges_under_replicated{job="massif", instance="n2"}', values: '2x15'}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: MassifRangesUnderReplicated, exp_alerts: []}
+      - eval_time: 11m
+        alertname: MassifRangesUnderReplicated
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "5 ranges lack a replica"}
+  - name: a short stall
+    interval: 1m
+    input_series:
+      - {series: 'massif_store_stalled{job="massif", instance="n1"}', values: '0 1 0x10'}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: MassifNodeStalled
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1}
+            exp_annotations: {summary: "n1 stalled and gave up its leases"}
+      - {eval_time: 10m, alertname: MassifNodeStalled, exp_alerts: []}
+  - name: restarts
+    interval: 1m
+    input_series:
+      - {series: 'process_start_time_seconds{job="massif", instance="n1"}', values: '0 60 60 180 180 300'}
+      - {series: 'process_start_time_seconds{job="massif", instance="n2"}', values: '0 60x4'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: MassifNodeRestarting
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1}
+            exp_annotations: {summary: "n1 started 3 times in 15 minutes"}
+  - name: a disk that fills, and one that stays at 30 %
+    interval: 1m
+    input_series:
+      - {series: 'massif_disk_capacity_bytes{job="massif", instance="n1"}', values: '1000x100'}
+      - {series: 'massif_disk_available_bytes{job="massif", instance="n1"}', values: '1000-10x100'}
+      - {series: 'massif_disk_capacity_bytes{job="massif", instance="n2"}', values: '1000x100'}
+      - {series: 'massif_disk_available_bytes{job="massif", instance="n2"}', values: '300x100'}
+    alert_rule_test:
+      - {eval_time: 40m, alertname: MassifDiskFilling, exp_alerts: []}
+      - eval_time: 70m
+        alertname: MassifDiskFilling
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1}
+            exp_annotations: {summary: "At this rate the disk of n1 is full within 4 hours"}
+      - {eval_time: 85m, alertname: MassifDiskLow, exp_alerts: []}
+      - eval_time: 92m
+        alertname: MassifDiskLow
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1}
+            exp_annotations: {summary: "n1 has 8% of its disk left"}
+      - {eval_time: 92m, alertname: MassifDiskAlmostFull, exp_alerts: []}
+      - eval_time: 98m
+        alertname: MassifDiskAlmostFull
+        exp_alerts:
+          - exp_labels: {severity: critical, job: massif, instance: n1}
+            exp_annotations: {summary: "n1 has 2% of its disk left"}
+  - name: connections
+    interval: 1m
+    input_series:
+      - {series: 'massif_sql_connections{job="massif", instance="n1"}', values: '95x10'}
+      - {series: 'massif_sql_connections_max{job="massif", instance="n1"}', values: '100x10'}
+      - {series: 'massif_sql_connections{job="massif", instance="n2"}', values: '95x10'}
+      - {series: 'massif_sql_connections_max{job="massif", instance="n2"}', values: '200x10'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: MassifConnectionsNearLimit
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1}
+            exp_annotations: {summary: "n1 has 95% of its SQL connections in use"}
+  - name: overload, and one burst
+    interval: 1m
+    input_series:
+      - {series: 'massif_admission_refusals_total{job="massif", instance="n1"}', values: '0+5x10'}
+      - {series: 'massif_admission_refusals_total{job="massif", instance="n2"}', values: '0 500x9'}
+    alert_rule_test:
+      - eval_time: 7m
+        alertname: MassifOverloaded
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1}
+            exp_annotations: {summary: "n1 is overloaded and refuses long statements"}
+  - name: garbage collection
+    interval: 1m
+    input_series:
+      - {series: 'jvm_gc_collection_seconds_sum{job="massif", instance="n1", gc="G1 Young Generation"}', values: '0+15x20'}
+      - {series: 'jvm_gc_collection_seconds_sum{job="massif", instance="n1", gc="G1 Old Generation"}', values: '0+15x20'}
+      - {series: 'jvm_gc_collection_seconds_sum{job="massif", instance="n2", gc="ZGC Major Cycles"}', values: '0+50x20'}
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: MassifGarbageCollectionHigh
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1}
+            exp_annotations: {summary: "n1 spends 50% of its time collecting garbage"}
+  - name: certificates that expire in 10 and in 30 days
+    interval: 1m
+    input_series:
+      - {series: 'massif_certificate_expiry_timestamp_seconds{job="massif", instance="n1"}', values: '864000x2'}
+      - {series: 'massif_certificate_expiry_timestamp_seconds{job="massif", instance="n2"}', values: '2592000x2'}
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: MassifCertificateExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1}
+            exp_annotations: {summary: "A certificate of n1 expires within 14 days"}
+  - name: slow syncs
+    interval: 1m
+    input_series:
+      - {series: 'massif_raft_log_sync_seconds_bucket{job="massif", instance="n1", le="0.25"}', values: '0+90x15'}
+      - {series: 'massif_raft_log_sync_seconds_bucket{job="massif", instance="n1", le="1.0"}', values: '0+100x15'}
+      - {series: 'massif_raft_log_sync_seconds_bucket{job="massif", instance="n1", le="+Inf"}', values: '0+100x15'}
+      - {series: 'massif_raft_log_sync_seconds_bucket{job="massif", instance="n2", le="0.25"}', values: '0+100x15'}
+      - {series: 'massif_raft_log_sync_seconds_bucket{job="massif", instance="n2", le="1.0"}', values: '0+100x15'}
+      - {series: 'massif_raft_log_sync_seconds_bucket{job="massif", instance="n2", le="+Inf"}', values: '0+100x15'}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: MassifSlowDisk
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1}
+            exp_annotations: {summary: "One in 100 syncs of the Raft log of n1 takes over 250 ms"}
+  - name: RocksDB
+    interval: 1m
+    input_series:
+      - {series: 'massif_rocksdb_write_stall_seconds_total{job="massif", instance="n1"}', values: '0+30x15'}
+      - {series: 'massif_rocksdb_write_stall_seconds_total{job="massif", instance="n2"}', values: '0+1x15'}
+      - {series: 'massif_rocksdb_background_errors_total{job="massif", instance="n1"}', values: '0 0 1'}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: MassifWritesStalled
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1}
+            exp_annotations: {summary: "Compactions of n1 do not keep up with its writes"}
+      - {eval_time: 1m, alertname: MassifStorageErrors, exp_alerts: []}
+      - eval_time: 2m
+        alertname: MassifStorageErrors
+        exp_alerts:
+          - exp_labels: {severity: critical, job: massif, instance: n1}
+            exp_annotations: {summary: "A flush or compaction of n1 failed"}
+  - name: snapshots of which none arrives, and some
+    interval: 1m
+    input_series:
+      - {series: 'massif_snapshots_sent_total{job="massif", instance="n1", outcome="failed"}', values: '0+3x15'}
+      - {series: 'massif_snapshots_sent_total{job="massif", instance="n1", outcome="ok"}', values: '0x15'}
+      - {series: 'massif_snapshots_sent_total{job="massif", instance="n2", outcome="failed"}', values: '0+3x15'}
+      - {series: 'massif_snapshots_sent_total{job="massif", instance="n2", outcome="ok"}', values: '0+1x15'}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: MassifSnapshotsFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1, outcome: failed}
+            exp_annotations: {summary: "No snapshot of n1 arrives"}
+  - name: errors of statements
+    interval: 1m
+    input_series:
+      - {series: 'massif_sql_errors_total{job="massif", instance="n1", sqlstate="XX000"}', values: '0 0 0 1x17'}
+      - {series: 'massif_sql_errors_total{job="massif", instance="n1", sqlstate="23505"}', values: '0+50x20'}
+      - {series: 'massif_sql_errors_total{job="massif", instance="n1", sqlstate="40001"}', values: '0+20x20'}
+      - {series: 'massif_sql_errors_total{job="massif", instance="n1", sqlstate="40P01"}', values: '0+5x20'}
+      - {series: 'massif_transactions_total{job="massif", instance="n1", outcome="commit"}', values: '0+25x20'}
+      - {series: 'massif_transactions_total{job="massif", instance="n1", outcome="rollback"}', values: '0+75x20'}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: MassifInternalErrors, exp_alerts: []}
+      - eval_time: 4m
+        alertname: MassifInternalErrors
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "Statements fail with internal errors"}
+      - {eval_time: 5m, alertname: MassifContention, exp_alerts: []}
+      - eval_time: 20m
+        alertname: MassifContention
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "25% of the transactions end in a conflict"}

@@ -1,0 +1,138 @@
+# Alert rules for Prometheus. They expect scrape jobs whose names begin with "massif", one for each
+# cluster. docs/operations/monitoring.md says what to do about each; alerts-test.yml tests them.
+groups:
+  - name: massif-availability
+    rules:
+      - alert: MassifNodeDown
+        expr: up{job=~"massif.*"} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer Prometheus"
+      - alert: MassifNodeCannotServe
+        expr: massif_healthy == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot serve SQL; its /health says why"
+      - alert: MassifRangesUnavailable
+        expr: massif_ranges_unavailable > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} reaches no quorum of {{ $value }} ranges"
+      - alert: MassifRangesUnderReplicated
+        expr: sum by (job) (massif_ranges_under_replicated) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} ranges lack a replica"
+      - alert: MassifPeersLost
+        # What Prometheus cannot reach either is MassifNodeDown.
+        expr: massif_peers_down > on (job) group_left sum by (job) (1 - up)
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot reach {{ $value }} members"
+      - alert: MassifNodeStalled
+        expr: max_over_time(massif_store_stalled[5m]) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} stalled and gave up its leases"
+      - alert: MassifNodeRestarting
+        expr: changes(process_start_time_seconds{job=~"massif.*"}[15m]) > 2
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} started {{ $value }} times in 15 minutes"
+
+  - name: massif-capacity
+    rules:
+      - alert: MassifDiskLow
+        expr: massif_disk_available_bytes / massif_disk_capacity_bytes < 0.15
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left"
+      - alert: MassifDiskAlmostFull
+        expr: massif_disk_available_bytes / massif_disk_capacity_bytes < 0.05
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left"
+      - alert: MassifDiskFilling
+        expr: >-
+          massif_disk_available_bytes / massif_disk_capacity_bytes < 0.5
+          and predict_linear(massif_disk_available_bytes[1h], 4 * 3600) < 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "At this rate the disk of {{ $labels.instance }} is full within 4 hours"
+      - alert: MassifConnectionsNearLimit
+        expr: massif_sql_connections / massif_sql_connections_max > 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its SQL connections in use"
+      - alert: MassifOverloaded
+        expr: rate(massif_admission_refusals_total[2m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is overloaded and refuses long statements"
+      - alert: MassifGarbageCollectionHigh
+        # Concurrent cycles run beside the statements, so only pauses count.
+        expr: >-
+          sum without (gc) (rate(jvm_gc_collection_seconds_sum{job=~"massif.*", gc!~".*Cycles"}[5m])) > 0.2
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time collecting garbage"
+      - alert: MassifCertificateExpiring
+        expr: massif_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: "A certificate of {{ $labels.instance }} expires within 14 days"
+
+  - name: massif-storage
+    rules:
+      - alert: MassifSlowDisk
+        expr: histogram_quantile(0.99, rate(massif_raft_log_sync_seconds_bucket[5m])) > 0.25
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "One in 100 syncs of the Raft log of {{ $labels.instance }} takes over 250 ms"
+      - alert: MassifWritesStalled
+        expr: rate(massif_rocksdb_write_stall_seconds_total[5m]) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Compactions of {{ $labels.instance }} do not keep up with its writes"
+      - alert: MassifStorageErrors
+        expr: massif_rocksdb_background_errors_total > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "A flush or compaction of {{ $labels.instance }} failed"
+      - alert: MassifSnapshotsFailing
+        expr: >-
+          rate(massif_snapshots_sent_total{outcome="failed"}[5m]) > 0
+          unless ignoring (outcome) rate(massif_snapshots_sent_total{outcome="ok"}[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "No snapshot of {{ $labels.instance }} arrives"
+
+  - name: massif-sql
+    rules:
+      - alert: MassifInternalErrors
+        expr: sum by (job) (increase(massif_sql_errors_total{sqlstate=~"XX.*"}[10m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Statements fail with internal errors"
+      - alert: MassifContention
+        expr: >-
+          sum by (job) (rate(massif_sql_errors_total{sqlstate=~"40001|40P01"}[5m]))
+          / sum by (job) (rate(massif_transactions_total[5m])) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the transactions end in a conflict"

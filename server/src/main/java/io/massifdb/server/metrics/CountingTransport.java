@@ -1,0 +1,156 @@
+package io.massifdb.server.metrics;
+
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.sqlengine.metrics.Metrics;
+import io.massifdb.sqlengine.metrics.Scrape;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Counts what a node sends to others, by channel. Thread-safe. */
+public final class CountingTransport implements Transport {
+  /** Timing every call would cost a read by key more than all other metrics together. */
+  private static final int TIMED_ONE_IN = 16;
+
+  private final Transport transport;
+  private final Clock clock;
+  private final Map<Channel, Traffic> channels = new EnumMap<>(Channel.class);
+
+  /** Of one channel. It watches the ends of its calls itself, which spares an object for each. */
+  private static final class Traffic implements BiConsumer<byte @Nullable [], @Nullable Throwable> {
+    final AtomicLong calls = new AtomicLong();
+    final LongAdder messages = new LongAdder();
+    final LongAdder failures = new LongAdder();
+    final LongAdder sentBytes = new LongAdder();
+    final LongAdder answerBytes = new LongAdder();
+    final @Nullable LongConsumer times;
+
+    Traffic(@Nullable LongConsumer times) {
+      this.times = times;
+    }
+
+    @Override
+    public void accept(byte @Nullable [] answer, @Nullable Throwable failure) {
+      if (answer != null) {
+        answerBytes.add(answer.length);
+      } else if (!(failure instanceof CancellationException)) {
+        failures.increment();
+      }
+    }
+  }
+
+  public CountingTransport(Transport transport, Clock clock, Metrics metrics) {
+    this.transport = transport;
+    this.clock = clock;
+    List<Channel> timed = List.of(Channel.KV, Channel.ORACLE, Channel.WALL_CLOCK);
+    List<LongConsumer> times =
+        metrics.timers(
+            "massif_rpc_call_seconds",
+            "Time until the answer, of one call in 16; wall_clock is the ping, so the network"
+                + " alone",
+            "channel",
+            timed.stream().map(CountingTransport::label).toList());
+    for (Channel channel : Channel.values()) {
+      int at = timed.indexOf(channel);
+      channels.put(channel, new Traffic(at < 0 ? null : times.get(at)));
+    }
+    metrics.source(this::report);
+  }
+
+  private static String label(Channel channel) {
+    return channel.name().toLowerCase(Locale.ROOT);
+  }
+
+  @Override
+  public NodeId self() {
+    return transport.self();
+  }
+
+  @Override
+  public void register(Channel channel, Handler handler) {
+    transport.register(channel, handler);
+  }
+
+  @Override
+  public CompletableFuture<byte[]> call(
+      NodeId to, Channel channel, byte[] payload, Duration timeout) {
+    Traffic traffic = channels.get(channel);
+    if (traffic == null || to.equals(self())) {
+      return transport.call(to, channel, payload, timeout);
+    }
+    traffic.sentBytes.add(payload.length);
+    LongConsumer times = traffic.calls.getAndIncrement() % TIMED_ONE_IN == 0 ? traffic.times : null;
+    long started = times == null ? 0 : clock.monotonicNanos();
+    CompletableFuture<byte[]> call = transport.call(to, channel, payload, timeout);
+    var _ = call.whenComplete(traffic);
+    if (times != null) {
+      var _ = call.thenRun(() -> times.accept(clock.monotonicNanos() - started));
+    }
+    return call;
+  }
+
+  @Override
+  public void send(NodeId to, Channel channel, byte[] payload) {
+    Traffic traffic = channels.get(channel);
+    if (traffic != null && !to.equals(self())) {
+      traffic.messages.increment();
+      traffic.sentBytes.add(payload.length);
+    }
+    transport.send(to, channel, payload);
+  }
+
+  private void report(Scrape scrape) {
+    if (!scrape.wants("massif_node") && !scrape.wants("massif_rpc")) {
+      return;
+    }
+    Map<String, Long> calls = byChannel(it -> it.calls.get());
+    scrape.counter(
+        "massif_node_calls_total",
+        "Calls to other nodes, each with an answer",
+        calls.values().stream().mapToLong(it -> it).sum());
+    scrape.counter(
+        "massif_node_messages_total",
+        "Messages to other nodes without an answer, mostly Raft's",
+        channels.values().stream().mapToLong(it -> it.messages.sum()).sum());
+    scrape.counters("massif_rpc_calls_total", "Calls to other nodes", "channel", calls);
+    scrape.counters(
+        "massif_rpc_failures_total",
+        "Calls that were lost, refused or timed out",
+        "channel",
+        byChannel(it -> it.failures.sum()));
+    scrape.counters(
+        "massif_rpc_sent_bytes_total",
+        "Size of the calls and messages to other nodes",
+        "channel",
+        byChannel(it -> it.sentBytes.sum()));
+    scrape.counters(
+        "massif_rpc_answer_bytes_total",
+        "Size of the answers to this node's calls",
+        "channel",
+        byChannel(it -> it.answerBytes.sum()));
+  }
+
+  private Map<String, Long> byChannel(ToLongFunction<Traffic> value) {
+    Map<String, Long> values = new TreeMap<>();
+    channels.forEach((channel, traffic) -> values.put(label(channel), value.applyAsLong(traffic)));
+    return values;
+  }
+
+  @Override
+  public void close() {
+    transport.close();
+  }
+}

@@ -1,0 +1,40 @@
+package io.massifdb.server.metrics;
+
+import io.massifdb.cluster.health.HealthMonitor;
+import io.massifdb.cluster.health.Liveness;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.rangestore.Store;
+import io.massifdb.sqlengine.metrics.MetricSource;
+import io.massifdb.sqlengine.metrics.Scrape;
+
+/** What the last health check found, of the node and of its ranges. */
+public record HealthMetrics(NodeId self, HealthMonitor health, Store store)
+    implements MetricSource {
+  @Override
+  public void report(Scrape scrape) {
+    Liveness liveness = health.liveness();
+    scrape.info("massif_node_info", "The node's number", "node", String.valueOf(self.value()));
+    scrape.flag("massif_healthy", "1 while the node can serve SQL", health.isServing());
+    scrape.flag(
+        "massif_store_stalled",
+        "1 while the node's threads, Raft log or engine are stuck",
+        store.stall().isPresent());
+    scrape.gauge(
+        "massif_peers_down", "Active members that do not answer this node", liveness.lostPeers());
+    if (scrape.wants("massif_ranges")) {
+      Liveness.RangeCounts counts = liveness.count(self, store.descriptors());
+      scrape.gauge(
+          "massif_ranges",
+          "Ranges whose first live voter is on this node; the sum over the nodes has each once",
+          counts.ranges());
+      scrape.gauge(
+          "massif_ranges_under_replicated",
+          "Those of massif_ranges that lack a voter or have one on a lost node",
+          counts.underReplicated());
+      scrape.gauge(
+          "massif_ranges_unavailable",
+          "Those of massif_ranges that have half of their voters or more on lost nodes",
+          counts.unavailable());
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.massifdb.sqlengine.metrics;
+
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.InfoSnapshot;
+import io.prometheus.metrics.model.snapshots.InfoSnapshot.InfoDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * One reading of a node's metrics, to which each {@link MetricSource} adds its own. Labels never
+ * hold names or values of users: anybody may read the metrics.
+ */
+public final class Scrape {
+  private static final String TOTAL = "_total";
+  private static final String INFO = "_info";
+
+  private final Set<String> names;
+  private final List<MetricSnapshot> snapshots = new ArrayList<>();
+
+  /**
+   * @param names of the metrics that are asked for; empty for all
+   */
+  Scrape(Set<String> names) {
+    this.names = names;
+  }
+
+  /** Whether a metric with this prefix is asked for, so that a source can skip costly work. */
+  public boolean wants(String prefix) {
+    return names.isEmpty() || names.stream().anyMatch(name -> name.startsWith(prefix));
+  }
+
+  /** The library knows a counter by its name without the suffix. */
+  boolean includes(String name) {
+    return names.isEmpty() || names.contains(name) || names.contains(name + TOTAL);
+  }
+
+  public void gauge(String name, String help, double value) {
+    if (includes(name)) {
+      add(GaugeSnapshot.builder().name(name).help(help).dataPoint(level(value)).build());
+    }
+  }
+
+  public void gauge(String name, String help, long value) {
+    gauge(name, help, (double) value);
+  }
+
+  /** 1 or 0. */
+  public void flag(String name, String help, boolean value) {
+    gauge(name, help, value ? 1 : 0);
+  }
+
+  public void counter(String name, String help, double value) {
+    if (includes(name)) {
+      add(counterNamed(name, help).dataPoint(count(Labels.EMPTY, value)).build());
+    }
+  }
+
+  public void counter(String name, String help, long value) {
+    counter(name, help, (double) value);
+  }
+
+  /** A counter for each value of one label. */
+  public void counters(String name, String help, String label, Map<String, Long> values) {
+    if (includes(name)) {
+      CounterSnapshot.Builder counter = counterNamed(name, help);
+      values.forEach(
+          (key, value) -> counter.dataPoint(count(Labels.of(label, key), value.doubleValue())));
+      add(counter.build());
+    }
+  }
+
+  /** A constant 1 whose label tells something. */
+  public void info(String name, String help, String label, String value) {
+    if (includes(name)) {
+      add(
+          InfoSnapshot.builder()
+              .name(without(INFO, name))
+              .help(help)
+              .dataPoint(InfoDataPointSnapshot.builder().labels(Labels.of(label, value)).build())
+              .build());
+    }
+  }
+
+  private static CounterSnapshot.Builder counterNamed(String name, String help) {
+    return CounterSnapshot.builder().name(without(TOTAL, name)).help(help);
+  }
+
+  private static String without(String suffix, String name) {
+    if (!name.endsWith(suffix)) {
+      throw new IllegalArgumentException(name + " must end in " + suffix);
+    }
+    return name.substring(0, name.length() - suffix.length());
+  }
+
+  private static GaugeDataPointSnapshot level(double value) {
+    return GaugeDataPointSnapshot.builder().value(value).build();
+  }
+
+  private static CounterDataPointSnapshot count(Labels labels, double value) {
+    return CounterDataPointSnapshot.builder().labels(labels).value(value).build();
+  }
+
+  void add(MetricSnapshot snapshot) {
+    snapshots.add(snapshot);
+  }
+
+  MetricSnapshots snapshots() {
+    return new MetricSnapshots(snapshots);
+  }
+}
