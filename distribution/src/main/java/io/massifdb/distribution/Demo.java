@@ -1,6 +1,7 @@
 package io.massifdb.distribution;
 
 import io.massifdb.benchmarks.comparison.MeasureCommand;
+import io.massifdb.distribution.demo.DemoCluster;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.memory.MemoryOptions;
 import io.massifdb.server.memory.MemoryPlan;
@@ -83,17 +84,17 @@ public final class Demo implements Callable<Integer> {
       return 2;
     }
     ProcessMemory budget = memory.budget(MemoryPlan.DEMO_PERCENT);
-    try (EmbeddedCluster cluster = EmbeddedCluster.start(nodes, sqlPort, httpPort, data, budget)) {
-      String url = url(cluster);
+    try (DemoCluster demo = DemoCluster.start(nodes, sqlPort, httpPort, data, budget)) {
+      String url = demo.url();
       loadSample(url);
       if (!statements.isEmpty()) {
         int outcome = Shell.run(shellArguments(url));
         return outcome == 0 && exerciseMillis > 0 ? exercise(url) : outcome;
       }
       if (noShell) {
-        return waitForTermination(cluster, url);
+        return waitForTermination(demo, url);
       }
-      return new Shell().interactive(url, banner(cluster, url));
+      return new Shell().interactive(url, banner(demo.cluster(), url));
     }
   }
 
@@ -126,14 +127,6 @@ public final class Demo implements Callable<Integer> {
             "500");
   }
 
-  private String url(EmbeddedCluster cluster) {
-    List<String> hosts = new ArrayList<>();
-    for (int i = 0; i < nodes; i++) {
-      hosts.add("127.0.0.1:" + cluster.sqlPort(i));
-    }
-    return "jdbc:massif://" + String.join(",", hosts) + "/massif";
-  }
-
   private List<String> shellArguments(String url) {
     List<String> arguments = new ArrayList<>(List.of("--url", url));
     for (String statement : statements) {
@@ -143,7 +136,7 @@ public final class Demo implements Callable<Integer> {
     return arguments;
   }
 
-  private int waitForTermination(EmbeddedCluster cluster, String url) throws InterruptedException {
+  private int waitForTermination(DemoCluster demo, String url) throws InterruptedException {
     CountDownLatch asked = new CountDownLatch(1);
     CountDownLatch stopped = new CountDownLatch(1);
     Runtime.getRuntime()
@@ -151,12 +144,11 @@ public final class Demo implements Callable<Integer> {
             new Thread(
                 () -> {
                   asked.countDown();
-                  cluster.close();
+                  demo.close();
                   stopped.countDown();
                 },
                 "shutdown"));
-    System.out.println(
-        "ready %s http://%s/".formatted(url, cluster.nodes().getFirst().httpAddress()));
+    System.out.println("ready %s http://%s/".formatted(url, demo.httpAddress()));
     System.out.flush();
     asked.await();
     stopped.await();
@@ -166,9 +158,9 @@ public final class Demo implements Callable<Integer> {
   private static String banner(EmbeddedCluster cluster, String url) {
     return """
     MassifDB demo: %d nodes in this process, sample tables customers, products, orders.
-      page  http://%s/
-      JDBC  %s
-      psql  psql -h 127.0.0.1 -p %d -U massif massif
+      console  http://%s/
+      JDBC     %s
+      psql     psql -h 127.0.0.1 -p %d -U massif massif
     \\? for help, \\q to quit.
     """
         .formatted(

@@ -23,8 +23,8 @@ import io.massifdb.rangestore.log.FileDisk;
 import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.server.console.Console;
-import io.massifdb.server.console.HttpLogin;
 import io.massifdb.server.diagnostics.NodeDiagnostics;
+import io.massifdb.server.embedded.network.NodeCable;
 import io.massifdb.server.gateway.SqlServer;
 import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.server.metrics.CertificateMetrics;
@@ -80,6 +80,7 @@ public final class NodeProcess implements AutoCloseable {
   private final NettyTransport transport;
   private final SqlServer sql;
   private final Console console;
+  private final @Nullable NodeCable cable;
   private final Membership membership;
   private final NodeDescriptor self;
   private final CompletableFuture<NodeId> ready = new CompletableFuture<>();
@@ -91,8 +92,13 @@ public final class NodeProcess implements AutoCloseable {
   private boolean closed;
   private final ReentrantLock life = new ReentrantLock();
 
-  private NodeProcess(NodeConfiguration configuration, @Nullable AddressBook routes)
+  private NodeProcess(
+      NodeConfiguration configuration,
+      @Nullable AddressBook routes,
+      @Nullable NodeCable cable,
+      @Nullable NodeProcess killed)
       throws IOException {
+    this.cable = cable;
     this.configuration = configuration;
     Certificates certificates = configuration.certificates();
     PrivateDirectory.prepare(configuration.data());
@@ -132,7 +138,7 @@ public final class NodeProcess implements AutoCloseable {
             configuration.sql(),
             () ->
                 new SqlServer(
-                    configuration.sql(),
+                    killed == null ? configuration.sql() : killed.sqlAddress(),
                     configuration.trust(),
                     certificates == null ? null : certificates.sqlServer(),
                     random,
@@ -145,10 +151,13 @@ public final class NodeProcess implements AutoCloseable {
             "HTTP",
             configuration.http(),
             () ->
-                new Console(
-                    configuration.http(),
-                    certificates == null ? null : certificates.sqlServer(),
-                    metrics));
+                killed != null
+                    ? killed.console.reusedWith(metrics)
+                    : new Console(
+                        configuration.http(),
+                        certificates == null ? null : certificates.sqlServer(),
+                        configuration.trust(),
+                        metrics));
     Advertised told = configuration.advertised();
     this.self =
         new NodeDescriptor(
@@ -197,8 +206,16 @@ public final class NodeProcess implements AutoCloseable {
    * @param routes where the other nodes listen, if not at the addresses that the cluster has stored
    */
   static NodeProcess start(NodeConfiguration configuration, @Nullable AddressBook routes) {
+    return start(configuration, routes, null, null);
+  }
+
+  private static NodeProcess start(
+      NodeConfiguration configuration,
+      @Nullable AddressBook routes,
+      @Nullable NodeCable cable,
+      @Nullable NodeProcess killed) {
     try {
-      NodeProcess process = new NodeProcess(configuration, routes);
+      NodeProcess process = new NodeProcess(configuration, routes, cable, killed);
       configuration.memory().log();
       var _ =
           process
@@ -211,6 +228,11 @@ public final class NodeProcess implements AutoCloseable {
       throw new UncheckedIOException(
           "cannot use " + configuration.data() + ": " + FileFailures.reason(e), e);
     }
+  }
+
+  /** A node of the demo, whose messages pass through {@code cable}. */
+  public static NodeProcess startBehind(NodeCable cable, NodeConfiguration configuration) {
+    return start(configuration, null, cable, null);
   }
 
   private void run(Identity identity) {
@@ -226,8 +248,7 @@ public final class NodeProcess implements AutoCloseable {
       member.directory().serve(configuration.advertised().zone());
       sql.serve(member.services(), member.directory());
       NodeDescriptor numbered = numbered(identity.self());
-      HttpLogin login = new HttpLogin(Objects.requireNonNull(sql.logins())::checkPassword, audit);
-      console.show(new Console.View(numbered, identity.clusterId(), member::status, login));
+      console.show(new Console.View(numbered, member, Objects.requireNonNull(sql.logins()), audit));
       ready.complete(identity.self());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -261,7 +282,14 @@ public final class NodeProcess implements AutoCloseable {
     tracer = configuration.telemetry().traces().open(identity);
     Node member =
         new Node(
-            new NodeSeams(clock, random, scheduler, transport, disk, opened, tracer),
+            new NodeSeams(
+                clock,
+                random,
+                scheduler,
+                cable == null ? transport : cable.around(transport),
+                disk,
+                opened,
+                tracer),
             identity,
             numbered(identity.self()),
             addresses,
@@ -378,9 +406,43 @@ public final class NodeProcess implements AutoCloseable {
         closed = true;
         stop();
       }
+      console.close();
     } finally {
       life.unlock();
     }
+  }
+
+  /**
+   * Clients and peers lose the node at once, as in a crash: it hands over no lease. Only the HTTP
+   * port stays open, until {@link #close} or for {@link #restart}.
+   */
+  public void kill() {
+    life.lock();
+    try {
+      if (!closed) {
+        closed = true;
+        console.watch(() -> Optional.of("the node was killed"));
+        transport.close();
+        sql.abort();
+        release();
+      }
+    } finally {
+      life.unlock();
+    }
+  }
+
+  /** The next run of a killed node, on the same ports. */
+  public NodeProcess restart() {
+    return start(configuration, null, cable, this);
+  }
+
+  /** Lets the SQL clients wait, or serves them again. */
+  public void holdClients(boolean hold) {
+    sql.hold(hold);
+  }
+
+  public Console console() {
+    return console;
   }
 
   /** Nobody has to wait until the leases of a node that stops have run out. */
@@ -399,6 +461,12 @@ public final class NodeProcess implements AutoCloseable {
     console.close();
     if (node != null) {
       handOver(node);
+    }
+    release();
+  }
+
+  private void release() {
+    if (node != null) {
       node.close();
     }
     transport.close();

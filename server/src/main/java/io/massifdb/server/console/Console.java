@@ -1,41 +1,66 @@
 package io.massifdb.server.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.massifdb.cluster.membership.ClusterReply.StatusReport;
+import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.NodeDescriptor;
+import io.massifdb.server.console.api.Viewer;
+import io.massifdb.server.console.history.ClusterWatch;
+import io.massifdb.server.login.Logins;
+import io.massifdb.server.node.Node;
+import io.massifdb.sqlengine.audit.AuditLog;
 import io.massifdb.sqlengine.metrics.Metrics;
+import io.massifdb.sqlengine.session.Version;
 import io.netty.handler.ssl.SslContext;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP routes of one node. Answers GET only; nothing can be changed through it. With TLS, every
- * route but health and metrics needs the login of a superuser.
+ * The HTTP routes of one node. Where SQL needs a password, every route but health, metrics and the
+ * static files needs TLS and the login of a role. Thread-safe.
  */
 public final class Console implements AutoCloseable {
-  private static final String JSON = "application/json";
+  private static final int SQL_SESSIONS_MAX = 8;
+  private static final String NOT_READY = "the node is starting, or the cluster is not initialised";
 
-  private final Metrics metrics;
   private final boolean secure;
+  private final Semaphore sqlTurns = new Semaphore(SQL_SESSIONS_MAX);
   private final @Nullable HttpListener listener;
-  private volatile @Nullable View view;
+  private volatile Metrics metrics;
+  private volatile @Nullable Running running;
+  private volatile @Nullable DemoControls demo;
   private volatile Supplier<Optional<String>> trouble = Optional::empty;
+  private volatile boolean restarting;
+  private boolean closed;
 
   /** What there is to see once the node is a running member, and who may see it. */
-  public record View(
-      NodeDescriptor self, String clusterId, Supplier<StatusReport> status, HttpLogin login) {}
+  public record View(NodeDescriptor self, Node node, Logins logins, AuditLog audit) {}
+
+  /** The login is null where none is needed. */
+  private record Running(View view, @Nullable HttpLogin login, ClusterWatch watch) {}
+
+  /** The answer to {@code /api/session}; {@code user} is null for somebody who must log in. */
+  record Standing(
+      boolean secure,
+      @Nullable String user,
+      boolean superuser,
+      boolean demo,
+      boolean ready,
+      @Nullable Integer node,
+      String version) {}
 
   /**
    * Binds the port.
    *
    * @param listen {@code host:port}; port 0 takes a free one; empty for no listener
-   * @param tls null for plain HTTP without a login
+   * @param tls null for plain HTTP
+   * @param trust SQL needs no passwords; without TLS the console then needs none either
    */
-  public Console(String listen, @Nullable SslContext tls, Metrics metrics) {
+  public Console(String listen, @Nullable SslContext tls, boolean trust, Metrics metrics) {
     this.metrics = metrics;
-    this.secure = tls != null;
+    this.secure = tls != null || !trust;
     this.listener = listen.isEmpty() ? null : new HttpListener(listen, tls, this::handle);
   }
 
@@ -46,9 +71,19 @@ public final class Console implements AutoCloseable {
     return listener.port();
   }
 
-  /** The node runs: from now on the page and {@code /health} speak for it. */
-  public void show(View running) {
-    view = running;
+  /** The node runs: from now on the console and {@code /health} speak for it. */
+  public synchronized void show(View view) {
+    if (listener == null || closed) {
+      return;
+    }
+    Running before = running;
+    ClusterWatch watch = before == null ? new ClusterWatch(this::viewpoint) : before.watch();
+    HttpLogin login = secure ? new HttpLogin(view.logins(), view.self().id().value()) : null;
+    running = new Running(view, login, watch);
+    restarting = false;
+    if (before == null) {
+      watch.start();
+    }
   }
 
   /** From now on {@code /health} answers 503 while {@code reason} gives one. It must not block. */
@@ -56,65 +91,149 @@ public final class Console implements AutoCloseable {
     trouble = reason;
   }
 
+  /** Adds the routes of {@code massif demo}. */
+  public void offer(DemoControls controls) {
+    demo = controls;
+  }
+
+  /** Goes on, with its history, for the next run of a node that was killed. */
+  public Console reusedWith(Metrics ofNextRun) {
+    metrics = ofNextRun;
+    restarting = true;
+    return this;
+  }
+
+  private Node viewpoint() {
+    DemoControls controls = demo;
+    return controls == null ? Objects.requireNonNull(running).view().node() : controls.viewpoint();
+  }
+
   private Response handle(Request request) {
-    if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
-      return Response.text(405, "only GET");
+    boolean api = request.path().startsWith("/api/");
+    if (!request.method().equals("GET")
+        && !request.method().equals("HEAD")
+        && !(api && request.isPost())) {
+      return Response.text(405, api ? "only GET and POST" : "only GET");
     }
-    View running = view;
+    Running now = running;
     return switch (request.path()) {
-      case "/health" -> health(running);
-      case "/health/live" -> new Response(200, JSON, "{\"status\":\"live\"}\n");
+      case "/health" -> health(now == null || restarting ? null : now.view());
+      case "/health/live" -> new Response(200, Response.JSON, "{\"status\":\"live\"}\n");
       case "/metrics" ->
-          new Response(
-              200, "text/plain; version=0.0.4; charset=utf-8", new String(metrics.text(), UTF_8));
-      default -> refusal(request, running).orElseGet(() -> protectedRoute(request, running));
+          new Response(200, "text/plain; version=0.0.4; charset=utf-8", metrics.text());
+      default -> {
+        if (secure && !request.encrypted()) {
+          yield HttpLogin.redirectToTls(request);
+        }
+        yield api ? api(request, now) : page(request, now);
+      }
     };
   }
 
-  private Optional<Response> refusal(Request request, @Nullable View running) {
-    if (!secure) {
-      return Optional.empty();
+  /** Whatever its status, the page at {@code /} finds out by itself what to show. */
+  private Response page(Request request, @Nullable Running now) {
+    if (StaticFiles.serves(request.path())) {
+      return StaticFiles.at(request.path());
     }
-    if (!request.encrypted()) {
-      return Optional.of(HttpLogin.redirectToTls(request));
+    Response page =
+        request.path().equals("/") ? StaticFiles.page() : Response.text(404, "not found");
+    if (now == null) {
+      return secure ? page.withStatus(503) : page;
     }
-    return running == null
-        ? Optional.of(Response.text(503, "nobody can log in before the node is ready"))
-        : running.login().refusal(request);
+    return viewer(request, now).isPresent() ? page : HttpLogin.challenge(request, page);
   }
 
-  private Response protectedRoute(Request request, @Nullable View running) {
-    if (!request.path().equals("/")) {
-      return Response.text(404, "not found");
-    }
-    String html =
-        running == null
-            ? OverviewPage.waiting()
-            : OverviewPage.render(
-                running.self(),
-                running.clusterId(),
-                running.status().get(),
-                trouble.get().orElse(null));
-    return new Response(200, "text/html; charset=utf-8", html);
+  private static Optional<Viewer> viewer(Request request, Running now) {
+    HttpLogin login = now.login();
+    return login == null ? Optional.of(Viewer.TRUSTED) : login.viewer(request);
   }
 
-  private Response health(@Nullable View running) {
+  private Response api(Request request, @Nullable Running now) {
+    try {
+      ForeignPages.requireOwnPost(request);
+      if (now != null && !secure) {
+        ForeignPages.requireOwnHost(request, now.view().self().httpAddress());
+      }
+      if (!request.isPost() && request.path().equals("/api/session")) {
+        return standing(now, now == null ? null : viewer(request, now).orElse(null));
+      }
+      if (now == null) {
+        throw new Refusal(503, NOT_READY);
+      }
+      return switch (request.isPost() ? request.path() : "") {
+        case "/api/login" -> logIn(request, now);
+        case "/api/logout" ->
+            Json.of(Map.of()).withHeader("Set-Cookie", login(now).logOut(request));
+        default -> protectedRoute(request, now);
+      };
+    } catch (Refusal e) {
+      return Json.failure(e.status(), e.getMessage(), null);
+    } catch (SqlException e) {
+      String state = e.state().code();
+      return Json.failure(status(state), e.message(), state);
+    }
+  }
+
+  private static int status(String sqlState) {
+    return switch (sqlState.substring(0, 2)) {
+      case "28" -> 401;
+      case "08", "40", "53", "55", "57" -> 503;
+      default -> sqlState.equals("42501") ? 403 : 500;
+    };
+  }
+
+  private Response protectedRoute(Request request, Running now) {
+    Viewer viewer = viewer(request, now).orElse(null);
+    if (viewer == null) {
+      return HttpLogin.challenge(request, Json.failure(401, "log in first", null));
+    }
+    var shared = new ApiRoutes.Shared(now.watch(), now.view().audit(), sqlTurns, demo);
+    return Json.of(new ApiRoutes(request, viewer, viewpoint(), shared).answer());
+  }
+
+  private static HttpLogin login(Running now) {
+    HttpLogin login = now.login();
+    if (login == null) {
+      throw new Refusal(404, "a cluster without TLS has no logins");
+    }
+    return login;
+  }
+
+  private Response logIn(Request request, Running now) {
+    HttpLogin.Opened opened = login(now).logIn(request);
+    return standing(now, opened.viewer()).withHeader("Set-Cookie", opened.cookie());
+  }
+
+  private Response standing(@Nullable Running now, @Nullable Viewer viewer) {
+    return Json.of(
+        new Standing(
+            secure,
+            viewer == null ? null : viewer.user(),
+            viewer != null
+                && viewer.rights(viewpoint().services().catalog().latest()).isUnrestricted(),
+            demo != null,
+            now != null,
+            now == null ? null : now.view().self().id().value(),
+            Version.NUMBER));
+  }
+
+  private Response health(@Nullable View view) {
     String reason = trouble.get().orElse(null);
-    if (running == null || reason != null) {
+    if (view == null || reason != null) {
       String body =
           "{\"status\":\"%s\",\"reason\":\"%s\"}\n"
               .formatted(
-                  running == null ? "waiting for initialisation" : "unavailable",
-                  escaped(
-                      reason == null
-                          ? "the node is starting, or the cluster is not initialised"
-                          : reason));
-      return new Response(503, JSON, body);
+                  view == null ? "waiting for initialisation" : "unavailable",
+                  escaped(reason == null ? NOT_READY : reason));
+      return new Response(503, Response.JSON, body);
     }
     String body =
         "{\"status\":\"ok\",\"node\":%d,\"cluster\":\"%s\",\"version\":\"%s\"}\n"
-            .formatted(running.self().id().value(), running.clusterId(), running.self().version());
-    return new Response(200, JSON, body);
+            .formatted(
+                view.self().id().value(),
+                view.node().identity().clusterId(),
+                view.self().version());
+    return new Response(200, Response.JSON, body);
   }
 
   private static String escaped(String text) {
@@ -122,7 +241,15 @@ public final class Console implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    Running now = running;
+    if (now != null) {
+      now.watch().close();
+    }
     if (listener != null) {
       listener.close();
     }

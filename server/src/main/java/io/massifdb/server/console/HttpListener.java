@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.massifdb.cluster.rpc.FileLimit;
 import io.massifdb.cluster.rpc.HostAndPort;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -21,16 +22,20 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -58,6 +63,12 @@ final class HttpListener implements AutoCloseable {
   private static final int THREADS_MAX = 32;
   private static final int CONNECTIONS_MAX = FileLimit.OF_PROCESS.http();
   private static final int CONNECTION_SECONDS_MAX = 60;
+  private static final int BODY_BYTES_MAX = 16 << 10;
+
+  /** Nothing inline, nothing from elsewhere, and in nobody's frame. */
+  private static final String CONTENT_POLICY =
+      "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
+          + " connect-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
   private final Function<Request, Response> routes;
   private final EventLoopGroup loop =
@@ -140,8 +151,9 @@ final class HttpListener implements AutoCloseable {
     executor.shutdownNow();
   }
 
-  /** Reads one request, drops its body, answers and closes. */
+  /** Reads one request, answers and closes. */
   private final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
+    private final ByteArrayOutputStream body = new ByteArrayOutputStream();
     private @Nullable HttpRequest head;
     private boolean answering;
 
@@ -153,6 +165,9 @@ final class HttpListener implements AutoCloseable {
       if (part instanceof HttpRequest request) {
         head = request;
       }
+      if (part instanceof HttpContent content && body.size() <= BODY_BYTES_MAX) {
+        body.writeBytes(ByteBufUtil.getBytes(content.content()));
+      }
       HttpRequest complete = head;
       if (part.decoderResult().isFailure()) {
         answering = true;
@@ -161,7 +176,7 @@ final class HttpListener implements AutoCloseable {
         answering = true;
         boolean encrypted = context.pipeline().get(SslHandler.class) != null;
         InetSocketAddress client = (InetSocketAddress) context.channel().remoteAddress();
-        executor.execute(() -> send(context, answer(complete, encrypted, client)));
+        executor.execute(() -> send(context, answer(complete, body, encrypted, client)));
       }
     }
 
@@ -179,24 +194,31 @@ final class HttpListener implements AutoCloseable {
     }
   }
 
-  private Response answer(HttpRequest head, boolean encrypted, InetSocketAddress client) {
-    String path;
+  private Response answer(
+      HttpRequest head, ByteArrayOutputStream body, boolean encrypted, InetSocketAddress client) {
+    if (body.size() > BODY_BYTES_MAX) {
+      return Response.text(413, "the body is too large");
+    }
+    Request request;
     try {
-      path = Objects.requireNonNullElse(URI.create(head.uri()).getPath(), "");
+      URI uri = URI.create(head.uri());
+      String form =
+          head.method().equals(HttpMethod.POST) ? body.toString(UTF_8) : uri.getRawQuery();
+      request =
+          new Request(
+              head.method().name(),
+              Objects.requireNonNullElse(uri.getPath(), ""),
+              new QueryStringDecoder(Objects.requireNonNullElse(form, ""), false).parameters(),
+              head.headers(),
+              encrypted,
+              client);
     } catch (IllegalArgumentException _) {
       return Response.text(400, "bad request");
     }
     try {
-      return routes.apply(
-          new Request(
-              head.method().name(),
-              path,
-              head.headers().get("Host", ""),
-              head.headers().get("Authorization", ""),
-              encrypted,
-              client));
+      return routes.apply(request);
     } catch (RuntimeException e) {
-      LOG.warn("request {} failed", head.uri(), e);
+      LOG.warn("request {} failed", request, e);
       return Response.text(500, "internal error");
     }
   }
@@ -207,13 +229,15 @@ final class HttpListener implements AutoCloseable {
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1,
             HttpResponseStatus.valueOf(response.status()),
-            Unpooled.wrappedBuffer(response.body().getBytes(UTF_8)));
+            Unpooled.wrappedBuffer(response.body()));
     response.headers().forEach(message.headers()::set);
     message
         .headers()
         .set("Content-Type", response.type())
         .setInt("Content-Length", message.content().readableBytes())
         .set("X-Content-Type-Options", "nosniff")
+        .set("Content-Security-Policy", CONTENT_POLICY)
+        .set("Referrer-Policy", "no-referrer")
         .set("Cache-Control", "no-store")
         .set("Connection", "close");
     context.writeAndFlush(message).addListener(ChannelFutureListener.CLOSE);

@@ -2,75 +2,129 @@ package io.massifdb.server.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.expression.SqlException;
-import io.massifdb.sqlengine.audit.AuditEvent;
-import io.massifdb.sqlengine.audit.AuditLog;
-import java.net.InetSocketAddress;
+import io.massifdb.pgwire.auth.Authentication;
+import io.massifdb.server.console.api.Viewer;
+import io.massifdb.server.login.Logins;
+import io.netty.handler.codec.http.cookie.Cookie;
+import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
+import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Lets a request pass that brings a superuser's password over TLS (Basic authentication). */
-public final class HttpLogin {
+/**
+ * Who a request over TLS comes from: by the cookie of an earlier login at this node, or by Basic
+ * authentication. Passwords are checked, slowed and audited as those of SQL are. Thread-safe.
+ */
+final class HttpLogin {
   private static final String SCHEME = "Basic ";
   private static final Pattern HOST = Pattern.compile("[\\w.:\\[\\]-]+");
   private static final Pattern PATH = Pattern.compile("/[\\w./-]*");
-  private static final Response CHALLENGE =
-      Response.text(401, "log in as a superuser")
-          .withHeader("WWW-Authenticate", "Basic realm=\"MassifDB\", charset=\"UTF-8\"");
+  private static final String ATTRIBUTES = "; Path=/; Secure; HttpOnly; SameSite=Strict";
+  private static final Duration LIFETIME = Duration.ofHours(12);
+  private static final int SESSIONS_MAX = 10_000;
+  private static final int TOKEN_BYTES = 32;
 
-  /** Checks a password as an SQL login does, with its throttling and its audit events. */
-  public interface PasswordCheck {
-    /** Throws {@link SqlException} if the role may not log in. May block. */
-    RoleDescriptor check(String user, String password, InetSocketAddress client);
-  }
+  private final Logins logins;
+  private final String cookie;
+  private final SecureRandom random = new SecureRandom();
 
-  private final PasswordCheck passwords;
-  private final AuditLog audit;
+  /** The roles as they were when they logged in, by token. */
+  private final Cache<String, RoleDescriptor> sessions =
+      Caffeine.newBuilder().maximumSize(SESSIONS_MAX).expireAfterWrite(LIFETIME).build();
 
-  public HttpLogin(PasswordCheck passwords, AuditLog audit) {
-    this.passwords = passwords;
-    this.audit = audit;
+  /** A login, and the value of the {@code Set-Cookie} header that keeps it. */
+  record Opened(Viewer viewer, String cookie) {}
+
+  /**
+   * @param node part of the cookie's name, since nodes on one host share their cookies
+   */
+  HttpLogin(Logins logins, int node) {
+    this.logins = logins;
+    this.cookie = "__Host-massif-" + node;
   }
 
   /** The answer to a request in plain text. It never asks for a password, and reads none. */
   static Response redirectToTls(Request request) {
     Response response = Response.text(403, "this route needs HTTPS, on the same port");
-    if (!HOST.matcher(request.host()).matches() || !PATH.matcher(request.path()).matches()) {
+    String host = request.header("Host");
+    if (request.isPost()
+        || !HOST.matcher(host).matches()
+        || !PATH.matcher(request.path()).matches()) {
       return response;
     }
-    return new Response(307, response.type(), response.body())
-        .withHeader("Location", "https://" + request.host() + request.path());
+    return response.withStatus(307).withHeader("Location", "https://" + host + request.path());
   }
 
-  /** The refusal of an encrypted request, or empty if it may pass. */
-  Optional<Response> refusal(Request request) {
-    String credentials = credentials(request.authorization());
+  /** Asks for a password. A browser is not asked, or its dialog would cover the login form. */
+  static Response challenge(Request request, Response body) {
+    boolean browser =
+        !request.header("Sec-Fetch-Mode").isEmpty()
+            || request.header("Accept").contains("application/xhtml+xml");
+    Response response = body.withStatus(401);
+    return browser
+        ? response
+        : response.withHeader("WWW-Authenticate", "Basic realm=\"MassifDB\", charset=\"UTF-8\"");
+  }
+
+  /** May block. */
+  Optional<Viewer> viewer(Request request) {
+    return token(request)
+        .map(sessions::getIfPresent)
+        .filter(logins::isStillValid)
+        .or(() -> basic(request))
+        .map(HttpLogin::viewerOf);
+  }
+
+  /** Throws {@link SqlException} if the role may not log in. May block. */
+  Opened logIn(Request request) {
+    RoleDescriptor role =
+        logins.checkPassword(request.text("user"), request.text("password"), request.client());
+    token(request).ifPresent(sessions::invalidate);
+    byte[] secret = new byte[TOKEN_BYTES];
+    random.nextBytes(secret);
+    String token = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+    sessions.put(token, role);
+    return new Opened(viewerOf(role), cookie + "=" + token + ATTRIBUTES);
+  }
+
+  /** Returns the value of the {@code Set-Cookie} header that removes the cookie. */
+  String logOut(Request request) {
+    token(request).ifPresent(sessions::invalidate);
+    return cookie + "=; Max-Age=0" + ATTRIBUTES;
+  }
+
+  private static Viewer viewerOf(RoleDescriptor role) {
+    return new Viewer(
+        role.name(), new Authentication.Password(Objects.requireNonNull(role.scramVerifier())));
+  }
+
+  private Optional<String> token(Request request) {
+    return ServerCookieDecoder.LAX.decodeAll(request.header("Cookie")).stream()
+        .filter(it -> it.name().equals(cookie))
+        .map(Cookie::value)
+        .findFirst();
+  }
+
+  private Optional<RoleDescriptor> basic(Request request) {
+    String credentials = credentials(request.header("Authorization"));
     int colon = credentials.indexOf(':');
     if (colon <= 0) {
-      return Optional.of(CHALLENGE);
-    }
-    RoleDescriptor role;
-    try {
-      role =
-          passwords.check(
-              credentials.substring(0, colon), credentials.substring(colon + 1), request.client());
-    } catch (SqlException _) {
-      return Optional.of(CHALLENGE);
-    }
-    if (role.superuser()) {
       return Optional.empty();
     }
-    InetSocketAddress client = request.client();
-    audit.record(
-        AuditEvent.of(AuditEvent.Kind.DENIED)
-            .with("user", role.name())
-            .with("client", client.getAddress().getHostAddress())
-            .with("port", client.getPort())
-            .with("route", request.path())
-            .with("reason", "not a superuser"));
-    return Optional.of(Response.text(403, "only a superuser may use this route"));
+    try {
+      return Optional.of(
+          logins.checkPassword(
+              credentials.substring(0, colon), credentials.substring(colon + 1), request.client()));
+    } catch (SqlException _) {
+      return Optional.empty();
+    }
   }
 
   private static String credentials(String header) {

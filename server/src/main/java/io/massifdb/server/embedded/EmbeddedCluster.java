@@ -12,8 +12,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +29,7 @@ public final class EmbeddedCluster implements AutoCloseable {
   private final @Nullable Path temporary;
 
   private EmbeddedCluster(List<NodeProcess> nodes, @Nullable Path temporary) {
-    this.nodes = List.copyOf(nodes);
+    this.nodes = new CopyOnWriteArrayList<>(nodes);
     this.temporary = temporary;
   }
 
@@ -44,6 +47,19 @@ public final class EmbeddedCluster implements AutoCloseable {
   /** As above, with the memory that the nodes share with each other and with the application. */
   public static EmbeddedCluster start(
       int count, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
+    return start(count, sqlPort, httpPort, data, memory, (_, node) -> NodeProcess.start(node));
+  }
+
+  /**
+   * @param starter is given a node's place, counted from 0, and its configuration
+   */
+  static EmbeddedCluster start(
+      int count,
+      int sqlPort,
+      int httpPort,
+      @Nullable Path data,
+      ProcessMemory memory,
+      BiFunction<Integer, NodeConfiguration, NodeProcess> starter) {
     Path root = data == null ? temporaryDirectory() : data;
     Path temporary = data == null ? root : null;
     List<String> join = rpcAddresses(count, new ClusterFolder(root));
@@ -51,7 +67,8 @@ public final class EmbeddedCluster implements AutoCloseable {
     try {
       for (int i = 0; i < count; i++) {
         nodes.add(
-            NodeProcess.start(
+            starter.apply(
+                i,
                 new NodeConfiguration(
                     root.resolve("node" + (i + 1)),
                     address(sqlPort, i),
@@ -107,7 +124,11 @@ public final class EmbeddedCluster implements AutoCloseable {
   }
 
   public List<NodeProcess> nodes() {
-    return nodes;
+    return Collections.unmodifiableList(nodes);
+  }
+
+  void replace(int place, NodeProcess restarted) {
+    nodes.set(place, restarted);
   }
 
   /** The SQL port of a node, counted from 0. */

@@ -7,7 +7,6 @@ import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.server.console.Console;
-import io.massifdb.server.console.HttpLogin;
 import io.massifdb.server.embedded.network.InProcessNetwork;
 import io.massifdb.server.embedded.storage.BorrowedEngine;
 import io.massifdb.server.embedded.storage.NodeStorage;
@@ -104,7 +103,7 @@ final class EmbeddedNode {
           new SqlServer(
               self.sqlAddress(), true, null, random, LoginSettings.DEFAULT, audit, scheduler, null);
       opened.push(sql::abort);
-      Console console = new Console(self.httpAddress(), null, metrics);
+      Console console = new Console(self.httpAddress(), null, true, metrics);
       opened.push(console::close);
       console.watch(node.health()::trouble);
       NodeGauges.register(metrics, node, sql::connections);
@@ -112,8 +111,7 @@ final class EmbeddedNode {
           () -> {
             node.directory().serve("");
             sql.serve(node.services(), node.directory());
-            var login = new HttpLogin(Objects.requireNonNull(sql.logins())::checkPassword, audit);
-            console.show(new Console.View(self, identity.clusterId(), node::status, login));
+            console.show(new Console.View(self, node, Objects.requireNonNull(sql.logins()), audit));
           };
     } catch (Exception e) {
       closeAll();

@@ -163,6 +163,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   }
 
   private boolean proceed() {
+    server.awaitRelease();
     return switch (protocol.process()) {
       case CONTINUE -> true;
       case START_TLS -> startTls();

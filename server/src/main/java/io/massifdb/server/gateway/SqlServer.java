@@ -22,6 +22,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,7 @@ public final class SqlServer implements AutoCloseable {
   private volatile @Nullable SqlServices services;
   private volatile @Nullable Logins logins;
   private volatile @Nullable NodeDirectory directory;
+  private volatile CompletableFuture<Void> released = CompletableFuture.completedFuture(null);
 
   /**
    * Binds the port.
@@ -198,6 +200,18 @@ public final class SqlServer implements AutoCloseable {
     }
   }
 
+  /** While held, no client's message is served, as by a paused process. */
+  public void hold(boolean hold) {
+    released.complete(null);
+    if (hold) {
+      released = new CompletableFuture<>();
+    }
+  }
+
+  void awaitRelease() {
+    released.join();
+  }
+
   LoginSettings settings() {
     return settings;
   }
@@ -246,6 +260,7 @@ public final class SqlServer implements AutoCloseable {
       listener.close().awaitUninterruptibly();
     }
     connections.forEach(SqlConnection::abort);
+    hold(false);
     closeOwnLoops();
   }
 

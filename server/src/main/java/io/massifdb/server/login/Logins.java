@@ -13,6 +13,7 @@ import io.massifdb.pgwire.auth.Passwords;
 import io.massifdb.sqlengine.audit.AuditEvent;
 import io.massifdb.sqlengine.audit.AuditLog;
 import java.net.InetSocketAddress;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -100,6 +101,16 @@ public final class Logins {
       audit.record(failure("http", client, user, e));
       throw e;
     }
+  }
+
+  /** Whether a role that logged in earlier could do so now with the same password. */
+  public boolean isStillValid(RoleDescriptor then) {
+    return catalog
+        .latest()
+        .role(then.name())
+        .filter(now -> now.id() == then.id() && now.login() && !isExpired(now))
+        .filter(now -> Objects.equals(now.scramVerifier(), then.scramVerifier()))
+        .isPresent();
   }
 
   private RoleDescriptor authenticate(

@@ -16,6 +16,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.Statement;
 import java.util.Base64;
 import java.util.List;
@@ -107,10 +108,12 @@ class SecurePortsTest {
   }
 
   @Test
-  void otherRoutesNeedASuperuserOverTls() throws IOException {
+  void otherRoutesNeedALoginOverTls() throws IOException {
     assertThat(get(tls, "/", "massif:se:cret")).startsWith("HTTP/1.1 200 ").contains("<html");
     assertThat(get(tls, "/other", "massif:se:cret")).startsWith("HTTP/1.1 404 ");
-    assertThat(get(tls, "/", "alice:a")).startsWith("HTTP/1.1 403 ").doesNotContain("<html");
+    assertThat(get(tls, "/api/overview", "alice:a")).startsWith("HTTP/1.1 200 ");
+    assertThat(get(tls, "/api/overview", "")).startsWith("HTTP/1.1 401 ");
+    assertThat(get(tls, "/api/demo", "massif:se:cret")).startsWith("HTTP/1.1 404 ");
     for (String credentials : List.of("", "massif", "massif:", "nobody:x", "locked:l")) {
       assertThat(get(tls, "/", credentials)).startsWith("HTTP/1.1 401 ").contains("Basic realm");
     }
@@ -122,17 +125,88 @@ class SecurePortsTest {
     assertThat(get(PLAIN, "/%zz", "")).startsWith("HTTP/1.1 400 ");
   }
 
+  @Test
+  void aCookieLastsUntilTheLogoutOrANewPassword() throws Exception {
+    run("CREATE ROLE bob LOGIN PASSWORD 'b&b'");
+    assertThat(post(tls, "/api/login", "", "user=bob&password=b")).startsWith("HTTP/1.1 401 ");
+    assertThat(post(PLAIN, "/api/login", "", "user=bob&password=b%26b"))
+        .startsWith("HTTP/1.1 403 ");
+    String first = logIn("user=bob&password=b%26b");
+    String second = logIn("user=bob&password=b%26b");
+    assertThat(ask(tls, "GET /api/session", first, ""))
+        .contains("\"user\":\"bob\",\"superuser\":false");
+    post(tls, "/api/logout", first, "");
+    assertThat(ask(tls, "GET /api/ranges", first + "Sec-Fetch-Mode: cors\r\n", ""))
+        .startsWith("HTTP/1.1 401 ")
+        .doesNotContain("Basic realm");
+    assertThat(ask(tls, "GET /api/ranges", second, "")).startsWith("HTTP/1.1 200 ");
+    run("ALTER ROLE bob PASSWORD 'other'");
+    assertThat(ask(tls, "GET /api/ranges", second, "")).startsWith("HTTP/1.1 401 ");
+  }
+
+  @Test
+  void theConsoleShowsAndDoesOnlyWhatSqlWould() throws Exception {
+    String alice = logIn("user=alice&password=a");
+    String admin = logIn("user=massif&password=se:cret");
+    try (Connection connection = nodes.connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE TABLE salaries (name text PRIMARY KEY)");
+      statement.execute("ALTER TABLE salaries SPLIT AT VALUES ('classified')");
+      ResultSet own = statement.executeQuery("SELECT pg_backend_pid() AS classified");
+      own.next();
+      while (!ask(tls, "GET /api/ranges", admin, "").contains("('classified')")) {
+        Thread.sleep(50);
+      }
+      for (String route : List.of("ranges", "sessions", "statements")) {
+        assertThat(ask(tls, "GET /api/" + route, admin, "")).contains("classified");
+        assertThat(ask(tls, "GET /api/" + route, alice, ""))
+            .startsWith("HTTP/1.1 200 ")
+            .doesNotContain("classified");
+      }
+      assertThat(post(tls, "/api/sessions/terminate", alice, "pid=" + own.getInt(1)))
+          .startsWith("HTTP/1.1 403 ")
+          .contains("42501");
+    }
+  }
+
+  private static void run(String sql) throws Exception {
+    try (Connection connection = nodes.connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  /** Returns the header with the cookie. */
+  private static String logIn(String form) throws IOException {
+    String response = post(tls, "/api/login", "", form);
+    assertThat(response).contains("; Secure; HttpOnly; SameSite=Strict");
+    int cookie = response.indexOf("Cookie: ");
+    return response.substring(cookie, response.indexOf(';', cookie)) + "\r\n";
+  }
+
+  private static String post(SocketFactory sockets, String path, String headers, String form)
+      throws IOException {
+    return ask(sockets, "POST " + path, headers + "X-Massif-Console: 1\r\n", form);
+  }
+
   private static String get(SocketFactory sockets, String path, String credentials)
       throws IOException {
-    HostAndPort address = HostAndPort.parse(nodes.first().httpAddress());
     String login =
         credentials.isEmpty()
             ? ""
             : "Authorization: Basic "
                 + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8))
                 + "\r\n";
+    return ask(sockets, "GET " + path, login, "");
+  }
+
+  private static String ask(SocketFactory sockets, String line, String headers, String body)
+      throws IOException {
+    HostAndPort address = HostAndPort.parse(nodes.first().httpAddress());
     try (Socket socket = sockets.createSocket(address.host(), address.port())) {
-      String request = "GET " + path + " HTTP/1.0\r\nHost: " + address + "\r\n" + login + "\r\n";
+      String request =
+          "%s HTTP/1.0\r\nHost: %s\r\n%sContent-Length: %d\r\n\r\n%s"
+              .formatted(line, address, headers, body.length(), body);
       socket.getOutputStream().write(request.getBytes(UTF_8));
       return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }

@@ -1,0 +1,99 @@
+package io.massifdb.distribution.demo;
+
+import io.massifdb.server.NodeProcess;
+import io.massifdb.server.console.DemoControls;
+import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.server.embedded.NodeFaults;
+import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.server.node.Node;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Nodes in this process whose consoles have the demo's controls. Thread-safe. */
+public final class DemoCluster implements DemoControls, AutoCloseable {
+  private final NodeFaults faults;
+  private final DemoBank bank;
+
+  /** The answer to {@code /api/demo}. */
+  public record State(List<Member> nodes, DemoBank.Status bank) {}
+
+  /** A node, and the fault that it suffers. */
+  public record Member(int id, String state) {}
+
+  private DemoCluster(NodeFaults faults) {
+    this.faults = faults;
+    this.bank =
+        new DemoBank(
+            () -> faults.running().stream().map(it -> faults.process(it).sqlAddress()).toList());
+  }
+
+  /** Takes the arguments of {@link EmbeddedCluster#start}. */
+  public static DemoCluster start(
+      int nodes, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
+    DemoCluster demo = new DemoCluster(new NodeFaults(nodes, sqlPort, httpPort, data, memory));
+    demo.cluster().nodes().forEach(node -> node.console().offer(demo));
+    return demo;
+  }
+
+  public EmbeddedCluster cluster() {
+    return faults.cluster();
+  }
+
+  /** For JDBC, with all nodes. */
+  public String url() {
+    return cluster().nodes().stream()
+        .map(NodeProcess::sqlAddress)
+        .collect(Collectors.joining(",", "jdbc:massif://", "/massif"));
+  }
+
+  public String httpAddress() {
+    return cluster().nodes().getFirst().httpAddress();
+  }
+
+  @Override
+  public Node viewpoint() {
+    return faults.viewpoint();
+  }
+
+  @Override
+  public int nodes() {
+    return faults.count();
+  }
+
+  @Override
+  public void act(int node, NodeAction action) {
+    switch (action) {
+      case KILL -> faults.kill(node);
+      case PAUSE -> faults.pause(node);
+      case ISOLATE -> faults.isolate(node);
+      case RESTORE -> faults.restore(node);
+    }
+  }
+
+  @Override
+  public void runBank(boolean running) {
+    if (running) {
+      bank.start();
+    } else {
+      bank.stop();
+    }
+  }
+
+  @Override
+  public State state() {
+    return new State(
+        IntStream.rangeClosed(1, nodes())
+            .mapToObj(node -> new Member(node, faults.state(node).label()))
+            .toList(),
+        bank.status());
+  }
+
+  @Override
+  public void close() {
+    bank.stop();
+    faults.close();
+  }
+}

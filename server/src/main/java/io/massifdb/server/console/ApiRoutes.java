@@ -1,0 +1,180 @@
+package io.massifdb.server.console;
+
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.SqlException;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.server.console.api.Charts;
+import io.massifdb.server.console.api.Overview;
+import io.massifdb.server.console.api.RangeAnswers;
+import io.massifdb.server.console.api.SqlAnswers;
+import io.massifdb.server.console.api.Viewer;
+import io.massifdb.server.console.api.ViewerSession;
+import io.massifdb.server.console.history.ChartHistory;
+import io.massifdb.server.console.history.ClusterWatch;
+import io.massifdb.server.console.history.RangeMap;
+import io.massifdb.server.node.Node;
+import io.massifdb.sqlengine.audit.AuditLog;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** One request of a viewer who was let in, to a route under {@code /api}. */
+final class ApiRoutes {
+  private static final long CHART_MINUTES = 10;
+  private static final long SQL_WAIT_SECONDS = 5;
+
+  private final Request request;
+  private final Viewer viewer;
+  private final Node node;
+  private final Shared shared;
+
+  /**
+   * What all requests share.
+   *
+   * @param sqlTurns limits the SQL sessions, which count against no other limit
+   */
+  record Shared(
+      ClusterWatch watch, AuditLog audit, Semaphore sqlTurns, @Nullable DemoControls demo) {}
+
+  ApiRoutes(Request request, Viewer viewer, Node node, Shared shared) {
+    this.request = request;
+    this.viewer = viewer;
+    this.node = node;
+    this.shared = shared;
+  }
+
+  /** Throws {@link Refusal} or {@link SqlException}. */
+  Object answer() {
+    return request.isPost() ? post() : get();
+  }
+
+  private Object get() {
+    return switch (request.path()) {
+      case "/api/overview" -> Overview.of(node, sight(), shared.watch().charts());
+      case "/api/charts" -> charts();
+      case "/api/ranges" -> ranges().at(request.number("at", 0, Long.MAX_VALUE, Long.MAX_VALUE));
+      case "/api/events" -> ranges().eventsAfter(request.number("since", 0, Long.MAX_VALUE, 0));
+      case "/api/statements" -> sql(SqlAnswers::statements);
+      case "/api/sessions" -> sql(SqlAnswers::sessions);
+      case "/api/contention" -> sql(SqlAnswers::contention);
+      case "/api/jobs" -> sql(SqlAnswers::jobs);
+      case "/api/databases" -> sql(SqlAnswers::databases);
+      case "/api/tables" -> tables();
+      case "/api/demo" -> demo().state();
+      default -> throw notFound();
+    };
+  }
+
+  private Object post() {
+    return switch (request.path()) {
+      case "/api/sessions/cancel" -> sql(answers -> answers.cancel(processId()));
+      case "/api/sessions/terminate" -> sql(answers -> answers.terminate(processId()));
+      case "/api/demo/bank", "/api/demo/node" -> demoAction(demo());
+      default -> throw notFound();
+    };
+  }
+
+  private Refusal notFound() {
+    return new Refusal(404, "there is no such route for " + request.method());
+  }
+
+  private int processId() {
+    return (int) request.number("pid", 0, Integer.MAX_VALUE);
+  }
+
+  private ClusterWatch.Sight sight() {
+    return shared
+        .watch()
+        .look()
+        .orElseThrow(() -> new Refusal(503, "the node has not seen its cluster yet"));
+  }
+
+  private Rights rights() {
+    return viewer.rights(node.services().catalog().latest());
+  }
+
+  private Charts charts() {
+    long minutes = request.number("minutes", 1, ChartHistory.KEPT.toMinutes(), CHART_MINUTES);
+    int only = (int) request.number("node", 1, Integer.MAX_VALUE, 0);
+    NodeId member = only == 0 ? null : new NodeId(only);
+    RangeMap map = sight().map();
+    if (member != null && !map.nodes().containsKey(member)) {
+      throw new Refusal(404, "there is no node " + only);
+    }
+    return Charts.of(shared.watch().charts().points(Duration.ofMinutes(minutes), member));
+  }
+
+  private RangeAnswers ranges() {
+    return new RangeAnswers(shared.watch().ranges(), sight().map().time(), rights());
+  }
+
+  private Object tables() {
+    RangeMap map = sight().map();
+    return sql(answers -> answers.tables(map, rights()));
+  }
+
+  private Object sql(Function<SqlAnswers, Object> question) {
+    String trouble = node.health().trouble().orElse(null);
+    if (trouble != null) {
+      throw new Refusal(503, "this node cannot serve SQL: " + trouble);
+    }
+    takeTurn();
+    String client = request.client().getAddress().getHostAddress();
+    try (var session = new ViewerSession(node.services(), viewer, shared.audit(), client)) {
+      return question.apply(new SqlAnswers(session));
+    } finally {
+      shared.sqlTurns().release();
+    }
+  }
+
+  private void takeTurn() {
+    try {
+      if (shared.sqlTurns().tryAcquire(SQL_WAIT_SECONDS, TimeUnit.SECONDS)) {
+        return;
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    throw new Refusal(503, "the console is busy with other requests");
+  }
+
+  private DemoControls demo() {
+    DemoControls demo = shared.demo();
+    if (demo == null) {
+      throw new Refusal(404, "this route exists only in massif demo");
+    }
+    return demo;
+  }
+
+  private enum BankAction {
+    START,
+    STOP
+  }
+
+  private Object demoAction(DemoControls demo) {
+    try {
+      if (request.path().endsWith("/bank")) {
+        demo.runBank(action(BankAction.values()) == BankAction.START);
+      } else {
+        demo.act(
+            (int) request.number("node", 1, demo.nodes()),
+            action(DemoControls.NodeAction.values()));
+      }
+    } catch (IllegalStateException e) {
+      throw new Refusal(409, String.valueOf(e.getMessage()));
+    }
+    return demo.state();
+  }
+
+  private <T extends Enum<T>> T action(T[] actions) {
+    for (T action : actions) {
+      if (action.name().toLowerCase(Locale.ROOT).equals(request.text("action"))) {
+        return action;
+      }
+    }
+    throw new Refusal(400, "there is no such action");
+  }
+}

@@ -1,0 +1,30 @@
+package io.massifdb.server.console;
+
+import io.massifdb.server.node.Node;
+
+/**
+ * What the console can do in {@code massif demo}, and nowhere else. An action that makes no sense
+ * at the moment throws {@link IllegalStateException} with a reason for people.
+ */
+public interface DemoControls {
+  /** What can be done to a node. {@code RESTORE} undoes each of the others. */
+  enum NodeAction {
+    KILL,
+    PAUSE,
+    ISOLATE,
+    RESTORE
+  }
+
+  /** A running node, through which all consoles look, so that they outlive their own. */
+  Node viewpoint();
+
+  int nodes();
+
+  /** Nodes are numbered from 1. */
+  void act(int node, NodeAction action);
+
+  void runBank(boolean running);
+
+  /** A record that becomes the answer to {@code /api/demo}. */
+  Record state();
+}

@@ -1,0 +1,165 @@
+package io.massifdb.server.console.api;
+
+import static io.massifdb.server.console.api.Numbers.rounded;
+import static io.massifdb.server.console.api.Numbers.whole;
+
+import io.massifdb.cluster.membership.NodeStates;
+import io.massifdb.kvapi.NodeDescriptor;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.server.console.history.ChartHistory;
+import io.massifdb.server.console.history.ClusterWatch.Sight;
+import io.massifdb.server.console.history.MappedRange;
+import io.massifdb.server.console.history.NodeFigures;
+import io.massifdb.server.console.history.RangeMap;
+import io.massifdb.server.node.Node;
+import io.massifdb.server.node.RangeHealth.State;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Health at a glance.
+ *
+ * @param status {@code ok}, or the severity of the worst problem
+ */
+public record Overview(
+    long time,
+    String cluster,
+    int node,
+    String status,
+    List<Problem> problems,
+    Ranges ranges,
+    List<Member> nodes) {
+  private static final String WARNING = "warning";
+  private static final String CRITICAL = "critical";
+  private static final double DISK_WARNING_PERCENT = 85;
+  private static final double DISK_CRITICAL_PERCENT = 95;
+
+  /** Something that an operator should look into. */
+  public record Problem(String severity, String kind, @Nullable Integer node, String text) {}
+
+  /** Counts of ranges, and the size of one replica of each. */
+  public record Ranges(int total, int unavailable, int underReplicated, long bytes) {}
+
+  /** A node. The figures from {@code started} on are null for a dead or older one. */
+  public record Member(
+      int id,
+      String state,
+      boolean current,
+      String sqlAddress,
+      String rpcAddress,
+      String httpAddress,
+      String version,
+      int replicas,
+      long leases,
+      long bytes,
+      @Nullable Long started,
+      @Nullable Long connections,
+      @Nullable Double statementsPerSecond,
+      @Nullable Long diskTotalBytes,
+      @Nullable Long diskFreeBytes,
+      @Nullable Long heapUsedBytes,
+      @Nullable Long heapMaxBytes) {}
+
+  public static Overview of(Node node, Sight sight, ChartHistory charts) {
+    RangeMap map = sight.map();
+    Ranges ranges =
+        new Ranges(
+            map.ranges().size(),
+            map.count(State.UNAVAILABLE),
+            map.count(State.UNDER_REPLICATED),
+            bytes(map.ranges()));
+    List<Problem> problems = problems(node, sight, ranges);
+    return new Overview(
+        map.time(),
+        node.identity().clusterId(),
+        node.id().value(),
+        problems.isEmpty() ? "ok" : problems.getFirst().severity(),
+        problems,
+        ranges,
+        sight.members().stream().map(it -> member(it, node.id(), sight, charts)).toList());
+  }
+
+  private static long bytes(List<MappedRange> ranges) {
+    return ranges.stream().mapToLong(MappedRange::bytes).sum();
+  }
+
+  /** The worst first. */
+  private static List<Problem> problems(Node node, Sight sight, Ranges ranges) {
+    List<Problem> problems = new ArrayList<>();
+    int self = node.id().value();
+    node.health()
+        .trouble()
+        .map(reason -> "Node " + self + " cannot serve SQL: " + reason)
+        .ifPresent(text -> problems.add(new Problem(CRITICAL, "no_sql", self, text)));
+    if (ranges.unavailable() > 0) {
+      String text = counted(ranges.unavailable()) + " no quorum";
+      problems.add(new Problem(CRITICAL, "unavailable_ranges", null, text));
+    } else if (sight.map().hasGaps() && !sight.map().health().unreachable().isEmpty()) {
+      String text = "Some ranges have no replica on a node that answers";
+      problems.add(new Problem(CRITICAL, "unavailable_ranges", null, text));
+    }
+    sight.map().nodes().forEach((member, state) -> problems(member, state, sight, problems));
+    if (ranges.underReplicated() > 0) {
+      String text = counted(ranges.underReplicated()) + " too few live replicas";
+      problems.add(new Problem(WARNING, "under_replicated_ranges", null, text));
+    }
+    problems.sort(Comparator.comparing(problem -> problem.severity().equals(WARNING)));
+    return problems;
+  }
+
+  private static void problems(NodeId member, String state, Sight sight, List<Problem> problems) {
+    int id = member.value();
+    if (state.equals(NodeStates.UNREACHABLE)) {
+      problems.add(new Problem(WARNING, "node_down", id, "Node " + id + " does not answer"));
+    } else if (state.equals(RangeMap.STALLED)) {
+      problems.add(new Problem(WARNING, "node_stalled", id, "Node " + id + " is stalled"));
+    }
+    double used = figure(sight.figures().get(member), NodeFigures::diskUsedPercent);
+    if (used > DISK_WARNING_PERCENT) {
+      problems.add(
+          new Problem(
+              used > DISK_CRITICAL_PERCENT ? CRITICAL : WARNING,
+              "disk",
+              id,
+              String.format(Locale.ROOT, "The disk of node %d is %.0f %% full", id, used)));
+    }
+  }
+
+  private static String counted(int ranges) {
+    return ranges == 1 ? "1 range has" : ranges + " ranges have";
+  }
+
+  private static Member member(
+      NodeDescriptor member, NodeId self, Sight sight, ChartHistory charts) {
+    NodeId id = member.id();
+    List<MappedRange> held =
+        sight.map().ranges().stream().filter(range -> range.replicas().contains(id)).toList();
+    NodeFigures figures = sight.figures().get(id);
+    return new Member(
+        id.value(),
+        sight.map().nodes().getOrDefault(id, NodeStates.UNREACHABLE),
+        id.equals(self),
+        member.sqlAddress(),
+        member.rpcAddress(),
+        member.httpAddress(),
+        member.version(),
+        held.size(),
+        held.stream().filter(range -> id.equals(range.leaseholder())).count(),
+        bytes(held),
+        whole(figure(figures, NodeFigures::startedSeconds) * 1000),
+        whole(figure(figures, NodeFigures::connections)),
+        rounded(charts.statementsPerSecond(id)),
+        whole(figure(figures, NodeFigures::diskBytes)),
+        whole(figure(figures, NodeFigures::diskFreeBytes)),
+        whole(figure(figures, NodeFigures::heapBytes)),
+        whole(figure(figures, NodeFigures::heapMaxBytes)));
+  }
+
+  private static double figure(@Nullable NodeFigures figures, ToDoubleFunction<NodeFigures> which) {
+    return figures == null ? Double.NaN : which.applyAsDouble(figures);
+  }
+}

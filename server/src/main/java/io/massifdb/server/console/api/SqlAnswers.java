@@ -1,0 +1,143 @@
+package io.massifdb.server.console.api;
+
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.server.console.history.MappedRange;
+import io.massifdb.server.console.history.RangeMap;
+import io.massifdb.sqlfrontend.system.KeyNames;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answers that come from SQL views. Every query has the name {@code massif_console} in it, by
+ * which the list of statements leaves it out.
+ */
+public final class SqlAnswers {
+  private static final String STATEMENTS =
+      """
+      SELECT queryid::text AS queryid, query, user_name AS "user", database_name AS database,
+             calls, errors, retries, "rows", total_time AS total_ms, mean_time AS mean_ms,
+             max_time AS max_ms, lock_time AS lock_ms, consensus_time AS consensus_ms,
+             oracle_time AS oracle_ms, last_run, last_error, to_json(nodes) AS nodes, plan
+      FROM massif_internal.massif_statements AS massif_console
+      WHERE strpos(query, 'massif_console') = 0
+      ORDER BY total_time DESC LIMIT 200\
+      """;
+
+  private static final String SESSIONS =
+      """
+      SELECT * FROM (
+        SELECT pid, pid >> 20 AS node, usename AS "user", datname AS database,
+               application_name AS application, host(client_addr) AS client, state,
+               wait_event_type, wait_event, query, backend_start AS started,
+               xact_start AS transaction_started, query_start AS query_started,
+               to_json(pg_blocking_pids(pid)) AS blocked_by
+        FROM pg_stat_activity) AS massif_console
+      ORDER BY state = 'idle', query_started, pid LIMIT 5000\
+      """;
+
+  private static final String WAITS =
+      """
+      SELECT * FROM massif_internal.massif_lock_waits AS massif_console
+      ORDER BY waitstart LIMIT 5000\
+      """;
+
+  private static final String CONTENTION =
+      """
+      SELECT * FROM massif_internal.massif_contention AS massif_console
+      ORDER BY occurred_at DESC LIMIT 200\
+      """;
+
+  private static final String JOBS =
+      """
+      SELECT * FROM massif_internal.massif_jobs AS massif_console
+      ORDER BY finished IS NOT NULL, started DESC LIMIT 200\
+      """;
+
+  private static final String DATABASES =
+      """
+      SELECT d.datname AS name, pg_get_userbyid(d.datdba) AS owner,
+             has_database_privilege(d.oid, 'CONNECT') AS may_connect,
+             numbackends AS connections, xact_commit AS commits, xact_rollback AS rollbacks
+      FROM pg_database AS d LEFT JOIN pg_stat_database AS massif_console ON datid = d.oid
+      WHERE NOT d.datistemplate ORDER BY d.datname\
+      """;
+
+  private static final String TABLES =
+      """
+      SELECT * FROM massif_internal.massif_tables AS massif_console
+      ORDER BY database_name, schema_name, table_name\
+      """;
+
+  private final ViewerSession session;
+
+  public SqlAnswers(ViewerSession session) {
+    this.session = session;
+  }
+
+  public Object statements() {
+    return answer("statements", session.query(STATEMENTS));
+  }
+
+  public Object sessions() {
+    var sessions = session.query(SESSIONS);
+    var waits = session.query(WAITS);
+    return Map.of(
+        "time",
+        System.currentTimeMillis(),
+        "sessions",
+        sessions,
+        "waits",
+        waits,
+        "notices",
+        session.notices());
+  }
+
+  public Object contention() {
+    return answer("events", session.query(CONTENTION));
+  }
+
+  public Object jobs() {
+    return answer("jobs", session.query(JOBS));
+  }
+
+  public Object databases() {
+    return answer("databases", session.query(DATABASES));
+  }
+
+  public Object tables(RangeMap map, Rights rights) {
+    KeyNames names = new KeyNames(rights, EvaluationContext.NONE);
+    Map<Long, Integer> ranges = new HashMap<>();
+    for (MappedRange range : map.ranges()) {
+      for (TableDescriptor table : names.tables(range.span())) {
+        ranges.merge(table.id(), 1, Integer::sum);
+      }
+    }
+    var tables = session.query(TABLES);
+    for (Map<String, @Nullable Object> table : tables) {
+      table.put("ranges", table.get("table_id") instanceof Long id ? ranges.get(id) : null);
+    }
+    return answer("tables", tables);
+  }
+
+  public Object cancel(int processId) {
+    return signal("pg_cancel_backend", processId);
+  }
+
+  public Object terminate(int processId) {
+    return signal("pg_terminate_backend", processId);
+  }
+
+  private Object signal(String function, int processId) {
+    var rows = session.query("SELECT " + function + "(" + processId + ") AS massif_console");
+    boolean done = Boolean.TRUE.equals(rows.getFirst().get("massif_console"));
+    return Map.of("done", done, "notices", session.notices());
+  }
+
+  private Object answer(String name, List<Map<String, @Nullable Object>> rows) {
+    return Map.of(name, rows, "notices", session.notices());
+  }
+}
