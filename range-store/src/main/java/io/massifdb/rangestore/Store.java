@@ -2,6 +2,8 @@ package io.massifdb.rangestore;
 
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyLock;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -13,7 +15,9 @@ import io.massifdb.kvapi.port.RangeService;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.log.RaftLogStore;
 import io.massifdb.rangestore.loop.LoopSeams;
+import io.massifdb.rangestore.loop.RaftActivity;
 import io.massifdb.rangestore.loop.RaftLoop;
+import io.massifdb.rangestore.loop.RaftStatus;
 import io.massifdb.rangestore.loop.RangeStateMachine;
 import io.massifdb.rangestore.loop.ReplicaFactory;
 import io.massifdb.rangestore.loop.ReplicaGroup;
@@ -34,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -43,7 +48,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * replicas of a new cluster, every other one comes from splits and snapshots. Safe for all threads.
  */
 public final class Store implements RangeService, LeaseView, AutoCloseable {
-  private static final String LOG_DIRECTORY = "raft";
+  /** Of the Raft log, on the disk of the store. */
+  public static final String LOG_DIRECTORY = "raft";
 
   private final StoreConfiguration configuration;
   private final StoreServices services;
@@ -208,6 +214,14 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return loop.stall();
   }
 
+  public RaftActivity activity() {
+    return loop.activity();
+  }
+
+  public RaftStatus raftStatus() {
+    return loop.status();
+  }
+
   /** All replicas of this store, by range. */
   public List<ReplicaStatus> replicas() {
     List<ReplicaStatus> statuses = new ArrayList<>();
@@ -215,6 +229,24 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
       replica.descriptor().ifPresent(descriptor -> statuses.add(status(replica, descriptor)));
     }
     return statuses;
+  }
+
+  /**
+   * Who waits for a lock here, and the first so many locks that are held, in the order of the keys.
+   */
+  public List<KeyLock> locks(int heldMax) {
+    List<KeyLock> waiting = new ArrayList<>();
+    Map<Key, Replica> leased = new TreeMap<>();
+    for (Replica replica : present()) {
+      replica.concurrency().addWaiting(waiting);
+      if (heldMax > 0 && replica.isLeaseholder()) {
+        replica.descriptor().ifPresent(range -> leased.put(range.span().start(), replica));
+      }
+    }
+    List<KeyLock> all = new ArrayList<>();
+    leased.values().forEach(replica -> replica.concurrency().addHeld(all, heldMax));
+    all.addAll(waiting);
+    return all;
   }
 
   /** Batches that replicas without a lease served, since they were opened. */
@@ -234,7 +266,8 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
         bytes(replica.size().statistics(), descriptor.span()),
         replica.intents(),
         replica.batches(),
-        replica.wantedBy());
+        replica.wantedBy(),
+        replica.load());
   }
 
   /** A range that was never counted holds at least what the engine stores for it. */
@@ -336,6 +369,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
       if (right.replicaOn(configuration.node()).isEmpty()) {
         return;
       }
+      loop.activity().add(RaftActivity.Event.SPLIT);
       // The group begins to vote and to store at once, and its log survives a power failure. Its
       // state must too: were it lost on two nodes of three, nobody could lead and bring it back.
       services.engine().flush();
@@ -387,6 +421,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
 
     @Override
     public void absorbed(RangeDescriptor right) {
+      loop.activity().add(RaftActivity.Event.MERGE);
       loop.absorptions().finish(right.id());
     }
 

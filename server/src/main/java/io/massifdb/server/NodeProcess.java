@@ -15,6 +15,7 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.trace.Tracer;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.engine.EngineFailure;
 import io.massifdb.rangestore.engine.RocksEngine;
@@ -22,9 +23,11 @@ import io.massifdb.rangestore.log.FileDisk;
 import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.server.console.Console;
-import io.massifdb.server.console.HttpLogin;
+import io.massifdb.server.diagnostics.NodeDiagnostics;
+import io.massifdb.server.embedded.network.NodeCable;
 import io.massifdb.server.gateway.SqlServer;
 import io.massifdb.server.memory.NodeMemory;
+import io.massifdb.server.metrics.CertificateMetrics;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.node.NodeGauges;
 import io.massifdb.server.node.NodeSeams;
@@ -77,17 +80,25 @@ public final class NodeProcess implements AutoCloseable {
   private final NettyTransport transport;
   private final SqlServer sql;
   private final Console console;
+  private final @Nullable NodeCable cable;
   private final Membership membership;
   private final NodeDescriptor self;
   private final CompletableFuture<NodeId> ready = new CompletableFuture<>();
   private final CompletableFuture<String> failure = new CompletableFuture<>();
-  private @Nullable Node node;
+  private volatile @Nullable Node node;
+  private Tracer tracer = Tracer.OFF;
   private @Nullable RocksEngine engine;
+  private long diskQuota;
   private boolean closed;
   private final ReentrantLock life = new ReentrantLock();
 
-  private NodeProcess(NodeConfiguration configuration, @Nullable AddressBook routes)
+  private NodeProcess(
+      NodeConfiguration configuration,
+      @Nullable AddressBook routes,
+      @Nullable NodeCable cable,
+      @Nullable NodeProcess killed)
       throws IOException {
+    this.cable = cable;
     this.configuration = configuration;
     Certificates certificates = configuration.certificates();
     PrivateDirectory.prepare(configuration.data());
@@ -127,7 +138,7 @@ public final class NodeProcess implements AutoCloseable {
             configuration.sql(),
             () ->
                 new SqlServer(
-                    configuration.sql(),
+                    killed == null ? configuration.sql() : killed.sqlAddress(),
                     configuration.trust(),
                     certificates == null ? null : certificates.sqlServer(),
                     random,
@@ -140,10 +151,13 @@ public final class NodeProcess implements AutoCloseable {
             "HTTP",
             configuration.http(),
             () ->
-                new Console(
-                    configuration.http(),
-                    certificates == null ? null : certificates.sqlServer(),
-                    metrics));
+                killed != null
+                    ? killed.console.reusedWith(metrics)
+                    : new Console(
+                        configuration.http(),
+                        certificates == null ? null : certificates.sqlServer(),
+                        configuration.trust(),
+                        metrics));
     Advertised told = configuration.advertised();
     this.self =
         new NodeDescriptor(
@@ -161,7 +175,8 @@ public final class NodeProcess implements AutoCloseable {
             scheduler,
             random,
             self,
-            configuration.join());
+            configuration.join(),
+            new NodeDiagnostics(configuration, metrics, this::node)::collect);
   }
 
   private static AuditLog openAuditLog(
@@ -191,8 +206,16 @@ public final class NodeProcess implements AutoCloseable {
    * @param routes where the other nodes listen, if not at the addresses that the cluster has stored
    */
   static NodeProcess start(NodeConfiguration configuration, @Nullable AddressBook routes) {
+    return start(configuration, routes, null, null);
+  }
+
+  private static NodeProcess start(
+      NodeConfiguration configuration,
+      @Nullable AddressBook routes,
+      @Nullable NodeCable cable,
+      @Nullable NodeProcess killed) {
     try {
-      NodeProcess process = new NodeProcess(configuration, routes);
+      NodeProcess process = new NodeProcess(configuration, routes, cable, killed);
       configuration.memory().log();
       var _ =
           process
@@ -205,6 +228,11 @@ public final class NodeProcess implements AutoCloseable {
       throw new UncheckedIOException(
           "cannot use " + configuration.data() + ": " + FileFailures.reason(e), e);
     }
+  }
+
+  /** A node of the demo, whose messages pass through {@code cable}. */
+  public static NodeProcess startBehind(NodeCable cable, NodeConfiguration configuration) {
+    return start(configuration, null, cable, null);
   }
 
   private void run(Identity identity) {
@@ -220,8 +248,7 @@ public final class NodeProcess implements AutoCloseable {
       member.directory().serve(configuration.advertised().zone());
       sql.serve(member.services(), member.directory());
       NodeDescriptor numbered = numbered(identity.self());
-      HttpLogin login = new HttpLogin(Objects.requireNonNull(sql.logins())::checkPassword, audit);
-      console.show(new Console.View(numbered, identity.clusterId(), member::status, login));
+      console.show(new Console.View(numbered, member, Objects.requireNonNull(sql.logins()), audit));
       ready.complete(identity.self());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -252,9 +279,17 @@ public final class NodeProcess implements AutoCloseable {
     Path data = configuration.data().resolve("engine");
     RocksEngine opened = RocksEngine.open(data, configuration.memory().engine());
     engine = opened;
+    tracer = configuration.telemetry().traces().open(identity);
     Node member =
         new Node(
-            new NodeSeams(clock, random, scheduler, transport, disk, opened),
+            new NodeSeams(
+                clock,
+                random,
+                scheduler,
+                cable == null ? transport : cable.around(transport),
+                disk,
+                opened,
+                tracer),
             identity,
             numbered(identity.self()),
             addresses,
@@ -266,14 +301,42 @@ public final class NodeProcess implements AutoCloseable {
             });
     transport.followActiveVersion(member.version()::active);
     NodeGauges.register(metrics, member, sql::connections);
+    reportLimits();
+    member.diskWatch().quota(diskQuota);
+    member.diskWatch().start(scheduler);
     node = member;
     return member;
+  }
+
+  private void reportLimits() {
+    metrics.gauge(
+        "massif_sql_connections_max",
+        "SQL sessions that the node admits",
+        configuration.logins()::maxConnections);
+    Certificates certificates = configuration.certificates();
+    if (certificates != null) {
+      metrics.source(CertificateMetrics.of(certificates.node()));
+    }
+  }
+
+  /** See {@link io.massifdb.server.metrics.DiskWatch#quota}. */
+  public void diskQuota(long bytes) {
+    life.lock();
+    try {
+      diskQuota = bytes;
+      if (node != null) {
+        node.diskWatch().quota(bytes);
+      }
+    } finally {
+      life.unlock();
+    }
   }
 
   private static NodeSettings settings(NodeConfiguration configuration) {
     NodeMemory memory = configuration.memory();
     return NodeSettings.DEFAULT
         .withRangeSplitBytes(configuration.rangeSplitBytes())
+        .withSlowStatementMillis(configuration.telemetry().slowStatementMillis())
         .withQueryMemoryBytes(memory.queryBytes())
         .withLoop(LoopSettings.DEFAULT.withLease(configuration.leases()))
         .withRows(RowCacheSettings.DEFAULT.withBytesMax(memory.rowCacheBytes()))
@@ -343,9 +406,43 @@ public final class NodeProcess implements AutoCloseable {
         closed = true;
         stop();
       }
+      console.close();
     } finally {
       life.unlock();
     }
+  }
+
+  /**
+   * Clients and peers lose the node at once, as in a crash: it hands over no lease. Only the HTTP
+   * port stays open, until {@link #close} or for {@link #restart}.
+   */
+  public void kill() {
+    life.lock();
+    try {
+      if (!closed) {
+        closed = true;
+        console.watch(() -> Optional.of("the node was killed"));
+        transport.close();
+        sql.abort();
+        release();
+      }
+    } finally {
+      life.unlock();
+    }
+  }
+
+  /** The next run of a killed node, on the same ports. */
+  public NodeProcess restart() {
+    return start(configuration, null, cable, this);
+  }
+
+  /** Lets the SQL clients wait, or serves them again. */
+  public void holdClients(boolean hold) {
+    sql.hold(hold);
+  }
+
+  public Console console() {
+    return console;
   }
 
   /** Nobody has to wait until the leases of a node that stops have run out. */
@@ -364,6 +461,12 @@ public final class NodeProcess implements AutoCloseable {
     console.close();
     if (node != null) {
       handOver(node);
+    }
+    release();
+  }
+
+  private void release() {
+    if (node != null) {
       node.close();
     }
     transport.close();
@@ -371,6 +474,7 @@ public final class NodeProcess implements AutoCloseable {
     if (engine != null) {
       close(engine);
     }
+    tracer.close();
     audit.close();
     clock.close();
   }

@@ -6,6 +6,8 @@ import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.proto.Bootstrap;
 import io.massifdb.cluster.proto.Bootstrapped;
 import io.massifdb.cluster.proto.CheckInit;
+import io.massifdb.cluster.proto.Diagnostics;
+import io.massifdb.cluster.proto.DiagnosticsReply;
 import io.massifdb.cluster.proto.Done;
 import io.massifdb.cluster.proto.Identify;
 import io.massifdb.cluster.proto.Identity;
@@ -31,6 +33,7 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.codec.DescriptorCodec;
+import io.massifdb.rangestore.RangeLoad;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,6 +61,8 @@ public final class ClusterMessageCodec {
       case ClusterRequest.CheckInit _ -> message.setCheckInit(CheckInit.getDefaultInstance());
       case ClusterRequest.Status _ -> message.setStatus(Status.getDefaultInstance());
       case ClusterRequest.Versions _ -> message.setVersions(Versions.getDefaultInstance());
+      case ClusterRequest.Diagnostics(NodeId node) ->
+          message.setDiagnostics(Diagnostics.newBuilder().setNode(node.value()));
       case ClusterRequest.SetStanding(NodeId node, NodeStanding standing) ->
           message.setSetStanding(standing(node, standing));
       case ClusterRequest.MoveReplica(long range, NodeId from, NodeId to) ->
@@ -83,6 +88,8 @@ public final class ClusterMessageCodec {
         case CHECK_INIT -> new ClusterRequest.CheckInit();
         case STATUS -> new ClusterRequest.Status();
         case VERSIONS -> new ClusterRequest.Versions();
+        case DIAGNOSTICS ->
+            new ClusterRequest.Diagnostics(new NodeId(message.getDiagnostics().getNode()));
         case SET_STANDING ->
             new ClusterRequest.SetStanding(
                 new NodeId(message.getSetStanding().getNode()),
@@ -132,6 +139,8 @@ public final class ClusterMessageCodec {
       case ClusterReply.Done _ -> message.setDone(Done.getDefaultInstance());
       case ClusterReply.StatusReport report -> message.setStatus(status(report));
       case ClusterReply.Versions versions -> message.setVersions(versions(versions));
+      case ClusterReply.Diagnostics(var files) ->
+          message.setDiagnostics(DiagnosticsReply.newBuilder().putAllFiles(files));
       case ClusterReply.Refused(String text) ->
           message.setRefused(Refused.newBuilder().setMessage(text));
     }
@@ -154,6 +163,7 @@ public final class ClusterMessageCodec {
         case JOINED -> joined(message.getJoined());
         case STATUS -> status(message.getStatus());
         case VERSIONS -> versions(message.getVersions());
+        case DIAGNOSTICS -> new ClusterReply.Diagnostics(message.getDiagnostics().getFilesMap());
         case DONE -> new ClusterReply.Done();
         case REFUSED -> new ClusterReply.Refused(message.getRefused().getMessage());
         case REPLY_NOT_SET -> throw new IllegalArgumentException("empty cluster reply");
@@ -253,7 +263,7 @@ public final class ClusterMessageCodec {
     for (RangeReport range : report.ranges()) {
       NodeId leaseholder = range.leaseholder();
       NodeId wantedBy = range.wantedBy();
-      reply.addRanges(
+      Range.Builder encoded =
           Range.newBuilder()
               .setId(range.id())
               .setStart(ByteString.copyFrom(range.start().bytes()))
@@ -263,9 +273,29 @@ public final class ClusterMessageCodec {
               .setLeaseholder(leaseholder == null ? 0 : leaseholder.value())
               .setSizeBytes(range.sizeBytes())
               .setAppliedIndex(range.appliedIndex())
-              .setWantedBy(wantedBy == null ? 0 : wantedBy.value()));
+              .setWantedBy(wantedBy == null ? 0 : wantedBy.value());
+      RangeLoad load = range.load();
+      reply.addRanges(load == null ? encoded : encoded.setLoad(load(load)));
     }
     return reply.build();
+  }
+
+  private static Range.Load load(RangeLoad load) {
+    Key median = load.medianKey();
+    return Range.Load.newBuilder()
+        .setReadsPerSecond(load.reads())
+        .setWritesPerSecond(load.writes())
+        .setMedianKey(median == null ? ByteString.EMPTY : ByteString.copyFrom(median.bytes()))
+        .setMostlyOneKey(load.mostlyOneKey())
+        .build();
+  }
+
+  private static RangeLoad load(Range.Load load) {
+    return new RangeLoad(
+        load.getReadsPerSecond(),
+        load.getWritesPerSecond(),
+        load.getMedianKey().isEmpty() ? null : new Key(load.getMedianKey().toByteArray()),
+        load.getMostlyOneKey());
   }
 
   private static ClusterReply status(StatusReply reply) {
@@ -281,7 +311,8 @@ public final class ClusterMessageCodec {
                     range.getLeaseholder() == 0 ? null : new NodeId(range.getLeaseholder()),
                     range.getSizeBytes(),
                     range.getAppliedIndex(),
-                    range.getWantedBy() == 0 ? null : new NodeId(range.getWantedBy())))
+                    range.getWantedBy() == 0 ? null : new NodeId(range.getWantedBy()),
+                    range.hasLoad() ? load(range.getLoad()) : null))
             .toList();
     Map<NodeId, NodeStanding> standings = new TreeMap<>();
     for (SetStanding each : reply.getStandingsList()) {

@@ -4,6 +4,7 @@ import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.rangestore.RangeLoad;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,9 @@ public sealed interface ClusterReply {
   /** The active format version, and what each node has published that it speaks. */
   record Versions(int active, Map<NodeId, VersionRange> spoken) implements ClusterReply {}
 
+  /** Texts by the names of their files. */
+  record Diagnostics(Map<String, String> files) implements ClusterReply {}
+
   record Done() implements ClusterReply {}
 
   record Refused(String message) implements ClusterReply {}
@@ -61,6 +65,7 @@ public sealed interface ClusterReply {
    *
    * @param learners those of the replicas that have no vote
    * @param wantedBy the node that nearly all of many requests come from
+   * @param load null without a leaseholder, or with one of an older release
    */
   record RangeReport(
       long id,
@@ -71,5 +76,6 @@ public sealed interface ClusterReply {
       @Nullable NodeId leaseholder,
       long sizeBytes,
       long appliedIndex,
-      @Nullable NodeId wantedBy) {}
+      @Nullable NodeId wantedBy,
+      @Nullable RangeLoad load) {}
 }

@@ -163,6 +163,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   }
 
   private boolean proceed() {
+    server.awaitRelease();
     return switch (protocol.process()) {
       case CONTINUE -> true;
       case START_TLS -> startTls();
@@ -442,7 +443,9 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
             "ssl",
             offersTls() ? "on" : "off"));
     opened.onNotifications(this::notificationsCame);
-    backends.add(new ConnectedBackend(opened, client, this::shutDown));
+    backends.add(
+        new ConnectedBackend(
+            opened, client, channel.pipeline().get(SslHandler.class), this::shutDown));
     PendingSockets.loggedIn(channel);
     server
         .audit()

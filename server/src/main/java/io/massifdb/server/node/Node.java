@@ -38,6 +38,12 @@ import io.massifdb.rangestore.StoreConfiguration;
 import io.massifdb.rangestore.StorePorts;
 import io.massifdb.rangestore.StoreSeams;
 import io.massifdb.rangestore.loop.StoreFailure;
+import io.massifdb.server.metrics.AdmissionMetrics;
+import io.massifdb.server.metrics.DiskWatch;
+import io.massifdb.server.metrics.EngineMetrics;
+import io.massifdb.server.metrics.HealthMetrics;
+import io.massifdb.server.metrics.RaftMetrics;
+import io.massifdb.server.metrics.ReplicaMetrics;
 import io.massifdb.sqlengine.backend.ClusterBackends;
 import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.notification.NotificationHub;
@@ -50,6 +56,7 @@ import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.statistics.StatisticsCollection;
 import io.massifdb.sqlengine.statistics.StatisticsStore;
 import io.massifdb.sqlengine.statistics.TableSampler;
+import io.massifdb.sqlengine.telemetry.Telemetry;
 import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.txnlayer.GatewayTransactions;
 import io.massifdb.txnlayer.TransactionRegistry;
@@ -113,6 +120,8 @@ public final class Node implements ClusterService, AutoCloseable {
   private final RangeMoves moves;
   private final Allocator allocator;
   private final HealthMonitor health;
+  private final DiskWatch diskWatch;
+  private final ClusterMetrics clusterMetrics;
   private volatile boolean closed;
 
   /**
@@ -258,7 +267,14 @@ public final class Node implements ClusterService, AutoCloseable {
             localRanges,
             seams.clock(),
             seams.scheduler());
-    this.backends = new ClusterBackends(transport, seams.clock(), seams.scheduler(), addresses);
+    this.backends =
+        new ClusterBackends(
+            transport,
+            seams.clock(),
+            seams.scheduler(),
+            addresses,
+            registry::standings,
+            store::locks);
     this.services = services(metrics, settings, addresses);
     this.statistics =
         new StatisticsCollection(services.statistics(), services.sampler(), catalog, seams.clock());
@@ -275,7 +291,14 @@ public final class Node implements ClusterService, AutoCloseable {
             settings.allocator().replicas());
     Supplier<@Nullable NodeId> systemLeader =
         () -> store.leaderOf(RangeId.SYSTEM).orElseGet(this::systemLeaderElsewhere);
-    AdmissionMetrics.register(metrics, admission);
+    this.diskWatch = new DiskWatch(seams.disk(), given.clock());
+    this.clusterMetrics = new ClusterMetrics(backends.questions(), metrics);
+    metrics.source(diskWatch);
+    metrics.source(new AdmissionMetrics(admission));
+    metrics.source(new HealthMetrics(self.id(), health, store));
+    metrics.source(new ReplicaMetrics(store));
+    metrics.source(new RaftMetrics(store, metrics));
+    metrics.source(new EngineMetrics(seams.engine()));
     metrics.counter(
         "massif_range_requests_total",
         "Batches sent to ranges, here or elsewhere",
@@ -287,7 +310,7 @@ public final class Node implements ClusterService, AutoCloseable {
           DrawnTimestamps drawn = oracleServer.drawn();
           return drawn.here() + drawn.elsewhere().values().stream().mapToLong(it -> it).sum();
         });
-    new RangeCallServer(localRanges, admission, seams.clock(), seams.scheduler())
+    new RangeCallServer(localRanges, admission, seams.clock(), seams.scheduler(), seams.tracer())
         .register(transport);
     transport.register(Channel.ORACLE, oracleServer.handler(systemLeader));
     transport.register(Channel.WALL_CLOCK, clocks.handler());
@@ -362,8 +385,10 @@ public final class Node implements ClusterService, AutoCloseable {
             transactions,
             memory,
             spill,
-            () -> version.isActive(Flows.SHUFFLE_FORMAT) ? addresses.hosts() : 0),
+            () -> version.isActive(Flows.SHUFFLE_FORMAT) ? addresses.hosts() : 0,
+            seams.tracer()),
         admission,
+        new Telemetry(seams.tracer(), settings.slowStatementMillis()),
         seams.clock(),
         seams.random().split("sql"));
   }
@@ -414,6 +439,7 @@ public final class Node implements ClusterService, AutoCloseable {
   public void close() {
     closed = true;
     health.close();
+    diskWatch.close();
     admission.close();
     registry.close();
     version.close();
@@ -462,6 +488,14 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public HealthMonitor health() {
     return health;
+  }
+
+  public DiskWatch diskWatch() {
+    return diskWatch;
+  }
+
+  public ClusterMetrics clusterMetrics() {
+    return clusterMetrics;
   }
 
   public Store store() {

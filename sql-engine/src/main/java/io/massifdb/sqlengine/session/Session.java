@@ -10,6 +10,7 @@ import io.massifdb.pgwire.Upcoming;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.sqlengine.audit.AuditLog;
 import io.massifdb.sqlengine.audit.SessionAudit;
+import io.massifdb.sqlengine.backend.SessionReport;
 import io.massifdb.sqlengine.backend.ShownActivity;
 import io.massifdb.sqlengine.copy.CopySubprotocol;
 import io.massifdb.sqlengine.cursor.Portals;
@@ -20,6 +21,7 @@ import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.RetryUndo;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.system.SystemState;
+import io.massifdb.sqlfrontend.system.activity.Activity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,7 @@ public final class Session implements SessionPort {
   private final CopySubprotocol copy;
   private final SimpleQueries simple;
   private final ExtendedQueries extended;
+  private final Runnable commitImplicit;
 
   /**
    * @param parameters {@code user}, {@code database} and settings of the start-up message
@@ -90,6 +93,7 @@ public final class Session implements SessionPort {
     this.copy = parts.copy;
     this.simple = parts.simple;
     this.extended = parts.extended;
+    this.commitImplicit = parts.lifecycle::commitImplicit;
   }
 
   // ---- facts
@@ -144,6 +148,11 @@ public final class Session implements SessionPort {
   /** From any thread: what {@code pg_stat_activity} shows. */
   public SystemState.SessionActivity activity(@Nullable String address, int port) {
     return activity.show(processId, context.databaseId(), opening.login(), address, port);
+  }
+
+  /** From any thread: the same, with what it holds and waits for. */
+  public SessionReport report(SystemState.SessionActivity shown, Activity.Encryption encryption) {
+    return transaction.shown().report(shown, encryption);
   }
 
   // ---- simple queries
@@ -219,7 +228,7 @@ public final class Session implements SessionPort {
 
   @Override
   public void sync() {
-    extended.sync(attempts::commitImplicit);
+    extended.sync(commitImplicit);
     if (!transaction.inBlock()) {
       portals.closeUnheld();
     }

@@ -9,10 +9,12 @@ import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.sqlengine.audit.AuditEvent;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.backend.ShownActivity;
+import io.massifdb.sqlengine.backend.ShownTransaction;
 import io.massifdb.sqlengine.settings.DefaultSettings;
 import io.massifdb.sqlengine.settings.SearchPath;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.SessionStart;
+import io.massifdb.sqlengine.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +58,8 @@ final class SessionOpening {
             .id();
     SessionSettings settings = new SessionSettings();
     settings.fix("is_superuser", identity.superuser() ? "on" : "off");
+    settings.fix(
+        SettingDefinition.SLOW_STATEMENTS, Long.toString(services.telemetry().slowMillis()));
     SessionStart start =
         new SessionStart(
             settings,
@@ -66,7 +70,12 @@ final class SessionOpening {
     this.activity = new ShownActivity(services::nowMicros, settings.get("application_name"));
     settings.onChange(this::settingChanged);
     this.transaction =
-        new SessionTransaction(services.transactions(), services.catalog(), settings);
+        new SessionTransaction(
+            services.transactions(),
+            services.catalog(),
+            settings,
+            new ShownTransaction(
+                services.backends().contention().recent(), processId, login, activity));
     SessionUser user = new SessionUser(identity, settings, this::catalogOfRights);
     Authorizer.checkConnect(
         user.rights(), database, services.catalog().latest().database(databaseId).orElse(null));
@@ -76,7 +85,13 @@ final class SessionOpening {
     Interruption interruption = new Interruption(services.clock(), transaction::cancel);
     this.context =
         new SessionContext(
-            databaseId, user, settings, searchPath, interruption, activity.progress());
+            databaseId,
+            user,
+            settings,
+            searchPath,
+            interruption,
+            activity.progress(),
+            new RunningStatement());
   }
 
   /** Privileges come from today's catalog, even if the transaction reads the past. */

@@ -46,6 +46,7 @@ final class SessionWiring {
   final CopySubprotocol copy;
   final SimpleQueries simple;
   final ExtendedQueries extended;
+  final StatementLifecycle lifecycle;
   private final SessionCommit commit;
 
   SessionWiring(SqlServices services, MessageWriter writer, int processId, SessionOpening opening) {
@@ -58,7 +59,7 @@ final class SessionWiring {
 
     // What surrounds a statement.
     round = new RetryUndo(statements);
-    admission = new SessionAdmission(services.admission(), interruption);
+    admission = new SessionAdmission(services.admission(), interruption, transaction.waits());
     attempts =
         new Attempts(
             services,
@@ -67,12 +68,21 @@ final class SessionWiring {
             portals,
             interruption,
             this::commitImplicit,
-            error -> ErrorDetails.visible(error, databaseId, session.user()::rights));
+            error -> ErrorDetails.visible(error, databaseId, session.user()::rights),
+            round,
+            session.user());
     timeouts = new Timeouts(settings);
     resources =
         new SessionResources(
             session, services, writer, transaction, processId, round, statements, portals);
-    var lifecycle =
+    var watch =
+        new StatementWatch(
+            session.statement(),
+            StatementListeners.of(services, opening, resources, processId),
+            writer,
+            services.clock());
+    attempts.onRetry(watch::retried);
+    lifecycle =
         new StatementLifecycle(
             resources.sequences(),
             services,
@@ -83,7 +93,8 @@ final class SessionWiring {
             opening.activity(),
             timeouts,
             resources.tokens(),
-            round);
+            round,
+            watch);
 
     // Queries and DML.
     var executor = new PlanExecutor(session, services, transaction, resources);
@@ -184,7 +195,7 @@ final class SessionWiring {
             opening.activity());
     simple =
         new SimpleQueries(
-            writer, transaction, runner, lifecycle, attempts, executor, copy, portals, settings);
+            writer, transaction, runner, lifecycle, executor, copy, portals, settings);
     extended =
         new ExtendedQueries(
             services,

@@ -1,6 +1,10 @@
 package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.sqlfrontend.system.activity.MassifContention;
+import io.massifdb.sqlfrontend.system.activity.MassifLockWaits;
+import io.massifdb.sqlfrontend.system.activity.PgLocks;
+import io.massifdb.sqlfrontend.system.activity.PgStatSsl;
 import io.massifdb.sqlfrontend.system.informationschema.InformationCatalogName;
 import io.massifdb.sqlfrontend.system.informationschema.InformationCharacterSets;
 import io.massifdb.sqlfrontend.system.informationschema.InformationCheckConstraints;
@@ -109,6 +113,10 @@ final class StandardTables {
         new PgMatviews(),
         new PgIndexes(),
         new PgStatActivity(),
+        new PgStatSsl(),
+        new PgLocks(),
+        new MassifLockWaits(),
+        new MassifContention(),
         new PgStatProgressCopy(),
         new PgStatProgressCreateIndex(),
         new PgPreparedStatements(),
@@ -118,6 +126,8 @@ final class StandardTables {
         new PgStatTables("pg_stat_all_tables", false),
         new PgTimezones("pg_timezone_names", true),
         new PgTimezones("pg_timezone_abbrevs", false),
+        new MassifHotRanges(),
+        new MassifMetrics(),
         new MassifNodes(),
         new MassifRanges());
   }
@@ -173,7 +183,6 @@ final class StandardTables {
           "pg_inherits",
           "pg_init_privs",
           "pg_largeobject",
-          "pg_locks",
           "pg_parameter_acl",
           "pg_partitioned_table",
           "pg_policies",

@@ -7,6 +7,10 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.sqlfrontend.system.activity.Activity;
+import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +22,14 @@ public interface SystemState {
 
   /// The sessions of the cluster.
   List<SessionActivity> sessions();
+
+  /// What the sessions of the cluster hold and wait for.
+  default Activity activity() {
+    return Activity.NONE;
+  }
+
+  /// Warns the asking session that a view lacks what some nodes know, unless `gaps` is null.
+  default void warnIncomplete(String view, @Nullable String gaps) {}
 
   /// Rows that the statistics guess for a table, -1 if never analysed.
   long estimatedRows(long tableId);
@@ -52,6 +64,11 @@ public interface SystemState {
   /// The members of the cluster.
   default List<NodeStatus> nodes() {
     return List.of();
+  }
+
+  /// The metrics of all members.
+  default NodeMetrics metrics() {
+    return new NodeMetrics(List.of(), null);
   }
 
   /// The ranges of the cluster, in the order of their keys.
@@ -118,6 +135,8 @@ public interface SystemState {
   /// @param leaseholder id of the node, null if nobody holds the lease
   /// @param replicas ids of the nodes that have a copy
   /// @param sizeBytes -1 if unknown
+  /// @param state `ok`, `under_replicated` or `unavailable`
+  /// @param activity null if unknown
   record RangeStatus(
       long rangeId,
       String startKey,
@@ -125,7 +144,14 @@ public interface SystemState {
       @Nullable String tableName,
       @Nullable Long leaseholder,
       List<Long> replicas,
-      long sizeBytes) {}
+      long sizeBytes,
+      String state,
+      @Nullable RangeActivity activity) {
+    public KeySpan span() {
+      HexFormat hex = HexFormat.of();
+      return new KeySpan(new Key(hex.parseHex(startKey)), new Key(hex.parseHex(endKey)));
+    }
+  }
 
   /// One row of `pg_settings`.
   ///
