@@ -31,7 +31,7 @@ public final class SqlAnswers {
       """
       SELECT * FROM (
         SELECT pid, pid >> 20 AS node, usename AS "user", datname AS database,
-               application_name AS application, host(client_addr) AS client, state,
+               application_name AS application, client_addr AS client, state,
                wait_event_type, wait_event, query, backend_start AS started,
                xact_start AS transaction_started, query_start AS query_started,
                to_json(pg_blocking_pids(pid)) AS blocked_by
