@@ -1,6 +1,7 @@
 package io.massifdb.execution;
 
 import io.massifdb.execution.flow.FlowSet;
+import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.execution.write.DuplicateKeys;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.Key;
@@ -78,6 +79,11 @@ public interface DataAccess {
     return null;
   }
 
+  /// Who is told what the operators read and write through this access.
+  default TableUsage usage() {
+    return TableUsage.NONE;
+  }
+
   /// Writes, whatever is there.
   void put(Key key, byte[] value);
 
@@ -108,6 +114,11 @@ public interface DataAccess {
 
     /// @param rowsMax of this piece, 0 = no limit
     @Nullable Chunk next(long rowsMax);
+
+    /// Entries that the ranges have looked at for the pieces so far.
+    default long visited() {
+      return 0;
+    }
 
     @Override
     void close();

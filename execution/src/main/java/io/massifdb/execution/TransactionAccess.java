@@ -2,6 +2,7 @@ package io.massifdb.execution;
 
 import io.massifdb.execution.flow.FlowSet;
 import io.massifdb.execution.flow.Flows;
+import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.SqlFailures;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
@@ -30,8 +31,18 @@ import org.jspecify.annotations.Nullable;
 ///   commit at every isolation level
 /// @param flows null = everything runs at the gateway
 public record TransactionAccess(
-    Transaction transaction, boolean checksAtCommit, boolean guards, @Nullable Flows flows)
+    Transaction transaction,
+    boolean checksAtCommit,
+    boolean guards,
+    @Nullable Flows flows,
+    TableUsage usage)
     implements DataAccess {
+
+  public TransactionAccess(
+      Transaction transaction, boolean checksAtCommit, boolean guards, @Nullable Flows flows) {
+    this(transaction, checksAtCommit, guards, flows, TableUsage.NONE);
+  }
+
   public TransactionAccess(Transaction transaction, boolean checksAtCommit) {
     this(transaction, checksAtCommit, false, null);
   }
@@ -195,6 +206,11 @@ public record TransactionAccess(
       } catch (ProgramFailedException failure) {
         throw SqlFailures.decode(failure.error());
       }
+    }
+
+    @Override
+    public long visited() {
+      return cursor.visited();
     }
 
     @Override

@@ -94,8 +94,17 @@ public sealed interface Answer {
    */
   record Partial(Key resume) implements Answer {}
 
-  /** Of MeasureSpan: the uncompressed bytes of all versions and intents. */
-  record Size(long bytes) implements Answer {}
+  /**
+   * Of MeasureSpan. The counts are -1 from a node of an older release.
+   *
+   * @param bytes uncompressed, of all versions and intents
+   * @param deadVersions superseded versions and deletions
+   */
+  record Size(long bytes, long liveKeys, long deadVersions) implements Answer {
+    public static Size of(RangeStatistics held) {
+      return new Size(held.totalBytes(), held.liveKeys(), held.versions() - held.liveKeys());
+    }
+  }
 
   /** Of MetaPut: refused, this is the present value. */
   record MetaConflict(byte @Nullable [] present) implements Answer {}

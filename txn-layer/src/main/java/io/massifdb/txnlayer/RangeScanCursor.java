@@ -40,6 +40,7 @@ final class RangeScanCursor implements ScanCursor {
   private final RangesAhead rangesAhead;
   private @Nullable KeySpans rest;
   private long rowsLeft;
+  private long visitedRows;
 
   /** Limit of the page that is being read; 0 means none. */
   private long pageRows;
@@ -357,7 +358,13 @@ final class RangeScanCursor implements ScanCursor {
     throw new AssertionError("a scan was answered " + answer);
   }
 
+  @Override
+  public long visited() {
+    return visitedRows;
+  }
+
   private void advance(KeySpans part, @Nullable Key resume, long rows, long visited) {
+    visitedRows += visited;
     KeySpans todo = rest;
     if (todo == null) {
       throw new AssertionError("an answer after the end");

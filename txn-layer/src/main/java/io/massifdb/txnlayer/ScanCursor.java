@@ -12,6 +12,9 @@ public interface ScanCursor extends AutoCloseable {
   /** The same, but no more rows than these are read and locked anew; 0 means no limit. */
   @Nullable ScanChunk next(long rowsMax);
 
+  /** Rows that the ranges have looked at for the chunks so far. */
+  long visited();
+
   /** What was fetched so far stays validated at commit. */
   @Override
   void close();

@@ -3,6 +3,7 @@ package io.massifdb.execution.bulk;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.execution.write.DuplicateKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -40,6 +41,11 @@ public final class BulkLoad implements DataAccess, AutoCloseable {
     this.table = table;
     this.spans = spans;
     this.services = services;
+  }
+
+  @Override
+  public TableUsage usage() {
+    return transaction.usage();
   }
 
   @Override

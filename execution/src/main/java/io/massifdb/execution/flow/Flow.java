@@ -7,6 +7,7 @@ import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.BatchCodec;
@@ -77,13 +78,13 @@ final class Flow {
     partitions.flush();
   }
 
-  void run(Flows flows, MemoryPool memory, SpillSpace spill) {
+  void run(Flows flows, MemoryPool memory, SpillSpace spill, TableUsage usage) {
     Clock clock = flows.clock();
     MemoryBudget budget = new MemoryBudget(task.operatorBytes(), task.limitBytes(), memory);
     PlanProfile profile = task.measured() ? new PlanProfile(clock::monotonicNanos) : null;
     ExecutionContext context =
         ExecutionContext.withoutSession(
-                new TransactionAccess(reader, false), evaluation, budget, spill)
+                new TransactionAccess(reader, false, false, null, usage), evaluation, budget, spill)
             .withProfile(profile);
     try {
       reader.observe(profile == null ? null : this::note);

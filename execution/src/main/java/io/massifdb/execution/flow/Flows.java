@@ -2,6 +2,7 @@ package io.massifdb.execution.flow;
 
 import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -66,6 +67,7 @@ public final class Flows implements AutoCloseable {
   private final TransactionCoordinator transactions;
   private final MemoryPool memory;
   private final SpillSpace spill;
+  private final TableUsage usage;
   private final IntSupplier machines;
   private final Tracer tracer;
   private final Map<FlowRequest.Id, Flow> running = new ConcurrentHashMap<>();
@@ -80,6 +82,7 @@ public final class Flows implements AutoCloseable {
       TransactionCoordinator transactions,
       MemoryPool memory,
       SpillSpace spill,
+      TableUsage usage,
       IntSupplier machines,
       Tracer tracer) {
     this.transport = transport;
@@ -89,6 +92,7 @@ public final class Flows implements AutoCloseable {
     this.transactions = transactions;
     this.memory = memory;
     this.spill = spill;
+    this.usage = usage;
     this.machines = machines;
     this.tracer = tracer;
   }
@@ -209,7 +213,7 @@ public final class Flows implements AutoCloseable {
           () -> {
             try (Work _ = admission.begin(new Account(task.priority()), StopSignal.NEVER);
                 Span _ = Span.continuing(tracer, "flow", task.trace())) {
-              flow.run(this, memory, spill);
+              flow.run(this, memory, spill, usage);
             }
           });
       clock.schedule(BEAT, () -> beat(id));

@@ -4,6 +4,8 @@ import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.OperatorFactory;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.profile.PlanProfile;
+import io.massifdb.execution.usage.Reads;
+import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.program.ScanProgram;
 import io.massifdb.kvapi.KeySpans;
@@ -23,11 +25,21 @@ import org.jspecify.annotations.Nullable;
 /// @param scan null when there is a Shuffle in its place
 /// @param broadcasts the batches of the right sides of joins, from the lowest to the highest
 /// @param keys of the Shuffle above it; empty below a Gather
+/// @param counted null without a scan, and from a gateway that keeps no statistics
 record Fragment(
     PhysicalPlan root,
     @Nullable ScanProgram scan,
     List<List<byte[]>> broadcasts,
-    List<Expression> keys) {
+    List<Expression> keys,
+    @Nullable Counted counted) {
+
+  /// For whom the entries of the scan are counted, as [TableUsage#read] takes it.
+  record Counted(long tableId, int indexId) {
+    static Counted of(PhysicalPlan.IndexScan scan) {
+      return new Counted(scan.index().tableId(), Reads.indexId(scan));
+    }
+  }
+
   /// The operators for some of the scan's spans, and for one partition of the Shuffles.
   ///
   /// @param inputs for each of [Distribution#shuffles]
@@ -41,6 +53,7 @@ record Fragment(
               scan,
               Objects.requireNonNull(spans),
               !stages.getFirst().columns().isEmpty(),
+              counted,
               context));
     }
     Iterator<Operator> shuffled = inputs.iterator();

@@ -47,6 +47,10 @@ final class FragmentCodec {
     if (fragment.scan() != null) {
       out.setScanProgram(ByteString.copyFrom(fragment.scan().encode()));
     }
+    if (fragment.counted() != null) {
+      out.setCountedTable(fragment.counted().tableId())
+          .setCountedIndex(fragment.counted().indexId());
+    }
     Distribution.stages(fragment.root())
         .reversed()
         .forEach(stage -> out.addStages(codec.stage(stage)));
@@ -168,7 +172,10 @@ final class FragmentCodec {
         root,
         shuffled ? null : ScanProgram.decode(in.getScanProgram().toByteArray()),
         broadcasts,
-        expressions(in.getKeysList()));
+        expressions(in.getKeysList()),
+        in.getCountedTable() == 0
+            ? null
+            : new Fragment.Counted(in.getCountedTable(), in.getCountedIndex()));
   }
 
   private static PhysicalPlan above(PhysicalPlan input, FlowProto.Stage stage) {

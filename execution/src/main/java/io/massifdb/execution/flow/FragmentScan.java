@@ -21,12 +21,19 @@ final class FragmentScan implements Operator {
   private final ScanProgram program;
   private final KeySpans spans;
   private final boolean hasColumns;
+  private final Fragment.@Nullable Counted counted;
   private final ExecutionContext context;
   private final List<ScanProgram.JoinKey> joinKeys = new ArrayList<>();
   private final Deque<Batch> batches = new ArrayDeque<>();
   private DataAccess.@Nullable Chunks chunks;
 
-  FragmentScan(ScanProgram program, KeySpans spans, boolean hasColumns, ExecutionContext context) {
+  FragmentScan(
+      ScanProgram program,
+      KeySpans spans,
+      boolean hasColumns,
+      Fragment.@Nullable Counted counted,
+      ExecutionContext context) {
+    this.counted = counted;
     this.program = program;
     this.spans = spans;
     this.hasColumns = hasColumns;
@@ -68,6 +75,9 @@ final class FragmentScan implements Operator {
   public void close() {
     batches.clear();
     if (chunks != null) {
+      if (counted != null) {
+        context.data().usage().read(counted.tableId(), counted.indexId(), 0, chunks.visited());
+      }
       chunks.close();
       chunks = null;
     }

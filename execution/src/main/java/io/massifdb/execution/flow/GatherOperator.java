@@ -9,6 +9,7 @@ import io.massifdb.execution.operator.sort.RowOrder;
 import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.spill.SpillFile;
 import io.massifdb.execution.spill.SpilledRows;
+import io.massifdb.execution.usage.Reads;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.KeyFilter;
 import io.massifdb.kvapi.KeySpan;
@@ -74,13 +75,15 @@ public final class GatherOperator implements Operator {
       return;
     }
     flows = possible;
+    Reads.scan(context.data().usage(), scan, 1, 0);
     fragment =
         FragmentCodec.encode(
             new Fragment(
                 plan.input(),
                 ScanOperator.program(scan, context.evaluation()),
                 broadcasts.stream().map(BroadcastOperator::collected).toList(),
-                List.of()),
+                List.of(),
+                Fragment.Counted.of(scan)),
             context.evaluation());
     broadcasts.forEach(Operator::close);
     if (plan.input() instanceof Sort sort) {

@@ -10,6 +10,7 @@ import io.massifdb.execution.operator.sort.RowOrder;
 import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.spill.SpillFile;
+import io.massifdb.execution.usage.Reads;
 import io.massifdb.expression.codec.BatchCodec;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.KeyFilter;
@@ -134,7 +135,11 @@ public final class ShuffledGatherOperator implements Operator {
                 .map(broadcastOf)
                 .map(BroadcastOperator::collected)
                 .toList(),
-            above == null ? List.of() : above.keys());
+            above == null ? List.of() : above.keys(),
+            scan == null ? null : Fragment.Counted.of(scan));
+    if (scan != null) {
+      Reads.scan(context.data().usage(), scan, 1, 0);
+    }
     return flows.start(
         new ShuffleSet.Job(
             FragmentCodec.encode(fragment, context.evaluation()),

@@ -37,6 +37,11 @@ final class MeasuredChunks implements DataAccess.Chunks {
   }
 
   @Override
+  public long visited() {
+    return chunks.visited();
+  }
+
+  @Override
   public void close() {
     chunks.close();
   }

@@ -19,10 +19,20 @@ public final class SpillSpace {
 
   private final Disk disk;
   private final long limitBytes;
-  private final AtomicLong names = new AtomicLong();
-  private final AtomicLong usedBytes = new AtomicLong();
+  private final AtomicLong names;
+  private final AtomicLong usedBytes;
+  private final Listener listener;
 
-  private SpillSpace(Disk disk, long limitBytes) {
+  /// Hears of files that are made and bytes that are written, on the query's thread.
+  public interface Listener {
+    void spilled(int files, long bytes);
+  }
+
+  private SpillSpace(
+      Disk disk, long limitBytes, AtomicLong names, AtomicLong usedBytes, Listener listener) {
+    this.names = names;
+    this.usedBytes = usedBytes;
+    this.listener = listener;
     this.disk = disk;
     this.limitBytes = limitBytes;
   }
@@ -35,7 +45,12 @@ public final class SpillSpace {
     for (String left : disk.list(DIRECTORY)) {
       disk.delete(DIRECTORY + "/" + left);
     }
-    return new SpillSpace(disk, limitBytes);
+    return new SpillSpace(disk, limitBytes, new AtomicLong(), new AtomicLong(), (_, _) -> {});
+  }
+
+  /// The same space, for a user whose share is counted.
+  public SpillSpace heardBy(Listener other) {
+    return new SpillSpace(disk, limitBytes, names, usedBytes, other);
   }
 
   /// A new, empty file for rows of these types.
@@ -43,6 +58,7 @@ public final class SpillSpace {
   /// @throws SqlException 58030 when the disk refuses
   public SpillFile create(List<SqlType> types) {
     String name = DIRECTORY + "/" + names.incrementAndGet();
+    listener.spilled(1, 0);
     try {
       return new SpillFile(this, name, disk.create(name, 0), types);
     } catch (IOException e) {
@@ -64,6 +80,7 @@ public final class SpillSpace {
           "The limit of this node is " + limitBytes + " bytes.",
           null);
     }
+    listener.spilled(0, bytes);
   }
 
   void remove(String name, long bytes) {

@@ -3,6 +3,7 @@ package io.massifdb.execution.write;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.vector.Batch;
@@ -80,6 +81,10 @@ final class ConflictResolver {
           changed.add(table, result);
           arbiterKeys(result).forEach(key -> holders.put(key, result));
           written.accept(pair(result, present));
+          context
+              .data()
+              .usage()
+              .written(table.tableId(), present == null ? Change.INSERT : Change.UPDATE, 1);
         }
       }
       writer.flush();

@@ -3,6 +3,7 @@ package io.massifdb.execution.write;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan.Delete;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ public final class DeleteOperator extends WritingOperator {
       writer.delete(row);
       references.removed(row, null);
     }
-    count(batch.size());
+    count(Change.DELETE, batch.size());
     returnRows(batch);
   }
 }

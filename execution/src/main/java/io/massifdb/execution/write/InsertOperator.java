@@ -6,6 +6,7 @@ import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.LongVector;
@@ -81,7 +82,7 @@ public final class InsertOperator extends WritingOperator {
     }
     references.readAhead(batch, writer);
     writer.flush();
-    count(batch.size());
+    count(Change.INSERT, batch.size());
     return batch;
   }
 

@@ -6,6 +6,7 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.operator.scan.EntryDecoder;
 import io.massifdb.execution.operator.scan.ProgramBinder;
 import io.massifdb.execution.operator.scan.SpanEncoder;
+import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.SqlException;
@@ -250,6 +251,13 @@ public record PointWrite(
             checks.stream().map(binder::bind).toList(),
             bind(binder, returning));
     return isBound(program) ? new Bound(keys.getFirst(), program.encode()) : null;
+  }
+
+  /// Tells of one execution, which changed so many rows.
+  public void count(TableUsage usage, long rows) {
+    usage.read(primary.tableId(), primary.indexId(), 1, rows);
+    usage.written(
+        primary.tableId(), row == null ? TableUsage.Change.DELETE : TableUsage.Change.UPDATE, rows);
   }
 
   private static @Nullable List<Expression> bind(

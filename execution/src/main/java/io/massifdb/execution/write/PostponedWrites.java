@@ -1,6 +1,7 @@
 package io.massifdb.execution.write;
 
 import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// many such statements can then share a round trip.
 public final class PostponedWrites implements DataAccess {
   private final List<Step> steps = new ArrayList<>(2);
+  private final TableUsage usage;
   private int keys;
   private long bytes;
 
@@ -29,6 +31,15 @@ public final class PostponedWrites implements DataAccess {
       implements Step {}
 
   private record Require(List<Key> keys, IntConsumer missing) implements Step {}
+
+  public PostponedWrites(TableUsage usage) {
+    this.usage = usage;
+  }
+
+  @Override
+  public TableUsage usage() {
+    return usage;
+  }
 
   /// How many keys are written or checked.
   public int keys() {

@@ -4,6 +4,7 @@ import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
@@ -83,7 +84,7 @@ public final class UpdateOperator extends WritingOperator {
     }
     references.readAheadChanged(pairs, writer);
     writer.flush();
-    count(pairs.size());
+    count(Change.UPDATE, pairs.size());
     returnRows(pairs);
   }
 

@@ -6,6 +6,7 @@ import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -46,6 +47,12 @@ abstract class WritingOperator implements MutationOperator {
 
   final void count(long rows) {
     affected += rows;
+  }
+
+  /// Counts rows for the command tag and for the statistics of the table.
+  final void count(Change change, long rows) {
+    count(rows);
+    context.data().usage().written(table.tableId(), change, rows);
   }
 
   /// Adds the RETURNING row of each living row; the batch is what RETURNING's expressions see.

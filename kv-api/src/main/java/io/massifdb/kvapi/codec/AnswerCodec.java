@@ -64,7 +64,11 @@ final class AnswerCodec {
       case Answer.State state -> builder.setState(state(state.state()));
       case Answer.InPlace inPlace -> builder.setInPlace(inPlace.inPlace());
       case Answer.Partial(Key resume) -> builder.setPartial(PartsCodec.bytes(resume.bytes()));
-      case Answer.Size size -> builder.setSize(size.bytes());
+      case Answer.Size size ->
+          builder
+              .setSize(size.bytes())
+              .setLiveKeys(size.liveKeys())
+              .setDeadVersions(size.deadVersions());
       case Answer.Done() -> builder.setDone(EMPTY);
       case Answer.MetaConflict conflict -> {
         KvProto.MetaConflict.Builder present = KvProto.MetaConflict.newBuilder();
@@ -125,7 +129,11 @@ final class AnswerCodec {
       case STATE -> new Answer.State(state(answer.getState()));
       case IN_PLACE -> new Answer.InPlace(answer.getInPlace());
       case PARTIAL -> new Answer.Partial(new Key(answer.getPartial().toByteArray()));
-      case SIZE -> new Answer.Size(answer.getSize());
+      case SIZE ->
+          new Answer.Size(
+              answer.getSize(),
+              answer.hasLiveKeys() ? answer.getLiveKeys() : -1,
+              answer.hasDeadVersions() ? answer.getDeadVersions() : -1);
       case DONE -> new Answer.Done();
       case META_CONFLICT ->
           new Answer.MetaConflict(

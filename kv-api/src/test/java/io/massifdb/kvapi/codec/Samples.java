@@ -227,7 +227,9 @@ final class Samples {
       case 14 -> new Answer.InPlace(random.nextBoolean());
       case 15 -> random.nextBoolean() ? new Answer.Done() : new Answer.Partial(key());
       case 16 -> new Answer.MetaConflict(maybeBytes());
-      case 17 -> new Answer.Size(random.nextLong(1L << 40));
+      case 17 ->
+          new Answer.Size(
+              random.nextLong(1L << 40), random.nextLong(1L << 30), random.nextLong(1L << 30));
       default -> throw new AssertionError(which);
     };
   }

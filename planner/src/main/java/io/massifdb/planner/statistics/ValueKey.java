@@ -26,4 +26,18 @@ public final class ValueKey {
     byte[] key = KeyCodec.encode(1, 1, List.of(new KeyColumn(type, false, false)), List.of(value));
     return key.length <= LENGTH_MAX ? key : Arrays.copyOf(key, LENGTH_MAX);
   }
+
+  /// The value of a key; null when the key may have been cut, or is of a type that the column had
+  /// before.
+  public static @Nullable Object value(byte[] key, SqlType type) {
+    if (key.length >= LENGTH_MAX || !KeyCodec.isSupported(type)) {
+      return null;
+    }
+    try {
+      Object value = KeyCodec.decode(key, List.of(new KeyColumn(type, false, false)))[0];
+      return value != null && Arrays.equals(key, of(value, type)) ? value : null;
+    } catch (RuntimeException _) {
+      return null;
+    }
+  }
 }

@@ -352,7 +352,7 @@ public final class Replica {
       case Request.Upkeep.Merging asked -> new MergeRightSide(this, applier, asked, deadline).run();
       case Request.Upkeep.Ingest ingest -> new IngestExecution(this, batch, ingest, deadline).run();
       case Request.Upkeep.MeasureSpan measure ->
-          new BatchResult.Answers(List.of(new Answer.Size(size.of(measure.span()).totalBytes())));
+          new BatchResult.Answers(List.of(Answer.Size.of(size.of(measure.span()))));
       case Request.Upkeep.ReleaseBorder release -> releaseBorder(release, deadline);
       case Request.Upkeep.ChangeVoters change -> changeVoters(change, deadline);
     };

@@ -57,6 +57,7 @@ import io.massifdb.sqlengine.statistics.StatisticsCollection;
 import io.massifdb.sqlengine.statistics.StatisticsStore;
 import io.massifdb.sqlengine.statistics.TableSampler;
 import io.massifdb.sqlengine.telemetry.Telemetry;
+import io.massifdb.sqlengine.usage.NodeUsage;
 import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.txnlayer.GatewayTransactions;
 import io.massifdb.txnlayer.TransactionRegistry;
@@ -276,8 +277,7 @@ public final class Node implements ClusterService, AutoCloseable {
             registry::standings,
             store::locks);
     this.services = services(metrics, settings, addresses);
-    this.statistics =
-        new StatisticsCollection(services.statistics(), services.sampler(), catalog, seams.clock());
+    this.statistics = new StatisticsCollection(services);
     this.indexJobs = new IndexJobs(services, localRanges);
     this.health =
         new HealthMonitor(
@@ -360,6 +360,9 @@ public final class Node implements ClusterService, AutoCloseable {
     StatisticsStore statistics = new StatisticsStore(catalog.entries(), plans::clear);
     MemoryPool memory = new MemoryPool(settings.queryMemoryBytes());
     SpillSpace spill = SpillSpace.open(seams.disk(), SpillSpace.DEFAULT_LIMIT_BYTES);
+    NodeUsage usage =
+        new NodeUsage(
+            seams.transport().self(), backends.questions(), catalog, statistics, seams.clock());
     return new SqlServices(
         transactions,
         catalog,
@@ -367,6 +370,7 @@ public final class Node implements ClusterService, AutoCloseable {
         plans,
         statistics,
         new TableSampler(transactions, memory, spill, seams.random().split("statistics")),
+        usage,
         new RowIds(catalog.entries()),
         new SequenceStore(catalog.entries()),
         new NotificationHub(
@@ -385,6 +389,7 @@ public final class Node implements ClusterService, AutoCloseable {
             transactions,
             memory,
             spill,
+            usage.tables(),
             () -> version.isActive(Flows.SHUFFLE_FORMAT) ? addresses.hosts() : 0,
             seams.tracer()),
         admission,

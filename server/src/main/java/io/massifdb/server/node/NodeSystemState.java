@@ -61,6 +61,11 @@ final class NodeSystemState implements SystemState {
   }
 
   @Override
+  public @Nullable RowCounts rowCounts(TableDescriptor table) {
+    return sizes.rows(table);
+  }
+
+  @Override
   public long sizeBytes(TableDescriptor table, IndexDescriptor index) {
     return sizes.bytes(table, index);
   }

@@ -10,14 +10,20 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlfrontend.system.SystemState.RowCounts;
 import io.massifdb.txnlayer.routing.RangeSender;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the ranges for the uncompressed size of a table's rows or of an index, in one replica. */
 final class RelationSizes {
   private static final Duration BUDGET = Duration.ofSeconds(30);
+
+  /** The view that asks has other figures, which an unavailable range shall not hold up. */
+  private static final Duration ROWS_BUDGET = Duration.ofSeconds(5);
 
   private final RangeSender sender;
 
@@ -26,10 +32,24 @@ final class RelationSizes {
   }
 
   long bytes(TableDescriptor table, IndexDescriptor index) {
+    return measure(table, index, BUDGET).stream().mapToLong(Answer.Size::bytes).sum();
+  }
+
+  /** Null when a node of an older release leads one of the ranges. */
+  @Nullable RowCounts rows(TableDescriptor table) {
+    List<Answer.Size> parts = measure(table, table.primary(), ROWS_BUDGET);
+    return parts.stream().anyMatch(part -> part.liveKeys() < 0)
+        ? null
+        : new RowCounts(
+            parts.stream().mapToLong(Answer.Size::liveKeys).sum(),
+            parts.stream().mapToLong(Answer.Size::deadVersions).sum());
+  }
+
+  private List<Answer.Size> measure(TableDescriptor table, IndexDescriptor index, Duration budget) {
     KeySpan span = KeySpan.prefix(new Key(KeyCodec.indexPrefix(table.id(), index.id())));
     List<Request> measure = List.of(new Request.Upkeep.MeasureSpan(span));
-    long bytes = 0;
-    for (RoutedAnswer part : sender.sendAcross(null, measure, BUDGET, null)) {
+    List<Answer.Size> parts = new ArrayList<>();
+    for (RoutedAnswer part : sender.sendAcross(null, measure, budget, null)) {
       Work.checkpoint();
       if (!(part.answer() instanceof Answer.Size size)) {
         String cause =
@@ -39,8 +59,8 @@ final class RelationSizes {
         throw new SqlException(
             new SqlState("57P03"), "could not get the size of \"" + table.name() + "\": " + cause);
       }
-      bytes += size.bytes();
+      parts.add(size);
     }
-    return bytes;
+    return parts;
   }
 }

@@ -147,9 +147,9 @@ class IgnoredClausesTest {
       assertThat(
               rows(
                   connection,
-                  "SELECT n_live_tup, seq_scan, pg_stat_get_numscans(relid) FROM"
+                  "SELECT analyze_count, last_vacuum, vacuum_count FROM"
                       + " pg_stat_user_tables WHERE relname = 'counted'"))
-          .containsExactly("7|null|null");
+          .containsExactly("1|null|null");
     }
   }
 

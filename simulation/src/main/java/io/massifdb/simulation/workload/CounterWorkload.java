@@ -31,9 +31,18 @@ final class CounterWorkload implements Workload {
           "SELECT n FROM counters WHERE abs(id) = $1 FOR UPDATE",
           "SELECT c.n FROM counters c JOIN counters o USING (id) WHERE o.id = $1 FOR UPDATE OF c");
 
+  /** Statements whose waits add up to more than their time, but for rounding. */
+  private static final String MISCOUNTED =
+      "SELECT query, plan FROM massif_internal.massif_statements"
+          + " WHERE lock_time + consensus_time + oracle_time > total_time + 0.001 OR errors < 0";
+
+  private static final int ACTS_BETWEEN_LOOKS = 40;
+
   private final Isolation isolation;
   private final int counters;
   private final List<Counter> all = new ArrayList<>();
+
+  private int acts;
 
   private static final class Counter {
     private final Map<Long, Integer> takenBy = new TreeMap<>();
@@ -67,12 +76,27 @@ final class CounterWorkload implements Workload {
 
   @Override
   public void act(Actor actor) {
+    if (++acts % ACTS_BETWEEN_LOOKS == 0) {
+      lookAtStatistics(actor);
+    }
     int id = actor.random().nextInt(counters);
     if (actor.random().chance(0.4)) {
       var _ = read(actor, id);
     } else {
       increment(actor, id);
     }
+  }
+
+  /** The view answers whichever nodes are down or cut off. */
+  private static void lookAtStatistics(Actor actor) {
+    var _ =
+        actor.alone(
+            answer -> {
+              if (!answer.rows().isEmpty()) {
+                throw new InvariantViolation("statements are miscounted: " + answer.rows());
+              }
+            },
+            MISCOUNTED);
   }
 
   private void increment(Actor actor, int id) {

@@ -9,6 +9,7 @@ import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.profile.PlanProfile;
+import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.execution.write.PostponedWrites;
 import io.massifdb.execution.write.ReferenceEvents;
@@ -77,6 +78,10 @@ public final class PlanExecutor {
 
   public RunningStatement statement() {
     return session.statement();
+  }
+
+  public TableUsage usage() {
+    return session.usage().tables();
   }
 
   public BulkLoads bulk() {
@@ -204,10 +209,10 @@ public final class PlanExecutor {
       EvaluationContext evaluation, @Nullable PlanProfile profile, boolean guards) {
     boolean alone = transaction.status() == SessionTransaction.Status.IMPLICIT && !followed;
     return new ExecutionContext(
-        new TransactionAccess(transaction.open(), alone, guards, services.flows()),
+        new TransactionAccess(transaction.open(), alone, guards, services.flows(), usage()),
         evaluation,
         memoryBudget(),
-        services.spill(),
+        session.usage().spill(),
         services.rowIds(),
         services.planner().systemTables(),
         resources::systemContext,

@@ -138,6 +138,7 @@ public final class PortalRunner {
         instanceof PointWriteResult.Done(long rows, byte[] output))) {
       return false;
     }
+    write.count(executor.usage(), rows);
     List<SqlType> types = write.returningTypes();
     if (types != null && rows > 0) {
       Batch returned = BatchCodec.decode(output, types);

@@ -181,7 +181,9 @@ public final class SessionPlans {
                 key.parameterTypes(),
                 key.settings(),
                 given);
-    session.statement().planned(services.clock().monotonicNanos() - started);
+    long spent = services.clock().monotonicNanos() - started;
+    session.statement().planned(spent);
+    session.usage().planned(key.sql(), spent);
     return plan;
   }
 }

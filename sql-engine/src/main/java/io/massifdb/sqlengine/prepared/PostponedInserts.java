@@ -89,7 +89,7 @@ final class PostponedInserts {
   void add(Portal portal, PlannedStatement plan, boolean begins) {
 
     long mark = writer.mark();
-    PostponedWrites writes = new PostponedWrites();
+    PostponedWrites writes = new PostponedWrites(executor.usage());
     EvaluationContext evaluation = executor.evaluation(portal.parameters());
     ResultCursor cursor = executor.openPostponed(plan, evaluation, writes);
     portal.open(cursor);

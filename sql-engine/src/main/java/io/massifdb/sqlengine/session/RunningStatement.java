@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.session;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.fingerprint.NormalizedText;
 import io.massifdb.txnlayer.DeadlockException;
@@ -12,13 +13,17 @@ import org.jspecify.annotations.Nullable;
  * watching them allocates nothing. Confined to the session's thread.
  */
 public final class RunningStatement {
-  private long number;
+  private final WaitAccount waits;
+
   private String sql = "";
   private String executed = "";
   private String shape = "";
   private boolean remainder;
   private long startedNanos;
   private long nanos;
+  private long lockNanos;
+  private long consensusNanos;
+  private long oracleNanos;
 
   private long planningNanos;
   private @Nullable PhysicalPlan plan;
@@ -27,13 +32,20 @@ public final class RunningStatement {
   private int deadlocks;
   private @Nullable Throwable failure;
 
+  RunningStatement(WaitAccount waits) {
+    this.waits = waits;
+  }
+
   void begin(String text, boolean isRemainder, long nowNanos) {
-    number++;
+
     sql = text;
     executed = text;
     shape = text;
     remainder = isRemainder;
     startedNanos = nowNanos;
+    lockNanos = -waits.lockNanos();
+    consensusNanos = -waits.consensusNanos();
+    oracleNanos = -waits.oracleNanos();
     planningNanos = 0;
     plan = null;
     retries = 0;
@@ -43,6 +55,9 @@ public final class RunningStatement {
 
   void end(long nowNanos, long rowCount, @Nullable Throwable error) {
     nanos = nowNanos - startedNanos;
+    lockNanos += waits.lockNanos();
+    consensusNanos += waits.consensusNanos();
+    oracleNanos += waits.oracleNanos();
     rows = rowCount;
     failure = error;
     if (error instanceof SqlException known && known.state().equals(SqlState.DEADLOCK_DETECTED)) {
@@ -87,11 +102,6 @@ public final class RunningStatement {
 
   // ---- from its beginning on
 
-  /** Counts the statements of the session. */
-  public long number() {
-    return number;
-  }
-
   public String sql() {
     return sql;
   }
@@ -133,6 +143,18 @@ public final class RunningStatement {
 
   public long nanos() {
     return nanos;
+  }
+
+  public long lockNanos() {
+    return lockNanos;
+  }
+
+  public long consensusNanos() {
+    return consensusNanos;
+  }
+
+  public long oracleNanos() {
+    return oracleNanos;
   }
 
   /** The part of its time; 0 when the plan cache had all that it needed. */

@@ -94,6 +94,7 @@ public final class Session implements SessionPort {
     this.simple = parts.simple;
     this.extended = parts.extended;
     this.commitImplicit = parts.lifecycle::commitImplicit;
+    context.usage().opened();
   }
 
   // ---- facts
@@ -269,6 +270,7 @@ public final class Session implements SessionPort {
 
   @Override
   public void undoRound() {
+    context.usage().roundIsRepeated();
     extended.undoRound();
     portals.closeUnheld();
     transaction.rollback();
@@ -318,11 +320,13 @@ public final class Session implements SessionPort {
 
   /** From any thread: as {@link #cancel}, and no further statement begins. */
   public void terminate() {
+    context.usage().killed();
     interruption.terminate();
   }
 
   @Override
   public void close() {
+    context.usage().closed();
     interruption.close();
     copy.closeCopy();
     portals.closeAll();

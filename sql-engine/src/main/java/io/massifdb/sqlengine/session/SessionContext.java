@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.session;
 import io.massifdb.sqlengine.backend.StatementProgress;
 import io.massifdb.sqlengine.settings.SearchPath;
 import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlengine.usage.SessionUsage;
 
 /**
  * Who runs a session's statements, in which database and under which settings.
@@ -17,4 +18,5 @@ public record SessionContext(
     SearchPath searchPath,
     Interruption interruption,
     StatementProgress progress,
-    RunningStatement statement) {}
+    RunningStatement statement,
+    SessionUsage usage) {}

@@ -16,6 +16,7 @@ import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.SessionStart;
 import io.massifdb.sqlengine.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.usage.SessionUsage;
 import java.util.List;
 import java.util.Map;
 
@@ -83,6 +84,8 @@ final class SessionOpening {
     this.notices = start.notices();
     SearchPath searchPath = new SearchPath(transaction, databaseId, settings, user);
     Interruption interruption = new Interruption(services.clock(), transaction::cancel);
+    SessionUsage usage = new SessionUsage(services, databaseId, user, transaction);
+    transaction.onEnd(usage::transactionEnded);
     this.context =
         new SessionContext(
             databaseId,
@@ -91,7 +94,8 @@ final class SessionOpening {
             searchPath,
             interruption,
             activity.progress(),
-            new RunningStatement());
+            new RunningStatement(transaction.waits()),
+            usage);
   }
 
   /** Privileges come from today's catalog, even if the transaction reads the past. */

@@ -14,6 +14,7 @@ import io.massifdb.sqlengine.transaction.RetryUndo;
 import io.massifdb.sqlengine.transaction.SessionLocks;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
+import io.massifdb.sqlengine.usage.SessionStatistics;
 import io.massifdb.sqlfrontend.system.SystemContext;
 import java.util.Map;
 
@@ -34,6 +35,7 @@ public final class SessionResources {
   private final SessionNotifications notifications;
   private final SessionSignals signals;
   private final TransactionTokens tokens;
+  private final SessionStatistics statistics;
   private final SessionState state;
 
   SessionResources(
@@ -69,11 +71,15 @@ public final class SessionResources {
     transaction.shown().activity().atRest(monitor::statementEnded);
     this.signals = new SessionSignals(user, services.backends(), writer, monitor);
     this.notifications = new SessionNotifications(services, transaction, databaseId, processId);
+    this.statistics =
+        new SessionStatistics(
+            services, session, (view, gaps) -> state().warnIncomplete(view, gaps));
     this.state =
         new SessionState(
             services.system(),
             monitor,
             services::nowMicros,
+            statistics,
             statements,
             portals.all(),
             largeObjects::all,
@@ -108,6 +114,10 @@ public final class SessionResources {
 
   TransactionTokens tokens() {
     return tokens;
+  }
+
+  SessionStatistics statistics() {
+    return statistics;
   }
 
   SessionState state() {

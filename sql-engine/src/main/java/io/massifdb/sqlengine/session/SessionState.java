@@ -18,6 +18,7 @@ import io.massifdb.sqlengine.settings.ShownSettings;
 import io.massifdb.sqlfrontend.system.NodeMetrics;
 import io.massifdb.sqlfrontend.system.SystemState;
 import io.massifdb.sqlfrontend.system.activity.Activity;
+import io.massifdb.sqlfrontend.system.statistics.StatisticsPort;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class SessionState implements SystemState {
   private final SystemState node;
   private final SessionMonitor monitor;
   private final LongSupplier nowMicros;
+  private final StatisticsPort statistics;
   private final SessionSequences sequences;
   private final SessionSettings settings;
   private final Consumer<IgnoredNotice> notices;
@@ -51,6 +53,7 @@ public final class SessionState implements SystemState {
       SystemState node,
       SessionMonitor monitor,
       LongSupplier nowMicros,
+      StatisticsPort statistics,
       Map<String, PreparedStatement> statements,
       Map<String, Portal> portals,
       Supplier<List<LargeObject>> largeObjects,
@@ -63,6 +66,7 @@ public final class SessionState implements SystemState {
     this.node = node;
     this.monitor = monitor;
     this.nowMicros = nowMicros;
+    this.statistics = statistics;
     this.statements = statements;
     this.portals = portals;
     this.largeObjects = largeObjects;
@@ -162,6 +166,16 @@ public final class SessionState implements SystemState {
   @Override
   public void warnIncomplete(String view, @Nullable String gaps) {
     monitor.warnIncomplete(view, gaps);
+  }
+
+  @Override
+  public StatisticsPort statistics() {
+    return statistics;
+  }
+
+  @Override
+  public @Nullable RowCounts rowCounts(TableDescriptor table) {
+    return node.rowCounts(table);
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.massifdb.sqlengine.sequence.SequenceStore;
 import io.massifdb.sqlengine.statistics.StatisticsStore;
 import io.massifdb.sqlengine.statistics.TableSampler;
 import io.massifdb.sqlengine.telemetry.Telemetry;
+import io.massifdb.sqlengine.usage.NodeUsage;
 import io.massifdb.sqlfrontend.system.SystemState;
 import io.massifdb.txnlayer.TransactionCoordinator;
 
@@ -28,6 +29,7 @@ public record SqlServices(
     PlanCache plans,
     StatisticsStore statistics,
     TableSampler sampler,
+    NodeUsage usage,
     RowIdSource rowIds,
     SequenceStore sequences,
     NotificationHub notifications,

@@ -18,6 +18,8 @@ final class StatementListeners {
     }
     listeners.add(new SlowStatements(services, opening.context(), processId));
     listeners.add(new StatementMetrics(services.metrics(), opening.transaction()));
+    listeners.add(opening.context().usage());
+    listeners.add(resources.statistics());
     return listeners;
   }
 }

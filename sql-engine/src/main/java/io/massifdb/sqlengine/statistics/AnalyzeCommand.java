@@ -45,6 +45,7 @@ public final class AnalyzeCommand {
     }
     tables.removeIf(TableDescriptor::isView);
     Rights rights = session.user().rights();
+    List<Long> analyzed = new ArrayList<>();
     for (TableDescriptor table : tables) {
       if (!Authorizer.mayAnalyze(rights, table)) {
         writer.notice(
@@ -57,7 +58,9 @@ public final class AnalyzeCommand {
       services
           .statistics()
           .put(table.id(), services.sampler().sample(table, session.interruption()::check));
+      analyzed.add(table.id());
     }
+    services.usage().analyzed(analyzed, /* automatically= */ false);
   }
 
   /** vacuumdb names these too. They are computed, so there is nothing to sample. */

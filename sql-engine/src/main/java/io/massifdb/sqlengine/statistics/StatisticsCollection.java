@@ -3,7 +3,10 @@ package io.massifdb.sqlengine.statistics;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.usage.NodeUsage;
 import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,16 +20,17 @@ public final class StatisticsCollection {
 
   private final StatisticsStore store;
   private final TableSampler sampler;
+  private final NodeUsage usage;
   private final CatalogStore catalog;
   private final Clock clock;
   private volatile boolean closed;
 
-  public StatisticsCollection(
-      StatisticsStore store, TableSampler sampler, CatalogStore catalog, Clock clock) {
-    this.store = store;
-    this.sampler = sampler;
-    this.catalog = catalog;
-    this.clock = clock;
+  public StatisticsCollection(SqlServices services) {
+    this.store = services.statistics();
+    this.sampler = services.sampler();
+    this.usage = services.usage();
+    this.catalog = services.catalog();
+    this.clock = services.clock();
   }
 
   public void start(Scheduler scheduler) {
@@ -50,6 +54,7 @@ public final class StatisticsCollection {
         store.refresh();
         known = true;
         store.due().forEach(this::collect);
+        usage.sweep();
       } catch (RuntimeException e) {
         LOG.debug("statistics not refreshed", e);
       }
@@ -63,5 +68,6 @@ public final class StatisticsCollection {
       return;
     }
     store.put(tableId, sampler.sample(table.get(), () -> {}));
+    usage.analyzed(List.of(tableId), /* automatically= */ true);
   }
 }

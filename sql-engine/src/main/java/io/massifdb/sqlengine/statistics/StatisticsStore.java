@@ -91,8 +91,8 @@ public final class StatisticsStore implements Statistics {
     return due;
   }
 
-  /** The table is gone, or cannot be looked at. */
-  void forget(long tableId) {
+  /** The table is gone, cannot be looked at, or another node has looked at it. */
+  public void forget(long tableId) {
     changes.remove(tableId);
   }
 }

@@ -662,6 +662,14 @@ public final class SessionTransaction {
     ends.add(listener);
   }
 
+  /**
+   * Ends an implicit transaction that only looked into the catalog, and is none of the client's.
+   */
+  void endLookup() {
+    status = Status.IDLE;
+    rollback();
+  }
+
   private void end(boolean committed) {
     for (int i = 0; status != Status.IDLE && i < ends.size(); i++) {
       ends.get(i).accept(committed);

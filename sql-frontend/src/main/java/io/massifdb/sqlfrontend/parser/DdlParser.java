@@ -49,7 +49,8 @@ final class DdlParser {
   }
 
   /// Without `crypt` and `gen_salt` of pgcrypto.
-  private static final Set<String> BUILT_IN_EXTENSIONS = Set.of("plpgsql", "pgcrypto", "uuid-ossp");
+  private static final Set<String> BUILT_IN_EXTENSIONS =
+      Set.of("plpgsql", "pgcrypto", "uuid-ossp", "pg_stat_statements");
 
   Statement create() throws ParseException {
     in.expect(CREATE);

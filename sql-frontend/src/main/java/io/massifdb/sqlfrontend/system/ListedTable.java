@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.catalog.SystemSchemas;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// A system table whose oid and columns stand in `columns.txt`; a subclass says what its rows are.
@@ -44,7 +45,12 @@ public abstract class ListedTable implements SystemTable {
 
   @Override
   public final List<List<@Nullable Object>> rows(SystemContext context) {
-    RowSet rows = new RowSet(name(), columns());
+    return rows(context, IntStream.range(0, columns().size()).boxed().toList());
+  }
+
+  @Override
+  public final List<List<@Nullable Object>> rows(SystemContext context, List<Integer> ordinals) {
+    RowSet rows = new RowSet(name(), columns(), ordinals);
     fill(rows, new DatabaseView(context));
     return rows.rows();
   }

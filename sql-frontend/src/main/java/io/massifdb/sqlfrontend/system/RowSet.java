@@ -13,11 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// not set is NULL, or, where NOT NULL, the zero of its type: 0, false, the empty text.
 public final class RowSet {
   private final String table;
+  private final List<Integer> wanted;
   private final Map<String, Integer> ordinals = new LinkedHashMap<>();
   private final @Nullable Object[] blank;
   private final List<List<@Nullable Object>> rows = new ArrayList<>();
 
-  RowSet(String table, List<SystemColumn> columns) {
+  RowSet(String table, List<SystemColumn> columns, List<Integer> wanted) {
+    this.wanted = wanted;
     this.table = table;
     this.blank = new @Nullable Object[columns.size()];
     for (SystemColumn column : columns) {
@@ -33,6 +35,11 @@ public final class RowSet {
       case BYTES -> "";
       case OBJECT -> ArrayValue.of(type.elementType(), List.of());
     };
+  }
+
+  /// Whether anybody will read the column.
+  public boolean isWanted(String column) {
+    return wanted.contains(ordinals.get(column));
   }
 
   /// Starts a row. It is finished when the next one starts.

@@ -56,12 +56,12 @@ import io.massifdb.sqlfrontend.system.pgcatalog.PgShadow;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgStatActivity;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgStatProgressCopy;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgStatProgressCreateIndex;
-import io.massifdb.sqlfrontend.system.pgcatalog.PgStatTables;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgTables;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgTimezones;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgType;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgUser;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgViews;
+import io.massifdb.sqlfrontend.system.statistics.StatisticsViews;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -72,6 +72,7 @@ final class StandardTables {
   static List<SystemTable> all() {
     List<SystemTable> tables = new ArrayList<>();
     tables.addAll(computed());
+    tables.addAll(StatisticsViews.all());
     tables.addAll(fixed());
     tables.addAll(information());
     EMPTY.forEach(name -> tables.add(new EmptyTable(name)));
@@ -122,8 +123,6 @@ final class StandardTables {
         new PgPreparedStatements(),
         new PgCursors(),
         new PgLargeobjectMetadata(),
-        new PgStatTables("pg_stat_user_tables", true),
-        new PgStatTables("pg_stat_all_tables", false),
         new PgTimezones("pg_timezone_names", true),
         new PgTimezones("pg_timezone_abbrevs", false),
         new MassifHotRanges(),

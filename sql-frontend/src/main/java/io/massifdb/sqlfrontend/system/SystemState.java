@@ -10,6 +10,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlfrontend.system.activity.Activity;
+import io.massifdb.sqlfrontend.system.statistics.StatisticsPort;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,19 @@ public interface SystemState {
   /// The uncompressed bytes of an index; those of the primary index are the table's rows.
   default long sizeBytes(TableDescriptor table, IndexDescriptor index) {
     return 0;
+  }
+
+  /// What the ranges hold of a table; null when they cannot tell.
+  default @Nullable RowCounts rowCounts(TableDescriptor table) {
+    return null;
+  }
+
+  /// @param dead old versions and deletions that garbage collection has not yet removed
+  record RowCounts(long live, long dead) {}
+
+  /// What the statistics views show the asking session.
+  default StatisticsPort statistics() {
+    return StatisticsPort.NONE;
   }
 
   /// The named statements of the asking session.

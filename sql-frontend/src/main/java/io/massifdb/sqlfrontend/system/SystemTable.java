@@ -19,6 +19,11 @@ public interface SystemTable {
   /// objects of the class that module `expression` prescribes for each type; null is SQL's NULL.
   List<List<@Nullable Object>> rows(SystemContext context);
 
+  /// The same for a caller that reads only these columns; others that are dear may be left NULL.
+  default List<List<@Nullable Object>> rows(SystemContext context, List<Integer> ordinals) {
+    return rows(context);
+  }
+
   /// Whether PostgreSQL shows it as a view rather than a table.
   default boolean isView() {
     return false;

@@ -3,6 +3,7 @@ package io.massifdb.execution.operator.apply;
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.flow.FlowSet;
+import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
@@ -187,6 +188,11 @@ public final class BatchedReads extends SubQueryAccess {
       }
 
       @Override
+      public long visited() {
+        return super.visited() + (direct == null ? 0 : direct.visited());
+      }
+
+      @Override
       public void close() {
         if (direct != null) {
           direct.close();
@@ -206,5 +212,10 @@ public final class BatchedReads extends SubQueryAccess {
   @Override
   public @Nullable FlowSet flows(KeySpans spans) {
     return data.flows(spans);
+  }
+
+  @Override
+  public TableUsage usage() {
+    return data.usage();
   }
 }

@@ -13,6 +13,8 @@ abstract class FetchedChunks implements DataAccess.Chunks {
   /// Null at the end.
   private @Nullable PageRead unread;
 
+  private long visited;
+
   FetchedChunks(BatchedReads reads, PageRead scan) {
     this.reads = reads;
     this.unread = scan;
@@ -36,12 +38,18 @@ abstract class FetchedChunks implements DataAccess.Chunks {
     if (page == null) {
       return notFetched(read, rest, rowsMax);
     }
+    visited += page.visited();
     KeySpans spans = page.rest();
     long left = limit == 0 ? 0 : limit - page.chunk().rows();
     unread = spans == null || (limit > 0 && left <= 0) ? null : rest.over(spans, left);
     Chunk chunk = page.chunk();
     // As from a cursor, a piece of pairs is not empty.
     return chunk.output() == null && chunk.rows() == 0 && unread == null ? null : chunk;
+  }
+
+  @Override
+  public long visited() {
+    return visited;
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.scan.RowFetcher;
 import io.massifdb.execution.operator.scan.ScanOperator;
 import io.massifdb.execution.operator.scan.ScanRestriction;
+import io.massifdb.execution.usage.Reads;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.program.ScanOutput;
@@ -211,6 +212,7 @@ public final class LookupJoinOperator implements Operator {
           return null;
         }
       }
+      Reads.lookup(context.data().usage(), plan, spans.size(), chunks.visited());
       return found;
     } catch (RuntimeException | Error failure) {
       found.close();

@@ -5,6 +5,7 @@ import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.Portions;
+import io.massifdb.execution.usage.Reads;
 import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
@@ -72,6 +73,7 @@ public final class KeyLookupOperator implements Operator {
   private Batch join(Batch batch) {
     @Nullable Key[] wanted = locker.keys(batch);
     Map<Key, byte[]> found = locker.fetch(wanted);
+    Reads.lookup(locker.data().usage(), plan, wanted.length, found.size());
     BatchBuilder builder = new BatchBuilder(pairTypes);
     int inputWidth = batch.columnCount();
     for (int i = 0; i < wanted.length; i++) {

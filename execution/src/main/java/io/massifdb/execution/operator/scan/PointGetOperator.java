@@ -77,6 +77,7 @@ public final class PointGetOperator implements Operator {
         rows.add(value);
       }
     }
+    data.usage().read(plan.index().tableId(), plan.index().indexId(), chunk.size(), rows.size());
     Batch passed = entries.run(present, rows, context);
     return plan.columns().isEmpty() ? passed.withoutColumns() : passed;
   }

@@ -2,6 +2,7 @@ package io.massifdb.execution.operator.scan;
 
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.usage.Reads;
 import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
@@ -22,12 +23,14 @@ public final class RowFetcher {
   /// and projects beside the data, and its pages are bounded.
   public static final int ROWS_MAX = Request.Scan.ROW_KEYS_MAX;
 
+  private final LookupJoin plan;
   private final RowLocker reader;
   private final EntryProgram entries;
   private final @Nullable CompiledExpression condition;
   private final EvaluationContext context;
 
   public RowFetcher(LookupJoin plan, Expressions keys, DataAccess data, EvaluationContext context) {
+    this.plan = plan;
     IndexScan scan = plan.entries();
     this.reader = new RowLocker(scan.index(), keys, scan.locking(), data, context);
     this.entries =
@@ -46,14 +49,14 @@ public final class RowFetcher {
 
   /// Each entry that passes the filter, once.
   public Batch entries(Batch input) {
-    Map<Key, byte[]> found = reader.fetch(reader.keys(input));
+    Map<Key, byte[]> found = fetch(reader.keys(input));
     return entries.run(List.copyOf(found.keySet()), List.copyOf(found.values()), context);
   }
 
   /// The inner join, in the order of the input.
   public Batch pairs(Batch input) {
     @Nullable Key[] wanted = reader.keys(input);
-    Map<Key, byte[]> found = reader.fetch(wanted);
+    Map<Key, byte[]> found = fetch(wanted);
     List<Key> keys = new ArrayList<>(wanted.length);
     List<byte[]> values = new ArrayList<>(wanted.length);
     int[] inputRows = new int[wanted.length];
@@ -81,5 +84,11 @@ public final class RowFetcher {
     }
     int[] selection = new int[pairs.size()];
     return pairs.select(selection, condition.filter(pairs, selection, context));
+  }
+
+  private Map<Key, byte[]> fetch(@Nullable Key[] wanted) {
+    Map<Key, byte[]> found = reader.fetch(wanted);
+    Reads.lookup(reader.data().usage(), plan, wanted.length, found.size());
+    return found;
   }
 }

@@ -4,6 +4,7 @@ import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.profile.PlanProfile;
+import io.massifdb.execution.usage.Reads;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -108,6 +109,7 @@ public final class ScanOperator implements Operator {
     }
     types = bound.outputTypes();
     program = bound.encode();
+    Reads.scan(data.usage(), plan, 1, 0);
   }
 
   private List<KeySpan> spans(SpanEncoder encoder) {
@@ -191,8 +193,7 @@ public final class ScanOperator implements Operator {
       if (chunk != null) {
         return chunk;
       }
-      open.close();
-      chunks = null;
+      endScan();
     }
   }
 
@@ -200,7 +201,12 @@ public final class ScanOperator implements Operator {
   public void close() {
     spans.clear();
     batches.clear();
+    endScan();
+  }
+
+  private void endScan() {
     if (chunks != null) {
+      Reads.scan(data.usage(), plan, 0, chunks.visited());
       chunks.close();
       chunks = null;
     }

@@ -30,7 +30,7 @@ public final class SystemTableOperator implements Operator {
             .find(plan.schema(), plan.table())
             .or(() -> SequenceRow.find(context.system().get(), plan.schema(), plan.table()))
             .orElseThrow(() -> new AssertionError("no system table " + plan.table()));
-    rows = table.rows(context.system().get());
+    rows = table.rows(context.system().get(), plan.ordinals());
     next = 0;
   }
 

@@ -86,6 +86,25 @@ public final class CatalogFunctionSignatures {
           "inet_client_port() int4",
           "pg_stat_get_numscans(oid) int8",
           "pg_stat_get_live_tuples(oid) int8",
+          "pg_stat_get_dead_tuples(oid) int8",
+          "pg_stat_get_tuples_returned(oid) int8",
+          "pg_stat_get_tuples_fetched(oid) int8",
+          "pg_stat_get_tuples_inserted(oid) int8",
+          "pg_stat_get_tuples_updated(oid) int8",
+          "pg_stat_get_tuples_deleted(oid) int8",
+          "pg_stat_get_mod_since_analyze(oid) int8",
+          "pg_stat_get_db_xact_commit(oid) int8",
+          "pg_stat_get_db_xact_rollback(oid) int8",
+          "pg_stat_get_db_deadlocks(oid) int8",
+          "pg_stat_get_db_numbackends(oid) int4",
+          "pg_stat_reset() void",
+          "pg_stat_reset_single_table_counters(oid) void",
+          "pg_stat_statements_reset() void",
+          "pg_stat_statements_reset(oid) void",
+          "pg_stat_statements_reset(oid,oid) void",
+          "pg_stat_statements_reset(oid,oid,int8) void",
+          "pg_stat_clear_snapshot() void",
+          "pg_stat_force_next_flush() void",
           "pg_tablespace_location(oid) text",
           "pg_index_column_has_property(regclass,int4,text) bool",
           "pg_indexam_has_property(oid,text) bool",
@@ -133,6 +152,7 @@ public final class CatalogFunctionSignatures {
       List.of(
           "massif_ranges_of(regclass) record",
           "pg_get_keywords() record",
+          "pg_stat_statements(bool) record",
           "pg_options_to_table(text[]) record",
           "aclexplode(aclitem[]) record");
 
@@ -144,7 +164,7 @@ public final class CatalogFunctionSignatures {
   public static void register(FunctionRegistry registry) {
     for (String signature : SIGNATURES) {
       String name = signature.substring(0, signature.indexOf('('));
-      boolean acts = name.endsWith("_backend");
+      boolean acts = name.endsWith("_backend") || signature.endsWith(" void");
       registry
           .strict(
               signature,

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.system.statistics.StatisticsFunctions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,9 @@ public final class ResultColumns {
       return SqlType.row(
           RowType.of(
               List.of(new RowType.Field("x", element), new RowType.Field("n", SqlType.INT4))));
+    }
+    if (name.equals("pg_stat_statements")) {
+      return SqlType.row(StatisticsFunctions.statementType());
     }
     List<RowType.Field> fields = NAMED.get(name);
     return fields == null || fields.size() == 1

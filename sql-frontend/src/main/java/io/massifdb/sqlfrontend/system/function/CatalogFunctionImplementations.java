@@ -26,6 +26,7 @@ import io.massifdb.sqlfrontend.system.TypeCatalog;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgClass;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgDescription;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgSequences;
+import io.massifdb.sqlfrontend.system.statistics.StatisticsFunctions;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,9 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
 
   @Override
   public @Nullable Object call(String function, List<@Nullable Object> arguments) {
+    if (function.startsWith("pg_stat_")) {
+      return StatisticsFunctions.call(function, arguments, database);
+    }
     return function.startsWith("has_") || function.equals("pg_has_role")
         ? (Object) privileges.call(function, arguments)
         : function.endsWith("_is_visible")
@@ -77,6 +81,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
     return switch (function) {
       case "massif_ranges_of" -> RelationRanges.of(oid(arguments, 0), database);
       case "pg_get_keywords" -> CatalogSets.keywords();
+      case "pg_stat_statements" -> StatisticsFunctions.statements(flag(arguments, 0), database);
       case "pg_options_to_table" ->
           CatalogSets.options((ArrayValue) requireNonNull(arguments.getFirst()));
       case "aclexplode" ->
@@ -164,11 +169,6 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
       case "inet_server_addr", "inet_server_port", "inet_client_addr", "inet_client_port" -> null;
       case "pg_postmaster_start_time", "pg_conf_load_time" -> database.state().startedMicros();
       case "pg_tablespace_location" -> "";
-      case "pg_stat_get_numscans" -> null;
-      case "pg_stat_get_live_tuples" -> {
-        long estimate = database.state().estimatedRows(oid(arguments, 0));
-        yield estimate < 0 ? null : (Object) estimate;
-      }
       case "pg_sequence_last_value" -> PgSequences.lastValue(oid(arguments, 0), database);
       default -> throw unsupported(function);
     };

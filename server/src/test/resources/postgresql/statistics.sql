@@ -1,0 +1,56 @@
+-- section: columns of the views
+CREATE EXTENSION IF NOT EXISTS pg_stat_statements;
+SELECT * FROM pg_stat_all_tables LIMIT 0;
+SELECT * FROM pg_stat_sys_tables LIMIT 0;
+SELECT * FROM pg_stat_user_tables LIMIT 0;
+SELECT * FROM pg_stat_xact_all_tables LIMIT 0;
+SELECT * FROM pg_stat_xact_sys_tables LIMIT 0;
+SELECT * FROM pg_stat_xact_user_tables LIMIT 0;
+SELECT * FROM pg_stat_all_indexes LIMIT 0;
+SELECT * FROM pg_stat_sys_indexes LIMIT 0;
+SELECT * FROM pg_stat_user_indexes LIMIT 0;
+SELECT * FROM pg_statio_all_tables LIMIT 0;
+SELECT * FROM pg_statio_sys_tables LIMIT 0;
+SELECT * FROM pg_statio_user_tables LIMIT 0;
+SELECT * FROM pg_statio_all_indexes LIMIT 0;
+SELECT * FROM pg_statio_sys_indexes LIMIT 0;
+SELECT * FROM pg_statio_user_indexes LIMIT 0;
+SELECT * FROM pg_statio_all_sequences LIMIT 0;
+SELECT * FROM pg_statio_sys_sequences LIMIT 0;
+SELECT * FROM pg_statio_user_sequences LIMIT 0;
+SELECT * FROM pg_stat_database LIMIT 0;
+SELECT * FROM pg_stat_statements LIMIT 0;
+SELECT * FROM pg_stat_statements(false) LIMIT 0;
+SELECT * FROM pg_stat_statements_info LIMIT 0;
+SELECT relname, oid FROM pg_class WHERE relname IN ('pg_stat_all_tables', 'pg_stat_sys_tables', 'pg_stat_user_tables', 'pg_stat_xact_all_tables', 'pg_stat_xact_sys_tables', 'pg_stat_xact_user_tables', 'pg_stat_all_indexes', 'pg_stat_sys_indexes', 'pg_stat_user_indexes', 'pg_statio_all_tables', 'pg_statio_sys_tables', 'pg_statio_user_tables', 'pg_statio_all_indexes', 'pg_statio_sys_indexes', 'pg_statio_user_indexes', 'pg_statio_all_sequences', 'pg_statio_sys_sequences', 'pg_statio_user_sequences', 'pg_stat_database', 'pg_stats') ORDER BY 1;
+-- differs: values are text[], not anyarray
+SELECT * FROM pg_stats LIMIT 0;
+-- section: tables and indexes
+CREATE TABLE t (id int PRIMARY KEY, kind text, n int);
+CREATE TABLE bare (a int);
+CREATE SEQUENCE s;
+INSERT INTO t SELECT g, CASE WHEN g <= 100 THEN 'x' WHEN g <= 150 THEN 'y' END, g % 2 * 5 FROM generate_series(1, 200) g;
+INSERT INTO bare VALUES (1), (2), (3);
+UPDATE bare SET a = 4 WHERE a = 1;
+DELETE FROM bare WHERE a = 2;
+SELECT count(*) FROM bare;
+SELECT pg_stat_force_next_flush();
+SELECT pg_stat_clear_snapshot();
+SELECT seq_scan, seq_tup_read, idx_scan, idx_tup_fetch, n_tup_ins, n_tup_upd, n_tup_del, n_live_tup, n_mod_since_analyze, last_analyze FROM pg_stat_user_tables WHERE relname = 'bare';
+SELECT pg_stat_get_tuples_returned(r), pg_stat_get_tuples_fetched(r), pg_stat_get_tuples_inserted(r), pg_stat_get_tuples_updated(r), pg_stat_get_tuples_deleted(r), pg_stat_get_mod_since_analyze(r), pg_stat_get_dead_tuples(r) > 0 FROM (SELECT 'bare'::regclass::oid AS r) bare;
+SELECT schemaname, relname, indexrelname, indexrelid::regclass FROM pg_stat_user_indexes;
+SELECT relname FROM pg_statio_user_sequences;
+SELECT pg_stat_reset_single_table_counters('bare'::regclass);
+SELECT relname, n_tup_ins FROM pg_stat_user_tables ORDER BY 1;
+ANALYZE t;
+SELECT attname, inherited, null_frac, n_distinct, most_common_freqs, round(correlation::numeric) = 1 FROM pg_stats WHERE tablename = 't' AND attname <> 'n' ORDER BY 1;
+SELECT most_common_vals::text FROM pg_stats WHERE tablename = 't' AND attname = 'kind';
+-- section: databases and statements
+SELECT pg_stat_get_db_numbackends(oid) > 0, pg_stat_get_db_xact_commit(oid) > 0, pg_stat_get_db_xact_rollback(oid), pg_stat_get_db_deadlocks(oid) FROM pg_database WHERE datname = current_database();
+SELECT pg_stat_force_next_flush();
+SELECT pg_stat_reset();
+SELECT tup_deleted, stats_reset IS NOT NULL FROM pg_stat_database WHERE datname = current_database();
+SELECT pg_stat_statements_reset();
+UPDATE bare SET a = -7 WHERE a IN (3, 4);
+UPDATE bare SET a = 8 WHERE a IN (0, 1);
+SELECT calls, rows, toplevel FROM pg_stat_statements WHERE query LIKE '%UPDATE bare SET a = $_ WHERE a IN ($_, $_)';

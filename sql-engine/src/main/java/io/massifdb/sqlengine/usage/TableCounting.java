@@ -1,0 +1,96 @@
+package io.massifdb.sqlengine.usage;
+
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.execution.usage.TableUsage;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.usage.CounterRegistry.Place;
+import io.massifdb.sqlfrontend.system.statistics.Counter;
+import io.massifdb.sqlfrontend.system.statistics.Counts;
+import org.jspecify.annotations.Nullable;
+
+/** Counts what plans read and write, for the table or index and for its database. */
+final class TableCounting implements TableUsage {
+  private final CounterRegistry registry;
+  private final CatalogStore catalog;
+  private final @Nullable SessionTransaction transaction;
+  private final Counts ofBlock = new Counts();
+
+  /**
+   * @param transaction of the session to whose thread this is confined; without one it is
+   *     thread-safe
+   */
+  TableCounting(
+      CounterRegistry registry, CatalogStore catalog, @Nullable SessionTransaction transaction) {
+    this.registry = registry;
+    this.catalog = catalog;
+    this.transaction = transaction;
+  }
+
+  /** What the open transaction block has done; the caller clears it at the end. */
+  Counts ofBlock() {
+    return ofBlock;
+  }
+
+  @Override
+  public void read(long tableId, int indexId, long scans, long entries) {
+    Place place = place(tableId, indexId);
+    if (place != null) {
+      add(place.counters(), Counter.SCANS, scans);
+      add(place.counters(), Counter.READ, entries);
+      add(place.counters(), Counter.FETCHED, place.holdsRows() ? entries : 0);
+    }
+  }
+
+  @Override
+  public void fetched(long tableId, int indexId, long rows) {
+    Place place = place(tableId, indexId);
+    if (place != null) {
+      add(place.counters(), Counter.FETCHED, rows);
+    }
+  }
+
+  @Override
+  public void written(long tableId, Change change, long rows) {
+    Counters table = table(tableId);
+    if (table != null) {
+      Counter counter =
+          switch (change) {
+            case INSERT -> Counter.INSERTED;
+            case UPDATE -> Counter.UPDATED;
+            case DELETE -> Counter.DELETED;
+          };
+      add(table, counter, rows);
+      table.add(Counter.MODIFIED_SINCE_ANALYSIS, rows);
+    }
+  }
+
+  /** Null when there is no such table. */
+  @Nullable Counters table(long tableId) {
+    Place place = place(tableId, WHOLE_TABLE);
+    return place == null ? null : place.counters();
+  }
+
+  private @Nullable Place place(long tableId, int indexId) {
+    Place place = registry.find(tableId, indexId);
+    if (place == null) {
+      place = registry.add(tableId, indexId, catalog.latest());
+    }
+    if (place == null && transaction != null && transaction.hasOwnSchemaChanges()) {
+      place = registry.add(tableId, indexId, transaction.catalog());
+    }
+    return place;
+  }
+
+  private void add(Counters relation, Counter counter, long amount) {
+    if (amount == 0) {
+      return;
+    }
+    relation.add(counter, amount);
+    if (relation.database != null && counter != Counter.SCANS) {
+      relation.database.add(counter, amount);
+    }
+    if (transaction != null && transaction.inBlock()) {
+      ofBlock.add(relation.oid, counter, amount);
+    }
+  }
+}
