@@ -10,6 +10,7 @@ import io.massifdb.pgwire.SessionPort;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.pgwire.auth.Authenticator;
 import io.massifdb.server.node.Node;
+import io.massifdb.sqlengine.backend.LocalBackends;
 import io.massifdb.sqlengine.session.Session;
 import io.massifdb.testkit.SeededRandom;
 import java.nio.ByteBuffer;
@@ -20,16 +21,14 @@ import org.jspecify.annotations.Nullable;
 /** The server's end of a client connection: the production protocol and session, no socket. */
 final class ServerConnection implements ConnectionHost {
   private final SimulatedSocket socket;
-  private final int processId;
   private final SeededRandom random;
   private final Supplier<@Nullable Node> node;
   private final FrontendDecoder decoder = new FrontendDecoder();
   private final PgConnection protocol;
+  private Runnable unregister = () -> {};
 
-  ServerConnection(
-      SimulatedSocket socket, int processId, SeededRandom random, Supplier<@Nullable Node> node) {
+  ServerConnection(SimulatedSocket socket, SeededRandom random, Supplier<@Nullable Node> node) {
     this.socket = socket;
-    this.processId = processId;
     this.random = random;
     this.node = node;
     this.protocol = new PgConnection(this, decoder, new MessageWriter(socket::reply));
@@ -50,6 +49,7 @@ final class ServerConnection implements ConnectionHost {
       Thread.currentThread().interrupt();
     } finally {
       protocol.close();
+      unregister.run();
       socket.endFromServer();
     }
   }
@@ -90,8 +90,19 @@ final class ServerConnection implements ConnectionHost {
       throw new SqlException(
           SqlState.CANNOT_CONNECT_NOW, "the cluster is not initialised or still starting");
     }
-    return new Session(
-        running.services(), writer, processId, random.nextInt(1 << 30), parameters, authentication);
+    LocalBackends backends = running.services().backends().local();
+    int processId = backends.newProcessId();
+    Session session =
+        new Session(
+            running.services(),
+            writer,
+            processId,
+            random.nextInt(1 << 30),
+            parameters,
+            authentication);
+    backends.add(new SimulatedBackend(session, socket));
+    unregister = () -> backends.remove(processId);
+    return session;
   }
 
   @Override

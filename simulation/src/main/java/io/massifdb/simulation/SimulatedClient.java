@@ -35,6 +35,7 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
   private final ByteArrayOutputStream received = new ByteArrayOutputStream();
   private CompletableFuture<Boolean> news = new CompletableFuture<>();
   private byte[] unread = {};
+  private final List<String> warnings = new ArrayList<>();
   private boolean broken;
 
   private SimulatedClient(Timeline timeline, Clock clock, String name, SimulatedSqlPort port) {
@@ -153,6 +154,7 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
   private List<Answer> allUntilReady(String sql) {
     List<Answer> answers = new ArrayList<>();
     int answered = 0;
+    warnings.clear();
     List<List<@Nullable String>> rows = new ArrayList<>();
     SqlException error = null;
     while (true) {
@@ -167,6 +169,7 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
         }
         case 'D' -> rows.add(row(message.position(HEADER_BYTES)));
         case 'E' -> error = error(message.position(HEADER_BYTES));
+        case 'N' -> noteWarning(error(message.position(HEADER_BYTES)));
         case 'Z' -> {
           if (error != null) {
             throw traced(sql, error);
@@ -180,6 +183,17 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
         throw traced(sql, error);
       }
     }
+  }
+
+  private void noteWarning(SqlException notice) {
+    if (notice.state().code().startsWith("01")) {
+      warnings.add(notice.message());
+    }
+  }
+
+  /** Of the last statement or pipeline. */
+  List<String> warnings() {
+    return List.copyOf(warnings);
   }
 
   private SqlException traced(String sql, SqlException error) {

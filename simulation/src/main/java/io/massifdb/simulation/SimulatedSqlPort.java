@@ -43,8 +43,7 @@ final class SimulatedSqlPort {
         new SimulatedSocket(timeline, scheduler, random.split("link " + connections), receiver);
     open.add(socket);
     ServerConnection connection =
-        new ServerConnection(
-            socket, connections, random.split("session " + connections), () -> node);
+        new ServerConnection(socket, random.split("session " + connections), () -> node);
     scheduler.spawn("session", connection::run);
     return socket;
   }

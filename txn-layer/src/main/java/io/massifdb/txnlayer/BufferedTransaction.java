@@ -423,6 +423,7 @@ final class BufferedTransaction implements Transaction {
 
   private void deregister() {
     state.watcher.ended();
+    state.watcher = TransactionWatcher.NOBODY; // it goes on to the session's next transaction
     TransactionId id = state.idIfBegun();
     if (id != null) {
       state.gateway.registry().deregister(id);

@@ -20,7 +20,6 @@ public abstract sealed class TransactionException extends RuntimeException
         MessageTooLargeException,
         ProgramFailedException {
   private final String sqlState;
-
   private final Origin origin;
 
   /** What ended the attempt, so that the client can be told who it was. */

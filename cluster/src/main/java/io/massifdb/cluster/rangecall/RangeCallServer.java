@@ -151,7 +151,10 @@ public final class RangeCallServer {
     TraceParent sender = tracer.isOn() ? CallCodec.trace(payload) : null;
     try (Span span = Span.continuing(tracer, BatchSpan.EXECUTE, sender)) {
       BatchResult result = ranges.execute(batch);
-      return BatchSpan.describe(span, batch, call.isCancelled() ? CANCELLED : result);
+      boolean stands =
+          !call.isCancelled()
+              || (call.isWithdrawn() && TransportRangeClient.isCancelledWait(result));
+      return BatchSpan.describe(span, batch, stands ? result : CANCELLED);
     }
   }
 
@@ -175,7 +178,7 @@ public final class RangeCallServer {
     boolean progress = false;
     if (call != null && call.attempt == id.attempt()) {
       if (CallCodec.isCancel(payload)) {
-        call.cancel();
+        call.withdraw();
       } else {
         progress = call.poll(clock.monotonicNanos());
       }

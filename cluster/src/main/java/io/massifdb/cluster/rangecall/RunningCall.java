@@ -16,6 +16,7 @@ final class RunningCall {
   volatile @Nullable Work work;
   private volatile @Nullable Thread thread;
   private volatile boolean cancelled;
+  private volatile boolean withdrawn;
   private volatile long heardNanos;
   private volatile long usedAtLastPoll;
 
@@ -37,6 +38,16 @@ final class RunningCall {
     if (running != null) {
       running.interrupt();
     }
+  }
+
+  /** The sender itself cancels it. */
+  void withdraw() {
+    withdrawn = true;
+    cancel();
+  }
+
+  boolean isWithdrawn() {
+    return withdrawn;
   }
 
   boolean isCancelled() {

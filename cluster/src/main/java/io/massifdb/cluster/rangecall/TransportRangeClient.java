@@ -38,6 +38,8 @@ public final class TransportRangeClient implements RangeClient {
   /** This class ends a call itself; the transport's timeout is only a backstop. */
   private static final Duration CALL_TIMEOUT = Duration.ofDays(1);
 
+  private static final Duration LAST_ANSWER = Duration.ofMillis(50);
+
   private final Transport transport;
   private final RangeService local;
   private final Clock clock;
@@ -97,6 +99,7 @@ public final class TransportRangeClient implements RangeClient {
       if (call.length > Transport.PAYLOAD_BYTES_MAX) {
         return tooLarge(request, call);
       }
+      long sentNanos = clock.monotonicNanos();
       CompletableFuture<byte[]> answer = transport.call(node, Channel.KV, call, CALL_TIMEOUT);
       try {
         if (!awaitWhileProgressing(node, id, answer, timeout)) {
@@ -104,7 +107,7 @@ public final class TransportRangeClient implements RangeClient {
           return giveUp(node, id, answer, "no answer from " + node);
         }
       } catch (InterruptedException e) {
-        BatchResult result = giveUp(node, id, answer, "interrupted while waiting for " + node);
+        BatchResult result = interrupted(node, id, answer, clock.monotonicNanos() - sentNanos);
         Thread.currentThread().interrupt();
         return result;
       }
@@ -144,6 +147,41 @@ public final class TransportRangeClient implements RangeClient {
               });
     }
     return true;
+  }
+
+  /**
+   * Cancels the batch. If it has been away for long, its last answer is awaited for a moment: only
+   * the range can tell that the statement was waiting for a lock, and for whose.
+   */
+  private BatchResult interrupted(
+      NodeId node, CallId id, CompletableFuture<byte[]> answer, long awayNanos) {
+    String why = "interrupted while waiting for " + node;
+    if (awayNanos < LAST_ANSWER.toNanos()) {
+      return giveUp(node, id, answer, why);
+    }
+    transport.send(node, Channel.KV_CONTROL, CallCodec.cancel(id));
+    try {
+      if (clock.await(answer, LAST_ANSWER) && !answer.isCompletedExceptionally()) {
+        BatchResult last = CallCodec.result(answer.resultNow());
+        if (isCancelledWait(last)) {
+          return last;
+        }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    answer.cancel(false);
+    return new BatchResult.Ambiguous(why);
+  }
+
+  /** Whether the batch was stopped while it waited for a lock, so that nothing of it was done. */
+  static boolean isCancelledWait(BatchResult result) {
+    return result instanceof BatchResult.Answers answers
+        && !answers.contention().isEmpty()
+        && answers.answers().stream()
+            .allMatch(it ->
+                it instanceof Answer.Refused refused
+                    && refused.reason() == Answer.Reason.CANCELLED);
   }
 
   private BatchResult giveUp(NodeId node, CallId id, CompletableFuture<byte[]> answer, String why) {

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.admission.Priority;
+import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.trace.Span;
 import io.massifdb.txnlayer.RangePart;
@@ -129,7 +130,9 @@ public final class FlowSet implements AutoCloseable {
   }
 
   private @Nullable FlowFrame await(CompletableFuture<FlowFrame> frame, EvaluationContext session) {
-    flows.await(frame, session);
+    try (var _ = Work.waits().during(WaitEvent.RANGE_READ)) {
+      flows.await(frame, session);
+    }
     return frame.isCompletedExceptionally() ? null : frame.resultNow();
   }
 

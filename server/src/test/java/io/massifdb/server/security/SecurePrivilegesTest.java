@@ -56,6 +56,24 @@ class SecurePrivilegesTest {
   }
 
   @Test
+  void pgStatSslShowsTheSessionsThatTheRoleMaySee() throws SQLException {
+    try (Connection auditor = newUser("auditor")) {
+      assertThat(
+              value(
+                  auditor,
+                  "SELECT string_agg(concat_ws(' ', pid = pg_backend_pid(), ssl, version, cipher,"
+                      + " bits), ',') FROM pg_stat_ssl"))
+          .matches("t t TLSv1.3 TLS_(AES_(128|256)_GCM_SHA\\d+ \\2|CHACHA20\\w+ 256)");
+      assertThat(
+              value(
+                  admin,
+                  "SELECT count(*) FROM pg_stat_ssl JOIN pg_stat_activity USING (pid) WHERE ssl AND"
+                      + " usename = 'auditor'"))
+          .isEqualTo("1");
+    }
+  }
+
+  @Test
   void theTemporarySchemaOfAnotherSessionIsClosed() throws SQLException {
     try (Connection host = newUser("host");
         Connection guest = newUser("guest")) {

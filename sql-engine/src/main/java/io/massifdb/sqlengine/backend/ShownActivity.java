@@ -85,6 +85,12 @@ public final class ShownActivity {
             "active");
   }
 
+  /** The last statement is active again, for the commit of its implicit transaction. */
+  public void resumes() {
+    Moment before = moment;
+    moment = new Moment(before.query, before.queryStarted, before.queryStarted, "active");
+  }
+
   /**
    * @param status of the transaction, as the protocol has it
    */

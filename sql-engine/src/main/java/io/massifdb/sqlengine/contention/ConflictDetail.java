@@ -13,10 +13,9 @@ final class ConflictDetail {
   private ConflictDetail() {}
 
   /** The key and the statement are left out for a role that may not see them. */
-  static SqlException addTo(
-      SqlException error, Incident incident, Rights rights, EvaluationContext values) {
+  static SqlException addTo(SqlException error, Incident incident, Rights rights) {
     LockTarget target = incident.target();
-    TargetName name = TargetName.of(target, rights, values);
+    TargetName name = TargetName.of(target, rights, EvaluationContext.NONE);
     Party other = incident.other();
     if (target == null || (name.equals(TargetName.NONE) && other == null)) {
       return error;
@@ -27,9 +26,9 @@ final class ConflictDetail {
     if (incident.kind() == Incident.Kind.DEADLOCK) {
       cause = "Process " + incident.party().pid() + " waits for " + what + ", blocked by " + who;
     } else if (target instanceof LockTarget.OnRelation) {
-      cause = "A change or lock of " + what + " by " + who + " came in between";
+      cause = capital(what) + " was altered or locked by " + who;
     } else {
-      cause = Character.toUpperCase(what.charAt(0)) + what.substring(1) + " was changed by " + who;
+      cause = capital(what) + " was changed by " + who;
     }
 
     String sentence =
@@ -43,12 +42,16 @@ final class ConflictDetail {
         .withSubject(new SqlException.Subject(name.schema(), name.table(), null, null));
   }
 
+  private static String capital(String text) {
+    return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+  }
+
   private static String what(LockTarget target, TargetName name) {
     if (target instanceof LockTarget.Advisory) {
       return "advisory lock " + name.key();
     }
     if (name.table() == null) {
-      return "an object of the catalog";
+      return target instanceof LockTarget.OnRow ? "an internal key" : "an object of the catalog";
     }
     String table = "table \"" + name.qualified() + "\"";
     if (!(target instanceof LockTarget.OnRow)) {

@@ -3,7 +3,6 @@ package io.massifdb.sqlengine.contention;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.TransactionId;
@@ -61,10 +60,7 @@ public final class SessionContention {
    * @param error what it would be told without the cause
    */
   public SqlException failed(
-      RuntimeException failure,
-      SqlException error,
-      Supplier<Rights> rights,
-      EvaluationContext values) {
+      RuntimeException failure, SqlException error, Supplier<Rights> rights) {
     Incident incident = incident(failure, false);
     if (incident == null) {
       return error;
@@ -76,7 +72,7 @@ public final class SessionContention {
     Clue clue = incident.clue();
     Incident known = clue == null ? incident : incident.with(log.search().find(List.of(clue)));
     log.add(known);
-    return ConflictDetail.addTo(error, known, rights.get(), values);
+    return ConflictDetail.addTo(error, known, rights.get());
   }
 
   /** Null when the failure is no conflict. */

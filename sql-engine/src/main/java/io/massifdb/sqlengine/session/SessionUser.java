@@ -53,7 +53,7 @@ public final class SessionUser {
     return isTrusted(current());
   }
 
-  private boolean isTrusted(String user) {
+  public boolean isTrusted(String user) {
     return identity.trusted() && user.equals(login);
   }
 

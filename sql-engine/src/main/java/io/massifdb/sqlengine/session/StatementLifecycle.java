@@ -151,12 +151,15 @@ public final class StatementLifecycle {
       attempts.commitImplicit();
       return;
     }
+    activity.resumes();
     watch.begin(watch.statement().sql(), true, services.clock().monotonicNanos());
     try {
       attempts.commitImplicit();
     } catch (RuntimeException | Error e) {
       watch.end(e);
       throw e;
+    } finally {
+      activity.rests(transaction.protocolStatus());
     }
     watch.end(null);
   }

@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.transaction;
 
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -35,6 +36,10 @@ public final class Attempts {
   private final SessionContention contention;
   private final RetryUndo round;
   private final SessionUser user;
+
+  /** Of the attempt. A failed commit undoes SET LOCAL ROLE before its error is described. */
+  private String role = "";
+
   private boolean alone;
   private boolean conflict;
   private boolean exhausted;
@@ -106,6 +111,7 @@ public final class Attempts {
   /** False when it met a conflict, was undone and is to be run again. */
   private boolean tryOnce(boolean again, boolean single, boolean mayRepeat, Body body) {
     long mark = writer.mark();
+    role = user.current();
     boolean implicit = !transaction.inBlock();
     alone = single && implicit;
     if (mayRepeat) {
@@ -148,6 +154,7 @@ public final class Attempts {
 
   /** Commits what is open outside of a block, and translates the error for the client. */
   public void commitImplicit() {
+    role = user.current();
     try {
       commit.run();
     } catch (RuntimeException e) {
@@ -169,7 +176,11 @@ public final class Attempts {
       contention.retried(failure);
       return error;
     }
-    return contention.failed(failure, error, user::rights, EvaluationContext.NONE);
+    return contention.failed(failure, error, this::rights);
+  }
+
+  private Rights rights() {
+    return Rights.of(services.catalog().latest(), role, user.isTrusted(role));
   }
 
   /** Whether the last error was a conflict that another attempt may get over; told once. */

@@ -84,7 +84,7 @@ public final class SessionLocks implements AdvisoryLocks {
     boolean taken = false;
     try {
       transaction.beginStatement();
-      transaction.lock(key, strength, policy);
+      current.waitAside(transaction, () -> transaction.lock(key, strength, policy));
       held.put(new Held(name, shared), new Holder(release));
       taken = true;
       return true;

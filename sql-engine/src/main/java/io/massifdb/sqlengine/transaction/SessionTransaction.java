@@ -63,6 +63,9 @@ public final class SessionTransaction {
   private volatile @Nullable Transaction transaction;
   private @Nullable CatalogLease lease;
 
+  /** Another transaction of the session, while it waits for an advisory lock. */
+  private volatile @Nullable Transaction waitingAside;
+
   /** From the first DDL on. Its base is the lease's snapshot. */
   private @Nullable CatalogDraft draft;
 
@@ -161,7 +164,23 @@ public final class SessionTransaction {
   public void applyLockTimeout() {
     Transaction open = transaction;
     if (open != null) {
-      open.setLockTimeout(Duration.ofMillis(Long.parseLong(settings.get("lock_timeout"))));
+      open.setLockTimeout(lockTimeout());
+    }
+  }
+
+  private Duration lockTimeout() {
+    return Duration.ofMillis(Long.parseLong(settings.get("lock_timeout")));
+  }
+
+  /** Runs a wait of another transaction under the session's lock timeout and its cancellation. */
+  void waitAside(Transaction other, Runnable wait) {
+    other.setLockTimeout(lockTimeout());
+    waitingAside = other;
+    try {
+      Work.checkpoint(); // for a cancellation that came before
+      wait.run();
+    } finally {
+      waitingAside = null;
     }
   }
 
@@ -724,6 +743,10 @@ public final class SessionTransaction {
     Transaction open = transaction;
     if (open != null) {
       open.cancel();
+    }
+    Transaction aside = waitingAside;
+    if (aside != null) {
+      aside.cancel();
     }
   }
 

@@ -70,7 +70,17 @@ public record TargetName(
     return of(table, rights.catalog(), null, null);
   }
 
-  private static String text(
+  /// Null if it cannot be printed: that must not take the place of a conflict's error.
+  private static @Nullable String text(
+      Key key, TableLayout table, IndexLayout index, EvaluationContext context) {
+    try {
+      return print(key, table, index, context);
+    } catch (RuntimeException _) {
+      return null;
+    }
+  }
+
+  private static String print(
       Key key, TableLayout table, IndexLayout index, EvaluationContext context) {
     @Nullable Object[] values = KeyCodec.decode(key.bytes(), index.keyColumns());
     List<String> names = new ArrayList<>();

@@ -1,0 +1,35 @@
+package io.massifdb.kvapi.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.kvapi.Waits;
+import org.junit.jupiter.api.Test;
+
+class WaitAccountTest {
+  private final WaitAccount account = new WaitAccount();
+
+  private Waits totals() {
+    return new Waits(account.lockNanos(), account.consensusNanos(), account.oracleNanos());
+  }
+
+  @Test
+  void waitsInARowAddUp() {
+    account.end(WaitEvent.ORACLE, account.begin(WaitEvent.ORACLE), new Waits(0, 0, 3));
+    account.end(WaitEvent.RANGE_WRITE, account.begin(WaitEvent.RANGE_WRITE), new Waits(10, 5, 1));
+    assertThat(totals()).isEqualTo(new Waits(10, 5, 4));
+  }
+
+  @Test
+  void ofParallelWaitsTheLongestCounts() {
+    long first = account.begin(WaitEvent.RANGE_WRITE);
+    long second = account.begin(WaitEvent.RANGE_WRITE);
+    long third = account.begin(WaitEvent.RANGE_READ);
+    account.end(WaitEvent.RANGE_WRITE, first, new Waits(0, 100, 0));
+    assertThat(account.event()).isEqualTo(WaitEvent.RANGE_WRITE);
+    account.end(WaitEvent.RANGE_WRITE, second, new Waits(0, 80, 0));
+    assertThat(account.event()).isEqualTo(WaitEvent.RANGE_READ);
+    account.end(WaitEvent.RANGE_READ, third, new Waits(400, 0, 0));
+    assertThat(account.event()).isNull();
+    assertThat(totals()).isEqualTo(new Waits(300, 100, 0));
+  }
+}

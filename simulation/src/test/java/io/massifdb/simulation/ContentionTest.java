@@ -1,0 +1,190 @@
+package io.massifdb.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+/** Errors and the view of recent contention name the key and the other statement, of any node. */
+class ContentionTest {
+  private static final String CONFLICT =
+      "40001 could not serialize access due to concurrent update";
+  private static final String ONE = "UPDATE t SET v = v + 10 WHERE id = 1";
+  private static final String TWO = "UPDATE t SET v = v + 20 WHERE id = 2";
+
+  private final ThreeSessions s = new ThreeSessions();
+
+  private List<String> last(int count) {
+    return s.watcher.rows(
+        "SELECT kind, retried, pid, query, table_name, key, blocking_pid, blocking_query"
+            + " FROM massif_internal.massif_contention ORDER BY occurred_at DESC LIMIT "
+            + count);
+  }
+
+  @Test
+  void errors() {
+    s.play(() -> {
+      s.a.run("SET speculative_locks = off");
+      aLostUpdateNamesTheStatementThatWroteTheRow();
+      aPhantomIsFoundAtTheCommit();
+      aRowOfWhichOnlySomeColumnsWereRead();
+      anEntryOfAnIndex();
+      aDeadlock();
+      aRoleIsToldOnlyWhatItMaySee();
+      aSchemaChange();
+    });
+  }
+
+  private void aLostUpdateNamesTheStatementThatWroteTheRow() {
+    for (String level : List.of("REPEATABLE READ", "SERIALIZABLE")) {
+      s.a.run("BEGIN ISOLATION LEVEL " + level, "SELECT * FROM t WHERE id = 1");
+      s.b.run("BEGIN", ONE, TWO, "COMMIT");
+      assertThat(s.a.outcome("UPDATE t SET v = 0 WHERE id = 1"))
+          .isEqualTo(
+              CONFLICT
+                  + " (Key (id)=(1) of table \"public.t\" was changed by process B: "
+                  + ONE
+                  + ")");
+      s.a.run("ROLLBACK");
+    }
+    assertThat(last(1))
+        .containsExactly(
+            "serialization failure|f|A|UPDATE t SET v = 0 WHERE id = 1|public.t|(id)=(1)|B|" + ONE);
+  }
+
+  private void aPhantomIsFoundAtTheCommit() {
+    s.a.run("CREATE TABLE totals (n int)", "BEGIN", "SELECT count(*) FROM t");
+    s.c.run("BEGIN", "SELECT * FROM totals", "INSERT INTO t VALUES (4, 4)", "COMMIT");
+    s.a.run("INSERT INTO totals VALUES (3)");
+    assertThat(s.a.outcome("COMMIT"))
+        .startsWith(CONFLICT)
+        .endsWith(
+            "Key (id)=(4) of table \"public.t\" was changed by process C: INSERT INTO t VALUES (4,"
+                + " 4))");
+    assertThat(last(1).getFirst()).startsWith("serialization failure|f|A|SELECT count(*) FROM t|");
+  }
+
+  private void aRowOfWhichOnlySomeColumnsWereRead() {
+    s.a.run(
+        "CREATE TABLE wide (id int PRIMARY KEY, x int, y int)",
+        "INSERT INTO wide VALUES (1, 1, 1)");
+    s.a.run("BEGIN", "SELECT x FROM wide WHERE id = 1");
+    s.b.run("BEGIN", "SELECT * FROM totals", "UPDATE wide SET x = 2 WHERE id = 1", "COMMIT");
+    s.a.run("INSERT INTO totals VALUES (1)");
+    assertThat(s.a.outcome("COMMIT"))
+        .endsWith(
+            "(id)=(1) of table \"public.wide\" was changed by process B: UPDATE wide SET x = 2"
+                + " WHERE id = 1)");
+  }
+
+  private void anEntryOfAnIndex() {
+    s.a.run("CREATE TABLE seats (id int PRIMARY KEY, guest text)", "CREATE INDEX ON seats (guest)");
+    s.a.run("BEGIN", "SELECT id FROM seats WHERE guest = 'Ann'");
+    s.b.run("BEGIN", "SELECT * FROM totals", "INSERT INTO seats VALUES (5, 'Ann')", "COMMIT");
+    s.a.run("INSERT INTO totals VALUES (0)");
+    assertThat(s.a.outcome("COMMIT"))
+        .endsWith(
+            "(guest, id)=(Ann, 5) of table \"public.seats\" was changed by process B: INSERT INTO"
+                + " seats VALUES (5, 'Ann'))");
+  }
+
+  private void aDeadlock() {
+    s.a.run("BEGIN", ONE);
+    s.b.run("BEGIN", TWO);
+    Supplier<String> older = s.a.start("UPDATE t SET v = 0 WHERE id = 2");
+    assertThat(s.b.outcome("UPDATE t SET v = 0 WHERE id = 1"))
+        .isEqualTo(
+            "40P01 deadlock detected (Process B waits for key (id)=(1) of table \"public.t\","
+                + " blocked by process A: "
+                + ONE
+                + ")");
+    s.b.run("ROLLBACK");
+    assertThat(older.get()).isEqualTo("ok");
+    s.a.run("COMMIT");
+  }
+
+  private void aRoleIsToldOnlyWhatItMaySee() {
+    s.a.run(
+        "CREATE ROLE clerk", "GRANT SELECT (v) ON t TO clerk", "GRANT INSERT ON totals TO clerk");
+    s.a.run("BEGIN", "SET LOCAL ROLE clerk", "SELECT sum(v) FROM t");
+    s.b.run("BEGIN", "SELECT * FROM totals", ONE, "COMMIT");
+    s.a.run("INSERT INTO totals VALUES (0)");
+    assertThat(s.a.outcome("COMMIT"))
+        .endsWith("A row of table \"public.t\" was changed by process B.)");
+    s.watcher.run("SET ROLE clerk");
+    assertThat(last(1))
+        .containsExactly(
+            "serialization failure|f|A|<insufficient privilege>|public.t|null|B|<insufficient"
+                + " privilege>");
+    s.watcher.run("RESET ROLE");
+  }
+
+  private void aSchemaChange() {
+    s.a.run("BEGIN", "SELECT * FROM totals");
+    s.b.run("BEGIN", "ALTER TABLE t ADD w int", "COMMIT");
+    assertThat(s.a.outcome(ONE))
+        .startsWith(CONFLICT)
+        .endsWith(
+            "Table \"public.t\" was altered or locked by process B: ALTER TABLE t ADD w int)");
+    s.a.run("ROLLBACK");
+  }
+
+  @Test
+  void waitsAndRetries() {
+    s.play(() -> {
+      aWaitIsLoggedAndCounted();
+      aWaitThatTimesOut();
+      aRetryThatTheClientDoesNotSee();
+    });
+  }
+
+  private void aWaitIsLoggedAndCounted() {
+    s.a.run("BEGIN", ONE, TWO);
+    Supplier<String> waiter = s.b.start("UPDATE t SET v = 0 WHERE id = 1");
+    s.world.sleep(Duration.ofSeconds(4));
+    s.a.run("COMMIT");
+    assertThat(waiter.get()).isEqualTo("ok");
+    assertThat(last(9))
+        .containsExactly(
+            "lock wait|f|B|UPDATE t SET v = 0 WHERE id = 1|public.t|(id)=(1)|A|" + ONE);
+    assertThat(
+            s.c.rows("SELECT wait_ms BETWEEN 4500 AND 5000 FROM massif_internal.massif_contention"))
+        .containsExactly("t");
+  }
+
+  /** On two nodes, of which one at least does not hold the lease. */
+  private void aWaitThatTimesOut() {
+    s.a.run("BEGIN", ONE);
+    s.b.run("SET statement_timeout = 500");
+    s.c.run("SET statement_timeout = 500");
+    String locking = "SELECT * FROM t WHERE id = 1 FOR UPDATE";
+    assertThat(s.b.outcome(locking)).startsWith("57014");
+    assertThat(s.c.outcome(locking)).startsWith("57014");
+    s.c.run("SET lock_timeout = 100");
+    assertThat(s.c.outcome(locking)).startsWith("55P03");
+    String rest = locking + "|public.t|(id)=(1)|A|" + ONE;
+    assertThat(last(3))
+        .containsExactly(
+            "lock not available|f|C|" + rest, "lock wait|f|C|" + rest, "lock wait|f|B|" + rest);
+    s.a.run("ROLLBACK");
+    s.b.run("RESET ALL");
+    s.c.run("RESET ALL");
+  }
+
+  private void aRetryThatTheClientDoesNotSee() {
+    String copy = "INSERT INTO t SELECT 7, sum(v) + length(pg_sleep(1)::text) FROM t";
+    Supplier<String> slow = s.a.start(copy);
+    s.b.run("BEGIN", "SELECT * FROM t WHERE id = 7", TWO, "COMMIT");
+    assertThat(slow.get()).isEqualTo("ok");
+    s.world.sleep(Duration.ofSeconds(1));
+    // The statement was fetched in the background, and outlives its gateway.
+    s.world.cluster().machines().get(1).crash();
+    s.world.sleep(Duration.ofSeconds(5));
+    assertThat(last(1))
+        .containsExactly("serialization failure|t|A|" + copy + "|public.t|(id)=(2)|B|" + TWO);
+    assertThat(s.watcher.wire.warnings())
+        .containsExactly("massif_contention is incomplete: node 2 did not answer");
+  }
+}
