@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.server.node.Node;
+import io.massifdb.simulation.workload.Connection.Call;
 import io.massifdb.sqlengine.metrics.MetricValues;
 import java.time.Duration;
 import java.util.List;
@@ -29,18 +30,21 @@ class MetricsTest {
       client = world.connect(gateway, "client");
       client.query("CREATE TABLE t (id int PRIMARY KEY, v int)");
       statementsAndTransactionsAreCounted();
+      anImplicitCommitIsPartOfItsStatement();
       aBlockedStatementWaitsForALock();
       eachRangeIsCountedOnce();
       aDeadNodeShows();
+      aSnapshotBringsItBack();
       aNodeWithoutQuorumStillReports();
     });
   }
 
   private void statementsAndTransactionsAreCounted() {
-    MetricValues before = own();
     double proposals = total("massif_raft_proposal_seconds_count");
+    MetricValues before = own();
     client.query("INSERT INTO t VALUES (1, 0)");
-    assertThatThrownBy(() -> client.query("SELECT 1 / v FROM t")).isInstanceOf(SqlException.class);
+    assertThatThrownBy(() -> client.query("INSERT INTO t VALUES (1, 0)"))
+        .isInstanceOf(SqlException.class);
     client.query("BEGIN");
     client.query("INSERT INTO t VALUES (2, 0)");
     client.query("ROLLBACK");
@@ -49,11 +53,22 @@ class MetricsTest {
     assertThat(since(before, "massif_sql_statements_total", "outcome", "error")).isEqualTo(1);
     assertThat(since(before, "massif_transactions_total", "outcome", "commit")).isEqualTo(1);
     assertThat(since(before, "massif_transactions_total", "outcome", "rollback")).isEqualTo(2);
-    assertThat(own().sum("massif_sql_errors_total", "sqlstate", "22012")).isEqualTo(1);
+    assertThat(own().sum("massif_sql_errors_total", "sqlstate", "23505")).isEqualTo(1);
     String latency = "massif_sql_statement_seconds";
     assertThat(own().buckets(latency).minus(before.buckets(latency)).count()).isEqualTo(5);
     assertThat(total("massif_raft_proposal_seconds_count")).isGreaterThan(proposals);
     assertThat(total("massif_raft_log_sync_seconds_count")).isPositive();
+  }
+
+  private void anImplicitCommitIsPartOfItsStatement() {
+    String seconds = "massif_sql_statement_seconds_sum";
+    MetricValues before = own();
+    String insert = "INSERT INTO t VALUES ($1, 0)";
+    client.pipeline(List.of(Call.of(insert, 3), Call.of(insert, 4)));
+    assertThat(since(before, "massif_sql_statements_total", "outcome", "ok")).isEqualTo(2);
+    assertThat(since(before, "massif_sql_wait_seconds_total", "wait", "consensus"))
+        .isPositive()
+        .isLessThanOrEqualTo(own().sum(seconds) - before.sum(seconds) + 1e-9);
   }
 
   private void aBlockedStatementWaitsForALock() {
@@ -102,6 +117,22 @@ class MetricsTest {
         .isEqualTo(dead.id().value());
     assertThat(node().clusterMetrics().gather("massif_healthy").get(dead.id()))
         .isEqualTo(Optional.empty());
+  }
+
+  /** The dead node misses more writes than the log keeps. */
+  private void aSnapshotBringsItBack() {
+    client.query("CREATE TABLE wide (id int PRIMARY KEY, v text)");
+    for (int i = 0; i < 100; i++) {
+      client.query("INSERT INTO wide VALUES (" + i + ", repeat('x', 10000))");
+    }
+    world.sleep(Duration.ofSeconds(5));
+    others.getFirst().start(false);
+    world.sleep(Duration.ofSeconds(20));
+
+    assertThat(total("massif_snapshots_installed_total")).isPositive();
+    assertThat(total("massif_snapshots_sent_total")).isPositive();
+    assertThat(total("massif_snapshots_pending")).isZero();
+    assertThat(total("massif_ranges_under_replicated")).isZero();
   }
 
   private void aNodeWithoutQuorumStillReports() {

@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,14 +82,18 @@ class MonitoringTest {
 
   @Test
   @Order(3)
-  void rulesAndManualNameMetricsThatExist() throws Exception {
-    // Two are not of this node: one is of secure nodes, one is the schema of an SQL view.
-    String exposed = scrape() + "massif_certificate_expiry_timestamp_seconds massif_internal";
-    List<String> known = new ArrayList<>(matches(METRIC, exposed));
-    known.addAll(List.of("massif_metrics", "massif_hot_ranges", "massif_statements"));
-    known.addAll(List.of("massif_lock_waits", "massif_contention", "massif_nodes"));
-
+  void rulesAndManualNameMetricsAndViewsThatExist() throws Exception {
+    List<String> known = new ArrayList<>(matches(METRIC, scrape()));
+    known.add("massif_certificate_expiry_timestamp_seconds"); // of secure nodes
     assertThat(matches(METRIC, Files.readString(FOLDER.resolve("alerts.yml")))).isSubsetOf(known);
+
+    try (Connection connection = connect();
+        ResultSet views = connection.getMetaData().getTables(null, "massif_internal", "%", null)) {
+      known.add("massif_internal");
+      while (views.next()) {
+        known.add(views.getString("TABLE_NAME"));
+      }
+    }
     assertThat(matches(METRIC, Files.readString(Path.of("../docs/operations/monitoring.md"))))
         .isSubsetOf(known);
   }
@@ -107,8 +113,7 @@ class MonitoringTest {
     assertThat(open).hasSizeGreaterThan(40);
     await("Prometheus is ready", prometheus::isReady);
 
-    String url = "jdbc:massif://" + cluster.nodes().getFirst().sqlAddress() + "/massif";
-    try (Connection connection = DriverManager.getConnection(url, "massif", "");
+    try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE t (id bigserial PRIMARY KEY)");
       await(
@@ -148,6 +153,11 @@ class MonitoringTest {
     assertThat(values.sum("massif_rpc_failures_total")).isPositive();
   }
 
+  private static Connection connect() throws SQLException {
+    String url = "jdbc:massif://" + cluster.nodes().getFirst().sqlAddress() + "/massif";
+    return DriverManager.getConnection(url, "massif", "");
+  }
+
   private static String scrape() throws Exception {
     var answer = Prometheus.get(cluster.nodes().getFirst().httpAddress(), "/metrics");
     assertThat(answer.statusCode()).isEqualTo(200);
@@ -160,7 +170,7 @@ class MonitoringTest {
   }
 
   private static List<String> matches(Pattern pattern, String text) {
-    return pattern.matcher(text).results().map(MatchResult::group).toList();
+    return pattern.matcher(text).results().map(MatchResult::group).distinct().toList();
   }
 
   private static void await(Object what, Callable<Boolean> condition) throws Exception {

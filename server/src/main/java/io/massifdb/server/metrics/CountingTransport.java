@@ -22,8 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts what a node sends to others, by channel. Thread-safe. */
 public final class CountingTransport implements Transport {
-  /** Timing every call would cost a read by key more than all other metrics together. */
-  private static final int TIMED_ONE_IN = 16;
+  /**
+   * Timing every call would cost a read by key several objects. A prime, so that the sample does
+   * not fall in step with the calls of a transaction.
+   */
+  private static final int TIMED_ONE_IN = 17;
 
   private final Transport transport;
   private final Clock clock;
@@ -92,7 +95,8 @@ public final class CountingTransport implements Transport {
       return transport.call(to, channel, payload, timeout);
     }
     traffic.sentBytes.add(payload.length);
-    LongConsumer times = traffic.calls.getAndIncrement() % TIMED_ONE_IN == 0 ? traffic.times : null;
+    boolean sampled = traffic.calls.getAndIncrement() % TIMED_ONE_IN == 0;
+    LongConsumer times = sampled || channel == Channel.WALL_CLOCK ? traffic.times : null;
     long started = times == null ? 0 : clock.monotonicNanos();
     CompletableFuture<byte[]> call = transport.call(to, channel, payload, timeout);
     var _ = call.whenComplete(traffic);

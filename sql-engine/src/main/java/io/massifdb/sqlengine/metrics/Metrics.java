@@ -35,7 +35,10 @@ public final class Metrics {
   private final Counter statements =
       counted("massif_sql_statements_total", "Statements by kind of outcome", "outcome");
   private final Counter errors =
-      counted("massif_sql_errors_total", "Errors of statements and commits", "sqlstate");
+      counted(
+          "massif_sql_errors_total",
+          "Errors of statements, with the conflicts after which the session ran a batch again",
+          "sqlstate");
   private final Counter transactions =
       counted(
           "massif_transactions_total",
@@ -60,7 +63,9 @@ public final class Metrics {
   private final Counter planCache =
       counted("massif_plan_cache_lookups_total", "Lookups in the plan cache", "result");
   private final LongConsumer latency =
-      timer("massif_sql_statement_seconds", "Time from the statement's arrival to its last row");
+      timer(
+          "massif_sql_statement_seconds",
+          "Time from the statement's arrival to its last row and its implicit commit");
 
   // Looked up once: each statement counts.
   private final CounterDataPoint successes = statements.labelValues("ok");
