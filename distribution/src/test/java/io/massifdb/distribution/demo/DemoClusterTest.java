@@ -142,7 +142,10 @@ class DemoClusterTest {
     assertThat(statements.findValues("Plan")).isNotEmpty();
     assertThat(where(get("tables").path("tables"), "table_name", "demo_bank"))
         .singleElement()
-        .matches(table -> table.path("ranges").asInt() == 8);
+        .matches(table -> table.path("ranges").asInt() == 8)
+        .matches(table -> table.path("table_bytes").asLong() > 0);
+    assertThat(get("tables?database=massif").toString()).contains("demo_bank");
+    assertThat(status("GET /api/tables?database=none", "")).isEqualTo(404);
     assertThat(where(get("databases").path("databases"), "name", "massif")).hasSize(1);
     assertThat(get("jobs").path("jobs").isArray()).isTrue();
     assertThat(get("statements").toString()).doesNotContain("massif_internal");

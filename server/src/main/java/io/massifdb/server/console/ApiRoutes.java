@@ -15,6 +15,7 @@ import io.massifdb.server.console.history.RangeMap;
 import io.massifdb.server.node.Node;
 import io.massifdb.sqlengine.audit.AuditLog;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -113,17 +114,40 @@ final class ApiRoutes {
 
   private Object tables() {
     RangeMap map = sight().map();
-    return sql(answers -> answers.tables(map, rights()));
+    List<String> open = databases();
+    String only = request.optional("database");
+    if (only != null && !open.contains(only)) {
+      throw new Refusal(404, "there is no such database that this role may connect to");
+    }
+    return SqlAnswers.Tables.together(
+        (only == null ? open : List.of(only))
+            .stream()
+                .map(database -> sql(database, answers -> answers.tables(map, rights())))
+                .toList());
   }
 
+  private List<String> databases() {
+    return viewer.databases(node.services().catalog().latest());
+  }
+
+  /** For views that show the whole cluster from any database. */
   private Object sql(Function<SqlAnswers, Object> question) {
+    List<String> open = databases();
+    if (open.isEmpty()) {
+      throw new Refusal(403, "this role may connect to no database");
+    }
+    return sql(open.getFirst(), question);
+  }
+
+  private <T> T sql(String database, Function<SqlAnswers, T> question) {
     String trouble = node.health().trouble().orElse(null);
     if (trouble != null) {
       throw new Refusal(503, "this node cannot serve SQL: " + trouble);
     }
     takeTurn();
     String client = request.client().getAddress().getHostAddress();
-    try (var session = new ViewerSession(node.services(), viewer, shared.audit(), client)) {
+    try (var session =
+        new ViewerSession(node.services(), viewer, database, shared.audit(), client)) {
       return question.apply(new SqlAnswers(session));
     } finally {
       shared.sqlTurns().release();

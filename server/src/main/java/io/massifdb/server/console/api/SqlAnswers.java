@@ -68,11 +68,27 @@ public final class SqlAnswers {
 
   private static final String TABLES =
       """
-      SELECT * FROM massif_internal.massif_tables AS massif_console
-      ORDER BY database_name, schema_name, table_name\
+      SELECT current_database() AS database_name, schemaname AS schema_name,
+             c.relname AS table_name, relid AS table_id,
+             CASE WHEN reltuples >= 0 THEN reltuples::int8 END AS estimated_rows,
+             pg_table_size(relid::regclass) AS table_bytes,
+             pg_indexes_size(relid::regclass) AS index_bytes, seq_scan, idx_scan,
+             seq_tup_read + coalesce(idx_tup_fetch, 0) AS rows_read,
+             n_tup_ins + n_tup_upd + n_tup_del AS rows_written
+      FROM pg_stat_user_tables AS massif_console JOIN pg_class AS c ON c.oid = relid
+      ORDER BY 2, 3\
       """;
 
   private final ViewerSession session;
+
+  /** Tables with their sizes and how they are used. */
+  public record Tables(List<Map<String, @Nullable Object>> tables, List<String> notices) {
+    public static Tables together(List<Tables> parts) {
+      return new Tables(
+          parts.stream().flatMap(part -> part.tables().stream()).toList(),
+          parts.stream().flatMap(part -> part.notices().stream()).distinct().toList());
+    }
+  }
 
   public SqlAnswers(ViewerSession session) {
     this.session = session;
@@ -108,7 +124,8 @@ public final class SqlAnswers {
     return answer("databases", session.query(DATABASES));
   }
 
-  public Object tables(RangeMap map, Rights rights) {
+  /** Of the session's database. */
+  public Tables tables(RangeMap map, Rights rights) {
     KeyNames names = new KeyNames(rights, EvaluationContext.NONE);
     Map<Long, Integer> ranges = new HashMap<>();
     for (MappedRange range : map.ranges()) {
@@ -120,7 +137,7 @@ public final class SqlAnswers {
     for (Map<String, @Nullable Object> table : tables) {
       table.put("ranges", table.get("table_id") instanceof Long id ? ranges.get(id) : null);
     }
-    return answer("tables", tables);
+    return new Tables(tables, session.notices());
   }
 
   public Object cancel(int processId) {

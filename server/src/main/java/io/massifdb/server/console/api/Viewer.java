@@ -1,8 +1,11 @@
 package io.massifdb.server.console.api;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.pgwire.auth.Authentication;
+import java.util.Comparator;
+import java.util.List;
 
 /** Who looks at the console, and why they were let in. */
 public record Viewer(String user, Authentication authentication) {
@@ -11,6 +14,18 @@ public record Viewer(String user, Authentication authentication) {
 
   public Rights rights(CatalogSnapshot catalog) {
     return Rights.of(catalog, user, authentication instanceof Authentication.Trust);
+  }
+
+  /** The databases that the viewer may connect to, {@code massif} and then the oldest first. */
+  public List<String> databases(CatalogSnapshot catalog) {
+    Rights rights = rights(catalog);
+    return catalog.databases().stream()
+        .filter(it -> it.limits().allowConnections() && rights.may("connect", it))
+        .sorted(
+            Comparator.comparing((DatabaseDescriptor it) -> !it.name().equals("massif"))
+                .thenComparingLong(DatabaseDescriptor::id))
+        .map(DatabaseDescriptor::name)
+        .toList();
   }
 
   /** Leaves out the verifier. */

@@ -1,16 +1,11 @@
 package io.massifdb.server.console.api;
 
-import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.descriptor.DatabaseDescriptor;
-import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.audit.AuditLog;
 import io.massifdb.sqlengine.audit.SessionAudit;
 import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.session.SqlServices;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,14 +21,15 @@ public final class ViewerSession implements AutoCloseable {
   private final SessionAudit audit;
 
   /**
-   * @throws SqlException if the viewer may connect to no database
+   * @throws SqlException if the viewer may not connect to the database
    */
-  public ViewerSession(SqlServices services, Viewer viewer, AuditLog log, String client) {
+  public ViewerSession(
+      SqlServices services, Viewer viewer, String database, AuditLog log, String client) {
     // These win over the defaults of the role and the database.
     Map<String, String> parameters =
         Map.of(
             "user", viewer.user(),
-            "database", database(services.catalog().latest(), viewer),
+            "database", database,
             "application_name", "massif console",
             "statement_timeout", "5s",
             "search_path", "pg_catalog",
@@ -44,22 +40,6 @@ public final class ViewerSession implements AutoCloseable {
     int processId = services.backends().local().newProcessId();
     session = new Session(services, writer, processId, 0, parameters, viewer.authentication());
     audit = session.auditTo(log, client);
-  }
-
-  /** The console's views show the whole cluster from any database. */
-  private static String database(CatalogSnapshot catalog, Viewer viewer) {
-    Rights rights = viewer.rights(catalog);
-    return catalog.databases().stream()
-        .filter(it -> it.limits().allowConnections())
-        .filter(it -> rights.may("connect", it))
-        .min(
-            Comparator.comparing((DatabaseDescriptor it) -> !it.name().equals("massif"))
-                .thenComparingLong(DatabaseDescriptor::id))
-        .map(DatabaseDescriptor::name)
-        .orElseThrow(() ->
-            new SqlException(
-                SqlState.INSUFFICIENT_PRIVILEGE,
-                "role \"" + viewer.user() + "\" may connect to no database"));
   }
 
   List<Map<String, @Nullable Object>> query(String sql) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * the rest in a large cluster. Thread-safe.
  */
 public final class RangeHistory {
-  /** Changed ranges and frames together; some 100 bytes each. */
+  /** Changed ranges and frames together. */
   static final int ENTRIES_MAX = 80_000;
 
   private static final int EVENTS_MAX = 1_000;
