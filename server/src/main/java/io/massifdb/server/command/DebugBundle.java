@@ -38,6 +38,7 @@ final class DebugBundle {
   private final AdminConnection connection;
   private final ZipOutputStream zip;
   private final List<String> gaps = new ArrayList<>();
+  private boolean isEmpty = true;
 
   private DebugBundle(AdminConnection connection, ZipOutputStream zip) {
     this.connection = connection;
@@ -50,16 +51,32 @@ final class DebugBundle {
     if (Files.exists(file)) {
       throw new IllegalStateException(file + " exists already");
     }
-    ClusterReply status = connection.ask(new ClusterRequest.Status(), STATUS_CALL);
+    ClusterReply status = status(connection);
     ZipOutputStream zip =
         new ZipOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW));
     try (zip) {
       DebugBundle bundle = new DebugBundle(connection, zip);
       bundle.fill(status);
+      if (bundle.isEmpty) {
+        throw new IllegalStateException("nothing was collected: " + bundle.gaps.getLast());
+      }
+      bundle.add("README.txt", bundle.readme());
       return bundle.gaps;
     } catch (IOException | InterruptedException | RuntimeException e) {
       Files.deleteIfExists(file);
       throw e;
+    }
+  }
+
+  /** A node that is too ill to tell the status may still tell about itself. */
+  private static ClusterReply status(AdminConnection connection) throws InterruptedException {
+    try {
+      return connection.ask(new ClusterRequest.Status(), STATUS_CALL);
+    } catch (TransportException e) {
+      if (!e.sent()) {
+        throw e;
+      }
+      return new ClusterReply.Refused(String.valueOf(e.getMessage()));
     }
   }
 
@@ -73,10 +90,9 @@ final class DebugBundle {
         }
       }
     } else {
-      gaps.add("the other nodes: this one does not belong to a cluster yet");
+      gaps.add("the other nodes: " + (status instanceof ClusterReply.Refused(String reason) ? reason : "unexpected answer"));
       addNode(ClusterRequest.Diagnostics.ASKED_NODE, "node");
     }
-    add("README.txt", readme());
   }
 
   private void addNode(NodeId node, String folder) throws IOException, InterruptedException {
@@ -105,6 +121,7 @@ final class DebugBundle {
     zip.putNextEntry(new ZipEntry(name));
     zip.write(text.getBytes(UTF_8));
     zip.closeEntry();
+    isEmpty = false;
   }
 
   private static String nodes(StatusReport report) {
