@@ -1,5 +1,6 @@
 package io.massifdb.kvapi.admission;
 
+import io.massifdb.kvapi.trace.Span;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.seam.Clock;
@@ -164,7 +165,9 @@ public final class WaitAccount {
     long since = clock.monotonicNanos();
     long begun = begin(WaitEvent.SCHEMA_CHANGE);
     tables = new TableWait(kind, wanted, version, clock.wallMillis());
+    Span span = Span.current().detached("table wait");
     return () -> {
+      span.close();
       tables = null;
       end(WaitEvent.SCHEMA_CHANGE, begun, new Waits(clock.monotonicNanos() - since, 0, 0));
     };
