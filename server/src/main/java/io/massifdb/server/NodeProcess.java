@@ -249,6 +249,7 @@ public final class NodeProcess implements AutoCloseable {
       sql.serve(member.services(), member.directory());
       NodeDescriptor numbered = numbered(identity.self());
       console.show(new Console.View(numbered, member, Objects.requireNonNull(sql.logins()), audit));
+      LOG.info("serving SQL: node={}", identity.self());
       ready.complete(identity.self());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -455,6 +456,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   private void stop() {
+    LOG.info("stopping");
     console.watch(() -> Optional.of("the node is shutting down"));
     sql.drain();
     sql.close();

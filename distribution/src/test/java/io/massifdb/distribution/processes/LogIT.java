@@ -37,9 +37,9 @@ class LogIT {
 
       assertThat(node.log().lines().skip(1))
           .allMatch(line -> line.matches("\\{\"time\":.*}"))
+          .anyMatch(line -> line.contains("\"level\":\"DEBUG\""))
           .anyMatch(line -> line.contains("\"statement\":\"SELECT 'private\\nline'\""));
       try (ZipFile zip = new ZipFile(bundle.toFile())) {
-        assertThat(text(zip, "node1/options.txt")).contains("general=DEBUG");
         assertThat(text(zip, "node1/log.txt"))
             .contains("memory budget: heap ", "sqlstate=00000", "statement=?")
             .doesNotContain("private");

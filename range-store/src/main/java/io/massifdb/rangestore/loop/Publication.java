@@ -1,5 +1,7 @@
 package io.massifdb.rangestore.loop;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.massifdb.raft.RaftNode;
 import io.massifdb.raft.Role;
 import java.util.Collections;
@@ -7,6 +9,8 @@ import java.util.Optional;
 
 /** Tells others what became of a group in a turn: its handle, its state machine, its lease. */
 final class Publication {
+  private static final Logger LOG = LoggerFactory.getLogger(Publication.class);
+
   /** After losing leadership, a proposal has this long to be settled by the log. */
   private static final int AMBIGUOUS_AFTER_TICKS = 20;
 
@@ -57,6 +61,7 @@ final class Publication {
   }
 
   private void tellTenure(GroupHandle.View before, boolean leading) {
+    LOG.debug("leadership changed: range={} term={} leads={}", group.range(), node.term(), leading);
     if (before.leading()) {
       lease.drop();
       loop.activity().add(RaftActivity.Event.LEADERSHIP_LOST);

@@ -1,5 +1,6 @@
 package io.massifdb.server.gateway;
 
+import io.massifdb.sqlengine.telemetry.Quoted;
 import io.massifdb.cluster.rpc.PendingSockets;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -434,6 +435,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
         new Session(
             services(), writer, backends.newProcessId(), secretKey, parameters, authentication);
     session = opened;
+    LOG.debug("session begins: client={} user={} database={}", client, new Quoted(user), new Quoted(database));
     discovery = Discovery.of(parameters, started(server.directory()), services().clock());
     audit = opened.auditTo(server.audit(), client.getAddress().getHostAddress());
     opened.fixSettings(

@@ -32,7 +32,7 @@ public enum LineFormat {
 
   /** With the end of the line. */
   String write(LogEntry entry) {
-    return this == JSON ? json(entry) : text(entry, Throwable::toString);
+    return this == JSON ? json(entry) : text(entry, LineFormat::title);
   }
 
   /**
@@ -54,6 +54,11 @@ public enum LineFormat {
         + (thrown == null ? "" : StackTraces.of(thrown, title));
   }
 
+  /** Netty dumps what a client has sent to a TLS port without TLS, which may be its password. */
+  private static String title(Throwable thrown) {
+    return thrown.toString().replaceFirst("(?s)(not an SSL/TLS record).*", "$1");
+  }
+
   private static String json(LogEntry entry) {
     StringJoiner object = new StringJoiner(",", "{", "}\n");
     add(object, "time", TIME.format(entry.time()));
@@ -72,7 +77,7 @@ public enum LineFormat {
     }
     Throwable thrown = entry.thrown();
     if (thrown != null) {
-      add(object, "exception", StackTraces.of(thrown, Throwable::toString).strip());
+      add(object, "exception", StackTraces.of(thrown, LineFormat::title).strip());
     }
     return object.toString();
   }

@@ -51,6 +51,11 @@ final class OtlpTracer implements Tracer {
         "service.name=massifdb,service.version=%s,service.instance.id=%s-%d"
             .formatted(Version.NUMBER, identity.clusterId(), node),
         (given, own) -> own + "," + given);
+    // It would draw an id at each start, and warn that ours replaces it.
+    properties.merge(
+        "otel.java.disabled.resource.providers",
+        "io.opentelemetry.sdk.autoconfigure.ServiceInstanceIdResourceProvider",
+        (given, own) -> own + "," + given);
     OpenTelemetrySdk sdk =
         AutoConfiguredOpenTelemetrySdk.builder()
             .disableShutdownHook()

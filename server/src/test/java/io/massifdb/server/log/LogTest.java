@@ -1,5 +1,6 @@
 package io.massifdb.server.log;
 
+import io.netty.handler.ssl.NotSslRecordException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -52,6 +53,15 @@ class LogTest {
                 + " at=x\\n2026-01-01T00:00:00.000Z ERROR Node \\u001b[2J\\u2028");
     assertThat(text.subList(1, text.size())).isNotEmpty().allMatch(line -> line.startsWith("\t"));
     assertThat(LineFormat.JSON.write(entry).strip()).matches("\\{[ -~]*}");
+  }
+
+  @Test
+  void bytesThatWereMeantToBeEncryptedAreNotDumped() {
+    Throwable dump = new NotSslRecordException("not an SSL/TLS record: 68756e74");
+    LogEntry entry = entry(Severity.DEBUG, new RuntimeException(dump), "connection ends");
+    for (LineFormat format : LineFormat.values()) {
+      assertThat(format.write(entry)).contains("not an SSL/TLS record").doesNotContain("68756e74");
+    }
   }
 
   @Test
