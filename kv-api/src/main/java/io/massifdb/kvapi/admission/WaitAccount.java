@@ -1,9 +1,9 @@
 package io.massifdb.kvapi.admission;
 
-import io.massifdb.kvapi.trace.Span;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.trace.Span;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

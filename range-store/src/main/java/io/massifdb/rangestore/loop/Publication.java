@@ -1,11 +1,11 @@
 package io.massifdb.rangestore.loop;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.massifdb.raft.RaftNode;
 import io.massifdb.raft.Role;
 import java.util.Collections;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Tells others what became of a group in a turn: its handle, its state machine, its lease. */
 final class Publication {

@@ -90,7 +90,11 @@ final class DebugBundle {
         }
       }
     } else {
-      gaps.add("the other nodes: " + (status instanceof ClusterReply.Refused(String reason) ? reason : "unexpected answer"));
+      gaps.add(
+          "the other nodes: "
+              + (status instanceof ClusterReply.Refused(String reason)
+                  ? reason
+                  : "unexpected answer"));
       addNode(ClusterRequest.Diagnostics.ASKED_NODE, "node");
     }
   }

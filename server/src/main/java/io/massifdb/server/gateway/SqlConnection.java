@@ -1,6 +1,5 @@
 package io.massifdb.server.gateway;
 
-import io.massifdb.sqlengine.telemetry.Quoted;
 import io.massifdb.cluster.rpc.PendingSockets;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -21,6 +20,7 @@ import io.massifdb.sqlengine.audit.SessionAudit;
 import io.massifdb.sqlengine.backend.LocalBackends;
 import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.telemetry.Quoted;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -435,7 +435,11 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
         new Session(
             services(), writer, backends.newProcessId(), secretKey, parameters, authentication);
     session = opened;
-    LOG.debug("session begins: client={} user={} database={}", client, new Quoted(user), new Quoted(database));
+    LOG.debug(
+        "session begins: client={} user={} database={}",
+        client,
+        new Quoted(user),
+        new Quoted(database));
     discovery = Discovery.of(parameters, started(server.directory()), services().clock());
     audit = opened.auditTo(server.audit(), client.getAddress().getHostAddress());
     opened.fixSettings(

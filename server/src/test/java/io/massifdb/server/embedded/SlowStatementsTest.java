@@ -60,6 +60,21 @@ class SlowStatementsTest {
   }
 
   @Test
+  void theLineSaysWhereTheTimeWent() throws SQLException {
+    try (Connection holder = CLUSTER.connect(0);
+        Connection waiter = CLUSTER.connect(0)) {
+      run(holder, "CREATE TABLE t (k int PRIMARY KEY)", "INSERT INTO t VALUES (1)");
+      run(holder, "BEGIN", "SELECT * FROM t FOR UPDATE");
+      run(waiter, "SET " + SETTING + " = 0", "SET lock_timeout = 200");
+      assertFails(waiter, "DELETE FROM t WHERE k = 1", "55P03");
+      assertThat(log.getLast()).containsPattern("lock_ms=[1-9].* sqlstate=55P03 ");
+
+      run(waiter, "INSERT INTO t VALUES (2)");
+      assertThat(log.getLast()).contains("lock_ms=0.000").doesNotContain("consensus_ms=0.000");
+    }
+  }
+
+  @Test
   void passwordsAreNeverLogged() throws SQLException {
     try (Connection connection = CLUSTER.connect(0)) {
       run(

@@ -1,6 +1,5 @@
 package io.massifdb.server.log;
 
-import io.netty.handler.ssl.NotSslRecordException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.trace.TraceParent;
 import io.massifdb.sqlengine.telemetry.Quoted;
+import io.netty.handler.ssl.NotSslRecordException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 public final class SlowStatements implements StatementListener {
   private static final Logger LOG = LoggerFactory.getLogger(SlowStatements.class);
   private static final String FIELDS =
-      "duration_ms={} retries={} rows={} sqlstate={} pid={}"
+      "duration_ms={} lock_ms={} consensus_ms={} oracle_ms={} retries={} rows={} sqlstate={} pid={}"
           + " query_id={} user={} database={} application={} statement={}";
   private static final String STATEMENT = "slow statement: " + FIELDS;
   private static final String REMAINDER = "slow end of statements: " + FIELDS;
@@ -46,6 +46,9 @@ public final class SlowStatements implements StatementListener {
     LOG.warn(
         statement.isRemainder() ? REMAINDER : STATEMENT,
         millis(statement.nanos()),
+        millis(statement.lockNanos()),
+        millis(statement.consensusNanos()),
+        millis(statement.oracleNanos()),
         statement.retries(),
         statement.rows(),
         outcome,
