@@ -11,10 +11,13 @@ import java.util.regex.Pattern;
 final class StaticFiles {
   private static final String PREFIX = "/console/";
   private static final String ICON = "/favicon.ico";
+  private static final String PREACT = "/META-INF/resources/webjars/preact/10.26.4/dist/";
   private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
   private static final Map<String, String> LIBRARIES =
       Map.of(
-          "vendor/uplot.js", UPLOT + "uPlot.esm.js", "vendor/uplot.css", UPLOT + "uPlot.min.css");
+          "vendor/preact.js", PREACT + "preact.module.js",
+          "vendor/uplot.js", UPLOT + "uPlot.esm.js",
+          "vendor/uplot.css", UPLOT + "uPlot.min.css");
 
   /** The only dot is that of the type, so no name leads out of the folder. */
   private static final Pattern NAME = Pattern.compile("[\\w/-]{1,200}\\.(\\w+)");

@@ -23,6 +23,6 @@ export function eventList(events, at, onChoose) {
     h('li', { key: `${event.time} ${event.text}` },
       h('button', { onClick: () => onChoose(event), 'aria-current': event.time === at ? 'time' : null },
         h('time', clock(event.time)),
-        h('span.kind', h('i', { style: { background: `var(--${KINDS[event.kind].colour})` } }), KINDS[event.kind].text),
+        h('span.kind', h('i', { class: event.kind, style: { background: `var(--${KINDS[event.kind].colour})` } }), KINDS[event.kind].text),
         h('span', event.text)))));
 }
