@@ -42,7 +42,7 @@ export class Chart extends Component {
     this.plot = new uPlot({
       ...this.size(),
       ms: 1,
-      padding: [8, 12, 0, 0],
+      padding: [8, 18, 0, 0],
       legend: { show: false },
       cursor: { y: false, drag: { x: false }, sync: { key: 'time' } },
       scales: { y: { range: (_, low, high) => [0, max ?? Math.max(whole ? 2 : 0, (high || 1) * 1.15)] } },

@@ -31,13 +31,14 @@ export function keySpan({ start, end }) {
   return start == null && end == null ? null : `${start ?? '…'} to ${end ?? '…'}`;
 }
 
-/** Runs of neighbours with one name. */
+/** Runs of neighbours with one name. A range that holds further tables stays with those of its main one. */
 export function byName(ranges) {
   const groups = [];
   for (const range of ranges) {
     const last = groups.at(-1);
-    if (last?.name === range.name && last.database === range.database) last.ranges.push(range);
-    else groups.push({ name: range.name, database: range.database, ranges: [range] });
+    const name = range.tables.length > 1 ? range.name.replace(/ \+\d+$/, '') : range.name;
+    if (last?.name === name && last.database === range.database) last.ranges.push(range);
+    else groups.push({ name, database: range.database, ranges: [range] });
   }
-  return groups;
+  return groups.map((group) => (group.ranges.length === 1 ? { ...group, name: group.ranges[0].name } : group));
 }

@@ -1,4 +1,5 @@
 // The databases, and the tables of the chosen one.
+import { withQuery } from '../api.js';
 import { bytes, count } from '../format.js';
 import { badge, card, finder, matches, meter, twoLines } from '../parts/blocks.js';
 import { poll } from '../parts/poll.js';
@@ -14,8 +15,8 @@ export function Databases({ params }) {
     return [
       card({ name: 'databases', title: 'Databases' }, databaseTable(databases, chosen)),
       chosen && card({ name: 'tables', title: `Tables of ${chosen}`, tools: finder('Find a table', params.find) },
-        poll('tables', 10_000, (all) => loaded(all, ({ tables }) =>
-          tableTable(tables.filter((t) => t.database_name === chosen), params.find)))),
+        h('div', { key: chosen }, poll(withQuery('tables', { database: chosen }), 10_000, (tables) =>
+          loaded(tables, (data) => tableTable(data.tables, params.find))))),
     ];
   }));
 }

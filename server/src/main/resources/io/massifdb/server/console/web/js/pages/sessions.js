@@ -26,7 +26,7 @@ function sessionTable({ sessions, time }, find) {
     whenEmpty: empty(find ? 'No session matches' : 'No client is connected'),
     columns: [
       { title: 'Session', value: (s) => s.pid, cell: (s) => twoLines(s.pid, `node ${s.node}`) },
-      { title: 'Client', value: (s) => s.user, cell: (s) => twoLines(`${s.user} in ${s.database}`, s.application || s.client) },
+      { title: 'Client', value: (s) => s.user, cell: (s) => twoLines(`${s.user}@${s.database}`, s.application || s.client) },
       { title: 'State', value: (s) => s.state, cell: (s) => twoLines(stateBadge(s), waitEvent(s)) },
       { title: 'Latest statement', wide: true, value: (s) => s.query, cell: (s) => sqlExcerpt(s.query) },
       { title: 'Running for', value: (s) => (s.state === 'active' ? age(s.query_started) : null), format: duration },

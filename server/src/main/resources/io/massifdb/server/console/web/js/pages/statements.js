@@ -43,7 +43,7 @@ function list(statements, find) {
         sortBy: 'Total',
         whenEmpty: empty(find ? 'No statement matches' : 'No statement has run yet'),
         columns: [
-          { title: 'Statement', wide: true, value: (s) => s.query, cell: (s) => twoLines(text(s), `${s.user} in ${s.database}`) },
+          { title: 'Statement', wide: true, value: (s) => s.query, cell: (s) => twoLines(text(s), `${s.user}@${s.database}`) },
           { title: 'Time by wait', cell: (s) => timeBar(s, longest) },
           { title: 'Total', value: (s) => s.total_ms, format: duration },
           { title: 'Mean', value: (s) => s.mean_ms, format: duration },

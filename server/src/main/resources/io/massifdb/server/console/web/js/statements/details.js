@@ -8,7 +8,7 @@ import { timeBreakdown } from './time-spent.js';
 export function statementDetails(statement) {
   const { query, user, database, calls, rows, errors, retries, last_error: lastError } = statement;
   return [
-    card({ name: 'statement', title: 'Statement', hint: `Run by ${user} in ${database}, last on ${dateAndClock(statement.last_run)}` },
+    card({ name: 'statement', title: 'Statement', hint: `Run by ${user} in the database ${database}, last on ${dateAndClock(statement.last_run)}` },
       sqlBlock(query)),
     figures(
       { label: 'Total time', value: duration(statement.total_ms), detail: 'over all nodes' },
