@@ -1,0 +1,29 @@
+package io.massifdb.distribution.console;
+
+import java.time.Duration;
+import org.assertj.core.api.SoftAssertionsProvider.ThrowingRunnable;
+import org.openqa.selenium.WebDriverException;
+
+/** Waits for what a cluster or a page does in its own time. */
+final class Eventually {
+  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  private Eventually() {}
+
+  /** Repeats {@code step} until it passes; an element may be missing or redrawn meanwhile. */
+  static void eventually(ThrowingRunnable step) throws Exception {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (true) {
+      try {
+        step.run();
+        return;
+      } catch (AssertionError | WebDriverException e) {
+        if (System.nanoTime() - deadline > 0) {
+          throw e;
+        }
+        Thread.sleep(PAUSE);
+      }
+    }
+  }
+}

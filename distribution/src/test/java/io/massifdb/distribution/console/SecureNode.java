@@ -1,0 +1,51 @@
+package io.massifdb.distribution.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.rangestore.loop.LeaseSettings;
+import io.massifdb.server.Certificates;
+import io.massifdb.server.Main;
+import io.massifdb.server.NodeConfiguration;
+import io.massifdb.server.NodeProcess;
+import io.massifdb.server.embedded.FreePorts;
+import io.massifdb.server.login.LoginSettings;
+import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.sqlengine.audit.AuditSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** A cluster of one node with TLS and passwords, in this process. */
+final class SecureNode {
+  private SecureNode() {}
+
+  /** The node waits for {@link NodeProcess#initialise}. */
+  static NodeProcess start(Path folder) throws IOException {
+    Path certs = folder.resolve("certs");
+    massif("cert", "create-ca", "--certs", certs.toString());
+    massif("cert", "create-node", "127.0.0.1", "--certs", certs.toString());
+    List<String> rpc = FreePorts.addresses(1);
+    return NodeProcess.start(
+        new NodeConfiguration(
+            folder.resolve("data"),
+            "127.0.0.1:0",
+            rpc.getFirst(),
+            "127.0.0.1:0",
+            rpc,
+            /* trust= */ false,
+            new Certificates(certs),
+            NodeConfiguration.RANGE_SPLIT_BYTES,
+            NodeConfiguration.GC_TTL,
+            NodeConfiguration.DEAD_AFTER,
+            LeaseSettings.DEFAULT,
+            /* acceptsClock= */ true,
+            ProcessMemory.ofThisProcess().sharedWithApplication(4),
+            LoginSettings.DEFAULT,
+            AuditSettings.DEFAULT));
+  }
+
+  private static void massif(String... arguments) {
+    assertThat(Main.commandLine(Map.of()).execute(arguments)).isZero();
+  }
+}
