@@ -128,6 +128,19 @@ public final class RangeCache {
     }
   }
 
+  /** Drops all hints at a node that has fallen silent: each would cost a timeout of its own. */
+  void forgetLeasesOf(NodeId node) {
+    lock.lock();
+    try {
+      byStart.replaceAll((_, location) ->
+          node.equals(location.leaseholder())
+              ? new RangeLocation(location.descriptor(), null)
+              : location);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** {@code leaseholder} null: the hint proved wrong. */
   public void noteLeaseholder(RangeDescriptor descriptor, @Nullable NodeId leaseholder) {
     lock.lock();

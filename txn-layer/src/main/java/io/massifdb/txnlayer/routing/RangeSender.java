@@ -394,6 +394,9 @@ public final class RangeSender implements KvSender {
         case BatchResult.Ambiguous(String message) -> {
           trouble = message;
           maybeDone = maybeDone || !batch.isReadOnly();
+          if (tries.silentNodes().contains(node)) {
+            cache.forgetLeasesOf(node);
+          }
           elsewhere(range);
           yield idempotent ? null : new SendOutcome.Lost(message);
         }

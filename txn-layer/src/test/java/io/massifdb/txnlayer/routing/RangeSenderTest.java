@@ -96,6 +96,45 @@ class RangeSenderTest {
   }
 
   @Test
+  void aSilentNodeCostsOneTimeoutForAllItsRanges() {
+    NodeId silent = new NodeId(2);
+    Key border = Key.of(4, 5);
+    for (RangeDescriptor range :
+        List.of(range(1, Key.MIN, border, 2), range(2, border, Key.MAX, 2))) {
+      cache.insert(range);
+      cache.noteLeaseholder(range, silent);
+    }
+    class Client implements RangeClient, RangeClient.Tries {
+      @Override
+      public BatchResult send(NodeId node, BatchRequest batch, Duration timeout) {
+        asked.add(node);
+        if (node.equals(silent)) {
+          return new BatchResult.Ambiguous("no answer");
+        }
+        return node.value() == 3
+            ? done(batch)
+            : new BatchResult.NotLeaseholder(new NodeId(3), null);
+      }
+
+      @Override
+      public Tries tries() {
+        return this;
+      }
+
+      @Override
+      public List<NodeId> silentNodes() {
+        return List.of(silent);
+      }
+    }
+    RangeSender sender =
+        new RangeSender(new NodeId(1), new Client(), clock, scheduler, random, cache);
+    assertThat(send(sender, PUT, 5_000)).isEqualTo(new Answer.Done());
+    asked.clear();
+    assertThat(send(sender, new Request.MetaGet(border), 5_000)).isEqualTo(new Answer.Done());
+    assertThat(asked).extracting(NodeId::value).containsExactly(1, 3);
+  }
+
+  @Test
   void nothingDoneWithinTheBudgetIsADeadlineAndSomethingPerhapsDoneIsUnknown() {
     RangeSender unavailable = sender((_, _, _) -> new BatchResult.Unavailable("no quorum"));
     assertThat(send(unavailable, PUT, 300))
