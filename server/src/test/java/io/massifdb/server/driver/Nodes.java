@@ -6,6 +6,7 @@ import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.Advertised;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
+import io.massifdb.server.TelemetrySettings;
 import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
@@ -69,7 +70,8 @@ final class Nodes implements AutoCloseable {
                 ProcessMemory.ofThisProcess().sharedWithApplication(4),
                 LoginSettings.DEFAULT,
                 AuditSettings.DEFAULT,
-                new Advertised(advertised(node).address(), "", "", "z" + node))));
+                new Advertised(advertised(node).address(), "", "", "z" + node),
+                TelemetrySettings.OFF)));
   }
 
   /** Restarts a node, or joins the fourth. */
