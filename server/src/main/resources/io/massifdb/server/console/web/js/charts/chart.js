@@ -4,6 +4,7 @@ import { clock } from '../format.js';
 import { colour } from '../theme.js';
 import { Component, createRef, h } from '../view.js';
 
+const SPAN_MIN_MS = 30_000;
 const SECONDS_SHOWN_BELOW_MS = 60_000;
 
 /** Its properties are an entry of catalog.js, and `data`, an answer of /api/charts. */
@@ -45,7 +46,10 @@ export class Chart extends Component {
       padding: [8, 18, 0, 0],
       legend: { show: false },
       cursor: { y: false, drag: { x: false }, sync: { key: 'time' } },
-      scales: { y: { range: (_, low, high) => [0, max ?? Math.max(whole ? 2 : 0, (high || 1) * 1.15)] } },
+      scales: {
+        x: { range: (_, first, last) => (last == null ? [null, null] : timeRange(first, this.props.data.time.at(-1))) },
+        y: { range: (_, low, high) => [0, max ?? Math.max(whole ? 2 : 0, (high || 1) * 1.15)] },
+      },
       axes: [
         { ...look, grid: { show: false }, size: 26, space: 80, values: timeLabels },
         {
@@ -83,6 +87,11 @@ function series(stroke, filled) {
 function loneValues(plot, line) {
   const values = plot.data[line];
   return [...values.keys()].filter((i) => values[i] != null && values[i - 1] == null && values[i + 1] == null);
+}
+
+/** A short history ends at the right edge, like a long one. */
+function timeRange(first, last) {
+  return [Math.min(first, last - SPAN_MIN_MS), last];
 }
 
 function timeLabels(_plot, ticks, _axis, _space, step) {

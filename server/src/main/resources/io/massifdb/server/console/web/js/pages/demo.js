@@ -37,12 +37,13 @@ function bankCard(bank) {
     icon(bank.running ? 'pause' : 'play'), bank.running ? 'Stop the load' : 'Start the load');
   return card({ name: 'bank', title: 'Bank', hint: `Transfers between ${plural(bank.accounts, 'account')}`, tools: toggle },
     h('div.bank',
-      h('div.tools', h('span.total', count(bank.total)), verdict(bank)),
+      h('div.tools', h('span.total', { class: bank.total == null && 'muted' }, count(bank.total)), verdict(bank)),
       facts(
         ['Expected total', count(bank.expected_total)],
         ['Last checked', clock(bank.checked_at)],
         ['Transfers', count(bank.transfers)],
-        ['Failed', h('span', { title: bank.error }, count(bank.failures))])));
+        ['Failed', count(bank.failures)]),
+      bank.running && bank.error && h('p.error.small', bank.error)));
 }
 
 function verdict({ checks, wrong_totals: wrong }) {

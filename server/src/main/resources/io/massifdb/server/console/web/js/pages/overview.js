@@ -67,7 +67,7 @@ function nodeTable({ nodes, problems, time }) {
     columns: [
       { title: 'Node', value: (node) => node.id, cell: (node) => twoLines(h('strong', `Node ${node.id}`), node.sql_address) },
       { title: 'State', value: (node) => node.state, cell: (node) => nodeBadge(node.state) },
-      { title: 'Up for', value: (node) => node.started, cell: (node) => twoLines(since(node.started, time), node.version) },
+      { title: 'Uptime, version', value: (node) => node.started, cell: (node) => twoLines(since(node.started, time), node.version) },
       { title: 'Replicas', value: (node) => node.replicas, format: count },
       { title: 'Leases', value: (node) => node.leases, format: count },
       { title: 'Connections', value: (node) => node.connections, format: count },

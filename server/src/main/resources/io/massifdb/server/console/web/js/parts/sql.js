@@ -1,10 +1,11 @@
 // A statement's text with its keywords and constants marked.
 import { h } from '../view.js';
 
-const KEYWORDS = `all alter analyze and as asc begin between by case commit conflict copy create cross delete desc
-  distinct do drop else end except exists explain for from full group having in index inner insert intersect into is
-  join left like limit lock not null offset on or order outer returning right rollback select set share show table
-  then truncate union update using values when where with`.split(/\s+/);
+const KEYWORDS = `
+  all alter analyze and as asc begin between by case check commit conflict copy create cross default delete desc
+  distinct do drop else end except exists explain for from full group having if in index inner insert intersect
+  into is join key left like limit lock not nothing null offset on or order outer primary references returning
+  right rollback select set share show table then truncate union unique update using values when where with`.trim().split(/\s+/);
 const TOKEN = new RegExp(`('[^']*'|"[^"]*"|\\$\\d+|\\b(?:${KEYWORDS.join('|')})\\b)`, 'i');
 const EXCERPT_CHARACTERS = 400;
 

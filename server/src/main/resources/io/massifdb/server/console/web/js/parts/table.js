@@ -2,7 +2,7 @@
 import { count, UNKNOWN } from '../format.js';
 import { Component, h } from '../view.js';
 
-const PORTION = 50;
+const PORTION = 25;
 
 /**
  * A column is `{ title, value, cell, format, wide }`. `value(row)` is what it sorts by, and what it shows unless
