@@ -176,6 +176,9 @@ public final class Attempts {
       contention.retried(failure);
       return error;
     }
+    if (StatementErrors.isRetryable(failure)) {
+      transaction.releaseRows(); // before other nodes are asked who was in the way
+    }
     return contention.failed(failure, error, this::rights);
   }
 

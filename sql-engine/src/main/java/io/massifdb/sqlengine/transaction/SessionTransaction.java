@@ -729,12 +729,17 @@ public final class SessionTransaction {
       case IMPLICIT -> rollback();
       case BLOCK -> {
         status = Status.FAILED;
-        Transaction open = transaction;
-        if (open != null && savepoints.isEmpty()) {
-          open.rollback(); // nothing can save it: others need not wait for its client to say so
-        }
+        releaseRows();
       }
       case IDLE, FAILED -> {}
+    }
+  }
+
+  /** After a failure. If no savepoint can save the transaction, others need not wait for its end. */
+  void releaseRows() {
+    Transaction open = transaction;
+    if (open != null && savepoints.isEmpty()) {
+      open.rollback();
     }
   }
 
