@@ -152,8 +152,12 @@ class ContentionTest {
     assertThat(
             s.c.rows("SELECT wait_ms BETWEEN 4500 AND 5000 FROM massif_internal.massif_contention"))
         .containsExactly("t");
-    assertThat(s.c.rows("SELECT lock_time > 4500, consensus_time > 0, lock_time + consensus_time + oracle_time <= total_time"
-     + " FROM massif_internal.massif_statements ORDER BY total_time DESC LIMIT 1")).containsExactly("t|t|t");
+    assertThat(
+            s.c.rows(
+                "SELECT lock_time > 4500, consensus_time > 0, lock_time + consensus_time +"
+                    + " oracle_time < total_time + 0.001 FROM massif_internal.massif_statements"
+                    + " ORDER BY total_time DESC LIMIT 1"))
+        .containsExactly("t|t|t");
   }
 
   /** On two nodes, of which one at least does not hold the lease. */

@@ -735,7 +735,9 @@ public final class SessionTransaction {
     }
   }
 
-  /** After a failure. If no savepoint can save the transaction, others need not wait for its end. */
+  /**
+   * After a failure. If no savepoint can save the transaction, others need not wait for its end.
+   */
   void releaseRows() {
     Transaction open = transaction;
     if (open != null && savepoints.isEmpty()) {

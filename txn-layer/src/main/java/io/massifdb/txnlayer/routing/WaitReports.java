@@ -26,12 +26,13 @@ final class WaitReports {
     WaitAccount account = Work.waits();
     WaitEvent event = batch.isReadOnly() ? WaitEvent.RANGE_READ : WaitEvent.RANGE_WRITE;
     long begun = account.begin(event);
+    long sentNanos = clock.monotonicNanos();
     Waits spent = Waits.NONE;
     try {
       BatchResult result = tries.send(node, batch, timeout);
       boolean waitsOn = false;
       if (result instanceof BatchResult.Answers answers) {
-        spent = answers.waits();
+        spent = within(answers.waits(), sentNanos, clock);
         waitsOn = note(account, batch, answers, clock);
       }
       WaitAccount.LongWait before = account.longWait();
@@ -42,6 +43,16 @@ final class WaitReports {
     } finally {
       account.end(event, begun, spent);
     }
+  }
+
+  /** Over a long wait, a leaseholder's faster clock can gain more than the messages took. */
+  private static Waits within(Waits told, long sentNanos, Clock clock) {
+    if (told.lockNanos() == 0) {
+      return told;
+    }
+    long left = clock.monotonicNanos() - sentNanos - told.consensusNanos() - told.oracleNanos();
+    return new Waits(
+        Math.clamp(left, 0, told.lockNanos()), told.consensusNanos(), told.oracleNanos());
   }
 
   /** Returns whether the batch is to wait on for a lock. */
