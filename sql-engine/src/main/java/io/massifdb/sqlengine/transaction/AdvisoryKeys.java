@@ -26,7 +26,8 @@ public final class AdvisoryKeys {
 
   /** What a lock on the key stands for. */
   public static LockTarget target(Key key) {
-    if (!key.startsWith(START)) {
+    // The catalog's shorter keys of dropped data have the same prefix.
+    if (!key.startsWith(START) || key.length() != START.length() + 17) {
       return new LockTarget.OnRow(key);
     }
     ByteBuffer rest = ByteBuffer.wrap(key.bytes()).position(START.length());
