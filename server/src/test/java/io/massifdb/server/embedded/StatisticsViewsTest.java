@@ -94,7 +94,7 @@ class StatisticsViewsTest {
 
     run(
         one,
-        "SELECT pg_stat_statements_reset(0, 0, queryid) FROM pg_stat_statements WHERE query = '"
+        "SELECT pg_stat_statements_reset(queryid => queryid) FROM pg_stat_statements WHERE query = '"
             + text
             + "'");
     assertThat(statements("calls", text)).isEmpty();
@@ -217,6 +217,15 @@ class StatisticsViewsTest {
   }
 
   @Test
+  void aSubQueryThatReadsForManyRowsAtOnceCountsEachScanOnce() throws SQLException {
+    run(one, "CREATE TABLE q (id int PRIMARY KEY, k int)", "INSERT INTO q SELECT g, g FROM generate_series(1, 50) g");
+    String sql = "SELECT (SELECT k FROM q WHERE id >= g ORDER BY id LIMIT 1) FROM generate_series(1, 40) g";
+    assertThat(rows(one, "EXPLAIN " + sql)).anyMatch(line -> line.contains("Apply"));
+    run(one, sql);
+    assertThat(table("q", "seq_scan, idx_scan, idx_tup_fetch")).isEqualTo("0|40|40");
+  }
+
+  @Test
   void liveAndDeadRowsAreThoseOfTheRanges() throws SQLException {
     run(one, "CREATE TABLE d (id int PRIMARY KEY, v int)", "INSERT INTO d VALUES (1, 0), (2, 0)");
     run(one, "UPDATE d SET v = 1 WHERE id = 1", "BEGIN", "INSERT INTO d VALUES (3, 0)", "ROLLBACK");
@@ -234,8 +243,11 @@ class StatisticsViewsTest {
         "SET flow_min_rows = 0");
     String sorted = "SELECT * FROM f ORDER BY v";
     assertThat(rows(one, "EXPLAIN " + sorted)).anyMatch(line -> line.contains("Gather"));
-    run(one, sorted, "RESET flow_min_rows");
-    assertThat(table("f", "seq_scan, seq_tup_read")).isEqualTo("1|300");
+    run(one, sorted, "SET shuffle_min_rows = 0");
+    String grouped = "SELECT v, count(DISTINCT id) FROM f GROUP BY v";
+    assertThat(rows(one, "EXPLAIN " + grouped)).anyMatch(line -> line.contains("Shuffle"));
+    run(one, grouped, "RESET flow_min_rows", "RESET shuffle_min_rows");
+    assertThat(table("f", "seq_scan, seq_tup_read")).isEqualTo("2|600");
   }
 
   @Test

@@ -170,6 +170,7 @@ public final class ApplyOperator implements Operator {
     // EXPLAIN ANALYZE counts the rows of real runs.
     if (outcome == Trials.Outcome.COMPLETE && context.profile() == null) {
       group[member] = known.finish(outer, start);
+      trials.countReads();
     }
     return outcome == Trials.Outcome.WANTS_READS;
   }

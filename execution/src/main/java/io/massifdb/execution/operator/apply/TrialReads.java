@@ -2,6 +2,7 @@ package io.massifdb.execution.operator.apply;
 
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.flow.FlowSet;
+import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.planner.plan.Locking;
@@ -12,9 +13,16 @@ import org.jspecify.annotations.Nullable;
 /// The data as a trial sees it: what is fetched already, and else nothing.
 final class TrialReads extends SubQueryAccess {
   private final BatchedReads reads;
+  private final TableUsage usage;
 
-  TrialReads(BatchedReads reads) {
+  TrialReads(BatchedReads reads, TableUsage usage) {
     this.reads = reads;
+    this.usage = usage;
+  }
+
+  @Override
+  public TableUsage usage() {
+    return usage;
   }
 
   @Override

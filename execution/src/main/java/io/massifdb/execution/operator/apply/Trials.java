@@ -30,6 +30,7 @@ final class Trials {
   private final BatchedReads reads;
   private final ScopedEvaluation evaluation;
   private final BiFunction<DataAccess, ScopedEvaluation, Operator> copies;
+  private final HeldUsage usage = new HeldUsage();
   private @Nullable Operator copy;
   private int steps;
   private long missesBefore;
@@ -60,10 +61,11 @@ final class Trials {
 
   /// @param run opens the operator, reads it and closes it; false if it gave up
   Outcome attempt(Predicate<Operator> run) {
-    Operator operator = copy == null ? copies.apply(new TrialReads(reads), evaluation) : copy;
+    Operator operator = copy == null ? copies.apply(new TrialReads(reads, usage), evaluation) : copy;
     // Operators are not made to be opened again after an exception.
     copy = null;
     steps = 0;
+    usage.clear();
     missesBefore = reads.misses();
     boolean complete = false;
     try {
@@ -81,5 +83,10 @@ final class Trials {
       return Outcome.WANTS_READS;
     }
     return complete ? Outcome.COMPLETE : Outcome.ENDED;
+  }
+
+  /// The last trial takes the place of a real run, so its reads count in the statistics.
+  void countReads() {
+    usage.tell(reads.usage());
   }
 }

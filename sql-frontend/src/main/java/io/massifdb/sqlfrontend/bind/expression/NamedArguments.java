@@ -16,6 +16,8 @@ final class NamedArguments {
   /// Parameters with their defaults; one with `?` may be left out, the others must be given.
   private static final Map<String, String> PARAMETERS =
       Map.ofEntries(
+          Map.entry("pg_stat_statements_reset", "userid=0 dbid=0 queryid=0"),
+          Map.entry("pg_stat_statements", "showtext"),
           Map.entry("make_interval", "years=0 months=0 weeks=0 days=0 hours=0 mins=0 secs=0"),
           Map.entry("make_date", "year month day"),
           Map.entry("make_time", "hour min sec"),
