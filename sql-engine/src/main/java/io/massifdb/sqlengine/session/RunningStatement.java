@@ -58,10 +58,22 @@ public final class RunningStatement {
     lockNanos += waits.lockNanos();
     consensusNanos += waits.consensusNanos();
     oracleNanos += waits.oracleNanos();
+    fitWaits();
     rows = rowCount;
     failure = error;
     if (error instanceof SqlException known && known.state().equals(SqlState.DEADLOCK_DETECTED)) {
       deadlocks++;
+    }
+  }
+
+  /** Ranges measure waits by their own clocks, which may run faster than this node's. */
+  private void fitWaits() {
+    long waited = lockNanos + consensusNanos + oracleNanos;
+    if (waited > nanos) {
+      double share = (double) nanos / waited;
+      lockNanos = (long) (lockNanos * share);
+      consensusNanos = (long) (consensusNanos * share);
+      oracleNanos = (long) (oracleNanos * share);
     }
   }
 
