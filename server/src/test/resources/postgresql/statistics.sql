@@ -54,3 +54,4 @@ SELECT pg_stat_statements_reset();
 UPDATE bare SET a = -7 WHERE a IN (3, 4);
 UPDATE bare SET a = 8 WHERE a IN (0, 1);
 SELECT calls, rows, toplevel FROM pg_stat_statements WHERE query LIKE '%UPDATE bare SET a = $_ WHERE a IN ($_, $_)';
+SELECT pg_blocking_pids(pg_backend_pid());

@@ -94,7 +94,8 @@ class StatisticsViewsTest {
 
     run(
         one,
-        "SELECT pg_stat_statements_reset(queryid => queryid) FROM pg_stat_statements WHERE query = '"
+        "SELECT pg_stat_statements_reset(queryid => queryid) FROM pg_stat_statements WHERE query ="
+            + " '"
             + text
             + "'");
     assertThat(statements("calls", text)).isEmpty();
@@ -218,8 +219,12 @@ class StatisticsViewsTest {
 
   @Test
   void aSubQueryThatReadsForManyRowsAtOnceCountsEachScanOnce() throws SQLException {
-    run(one, "CREATE TABLE q (id int PRIMARY KEY, k int)", "INSERT INTO q SELECT g, g FROM generate_series(1, 50) g");
-    String sql = "SELECT (SELECT k FROM q WHERE id >= g ORDER BY id LIMIT 1) FROM generate_series(1, 40) g";
+    run(
+        one,
+        "CREATE TABLE q (id int PRIMARY KEY, k int)",
+        "INSERT INTO q SELECT g, g FROM generate_series(1, 50) g");
+    String sql =
+        "SELECT (SELECT k FROM q WHERE id >= g ORDER BY id LIMIT 1) FROM generate_series(1, 40) g";
     assertThat(rows(one, "EXPLAIN " + sql)).anyMatch(line -> line.contains("Apply"));
     run(one, sql);
     assertThat(table("q", "seq_scan, idx_scan, idx_tup_fetch")).isEqualTo("0|40|40");

@@ -61,7 +61,8 @@ final class Trials {
 
   /// @param run opens the operator, reads it and closes it; false if it gave up
   Outcome attempt(Predicate<Operator> run) {
-    Operator operator = copy == null ? copies.apply(new TrialReads(reads, usage), evaluation) : copy;
+    Operator operator =
+        copy == null ? copies.apply(new TrialReads(reads, usage), evaluation) : copy;
     // Operators are not made to be opened again after an exception.
     copy = null;
     steps = 0;
