@@ -16,6 +16,8 @@ sizes=${NODES:-3 9}
 many_connections=${CONNECTIONS:-1000}
 window=${WINDOW:-5}
 ranges=27
+# Statements a second at each node, low enough for nine nodes to share two cores.
+declare -A pace=([read]=120 [update]=40)
 export MASSIF_MEMORY=2GiB
 # Compiler threads that ended would take their time into the process's.
 export MASSIF_JAVA_OPTS="${MASSIF_JAVA_OPTS:-} -XX:-UseDynamicNumberOfCompilerThreads"
@@ -75,14 +77,14 @@ leaseholders() { # TABLE
 }
 
 # Sets 'micros' and 'rate' for a window that begins when all connections are at work.
-run() { # SCRIPT CONNECTIONS SECONDS-BEFORE SECONDS
+run() { # SCRIPT CONNECTIONS SECONDS-BEFORE SECONDS [RATE-AT-EACH-NODE]
   local addresses i share ready clients=() limit=$((SECONDS + 120)) from to used count
   IFS=, read -ra addresses <<<"$hosts"
   rm -rf "$work/run" && mkdir "$work/run"
   for i in "${!addresses[@]}"; do
     share=$((($2 + ${#addresses[@]} - 1 - i) / ${#addresses[@]}))
     [ "$share" -gt 0 ] || continue
-    pgbench -n -M prepared -c "$share" -T 3600 -f "$work/$1" -l --log-prefix "$work/run/$i" \
+    pgbench -n -M prepared -c "$share" ${5:+-R "$5"} -T 3600 -f "$work/$1" -l --log-prefix "$work/run/$i" \
       "postgresql://massif@${addresses[i]}/massif?sslmode=disable" >"$work/pgbench$i.log" 2>&1 &
     clients+=($!)
   done
@@ -127,12 +129,16 @@ measure() { # TABLE ROWS
   used=$(processor_micros)
   sleep 3
   idle=$((($(processor_micros) - used) / 3000 / ${#nodes[@]}))
-  for level in few many; do
+  for level in paced few many; do
     connections=$many_connections
     [ $level = many ] || connections=$((8 * ${#nodes[@]}))
-    line="| ${#nodes[@]} | $2 | $connections |"
+    line="| ${#nodes[@]} | $2 | $connections$([ $level != paced ] || echo ', paced') |"
     for kind in read update; do
-      run "$1.$kind" "$connections" 1 "$window"
+      if [ $level = paced ]; then
+        run "$1.$kind" "$connections" 2 $((2 * window)) "${pace[$kind]}"
+      else
+        run "$1.$kind" "$connections" 1 "$window"
+      fi
       : "${first[$level$kind]:=$micros}"
       line+=" $micros | $(ratio "$micros" "${first[$level$kind]}") | $rate |"
     done
@@ -156,9 +162,10 @@ write() {
     echo "Made by \`benchmarks/src/main/sh/growth.sh\` on $(date -u +%F), $(massif_version). Machine: $(machine)."
     echo
     echo "pgbench reads or updates random rows by key, with prepared statements and its connections spread over all nodes."
-    echo "Each table is split into $ranges ranges. Each figure is one window of $window s."
+    echo "Each table is split into $ranges ranges. Each figure is one window of $window s, a paced one of $((2 * window)) s."
     echo "Times are the processor time of all nodes together for one statement, idle work included, without the JVM's compiler threads."
     echo "Each size runs with 8 connections for each node and with $many_connections in all. A ratio is to the same run of the first size."
+    echo "Paced clients send each node ${pace[read]} reads or ${pace[update]} updates a second, so the load grows with the nodes. The others send all they can, so each of nine nodes gets a third of the load that each of three gets."
     echo "The nodes ran with $compiler."
     echo
     echo "| nodes | rows | connections | read, µs | ratio | reads a second | update, µs | ratio | updates a second | idle node, ms a second | nodes with leases |"

@@ -70,7 +70,7 @@ step_health() {
   kill_node 3
   await_health 1 /health ' 503 .*no quorum'
   await_health 1 /health/live ' 200 '
-  await_health 1 / 'cannot serve SQL.*no quorum</span>'
+  await_health 1 /api/overview 'cannot serve SQL[^"]*no quorum'
   await_timeout_without_quorum
   start_node 2
   start_node 3
