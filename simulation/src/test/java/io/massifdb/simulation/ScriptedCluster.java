@@ -14,10 +14,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class ScriptedCluster {
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
-  private final SeededRandom random = new SeededRandom(5);
-  private final Timeline timeline = new Timeline(random.split("timeline"));
-  private final SimulatedScheduler scheduler = new SimulatedScheduler(timeline, "test");
-  private final VirtualClock clock = new VirtualClock(timeline, scheduler);
+  private final Timeline timeline;
+  private final SimulatedScheduler scheduler;
+  private final VirtualClock clock;
   private final SimulatedCluster cluster;
 
   ScriptedCluster() {
@@ -25,6 +24,14 @@ final class ScriptedCluster {
   }
 
   ScriptedCluster(Focus focus) {
+    this(focus, 5);
+  }
+
+  ScriptedCluster(Focus focus, long seed) {
+    SeededRandom random = new SeededRandom(seed);
+    timeline = new Timeline(random.split("timeline"));
+    scheduler = new SimulatedScheduler(timeline, "test");
+    clock = new VirtualClock(timeline, scheduler);
     FaultPlan plan = FaultPlan.draw(random.split("plan"), Focus.NONE).withoutBackground();
     cluster =
         new SimulatedCluster(timeline, random.split("cluster"), plan, InjectedBug.NONE, focus);

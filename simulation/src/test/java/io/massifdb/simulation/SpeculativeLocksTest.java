@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transactions that read a row and then write it queue, and all others go on as they would. */
 class SpeculativeLocksTest {
@@ -23,7 +25,7 @@ class SpeculativeLocksTest {
 
   private static final Duration SOON = Duration.ofMillis(600);
 
-  private final ScriptedCluster world = new ScriptedCluster();
+  private ScriptedCluster world = new ScriptedCluster();
   private int tables;
 
   /** The statements between BEGIN and COMMIT; they add one to the table's sum. */
@@ -78,15 +80,19 @@ class SpeculativeLocksTest {
         assertThat(failures("on", EACH, ordered))
             .as("ordered %d", other)
             .isLessThanOrEqualTo(FAILURES_MAX);
-        Body crossing =
-            (client, table, number) ->
-                transfer(client, table, number % 2 == 0 ? 1 : other, number % 2 == 0 ? other : 1);
         // Each node has to meet a cycle; one over two ranges takes longer to show.
-        assertThat(failures("on", 2 * EACH, crossing))
+        assertThat(failures("on", 2 * EACH, crossing(other)))
             .as("crossing %d", other)
             .isLessThan(other == 2 ? 8 : 16);
       }
     });
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {3, 7})
+  void cyclesDoNotBreedCycles(long seed) {
+    world = new ScriptedCluster(Focus.NONE, seed);
+    world.play(() -> assertThat(failures("on", 2 * EACH, crossing(70))).isLessThan(16));
   }
 
   @Test
@@ -225,6 +231,11 @@ class SpeculativeLocksTest {
       world.sleep(THINKING);
       client.query("UPDATE " + table + " SET v = " + (seen + 1) + " WHERE id = 1");
     };
+  }
+
+  private Body crossing(int other) {
+    return (client, table, number) ->
+        transfer(client, table, number % 2 == 0 ? 1 : other, number % 2 == 0 ? other : 1);
   }
 
   private void transfer(SimulatedClient client, String table, int from, int to) {

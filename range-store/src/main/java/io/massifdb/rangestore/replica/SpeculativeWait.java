@@ -2,6 +2,7 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Keys;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.LockWait;
 import io.massifdb.rangestore.concurrency.QueuePlace;
@@ -18,6 +19,12 @@ import org.jspecify.annotations.Nullable;
 final class SpeculativeWait {
   /** How long the first in the queue waits for the same holders. */
   private static final long PATIENCE_NANOS = Duration.ofMillis(250).toNanos();
+
+  /**
+   * The same at the key of a whole table. Its holder may have to sit out a cycle with one that came
+   * before the queue; to let the next in meanwhile would make the next cycle, and so on for ever.
+   */
+  private static final long GATE_PATIENCE_NANOS = 3 * PATIENCE_NANOS;
 
   /** Those behind it wait longer, so that one slow holder does not let all go at once. */
   private static final int PLACES_COUNTED = 3;
@@ -49,7 +56,8 @@ final class SpeculativeWait {
     long now = deadline.clock().monotonicNanos();
     if (holders.isEmpty() || !place.holders().equals(holders)) {
       holders = place.holders();
-      patientUntil = now + PATIENCE_NANOS * (1 + Math.min(place.ahead(), PLACES_COUNTED));
+      long first = key.compareTo(Keys.TABLES_START) < 0 ? GATE_PATIENCE_NANOS : PATIENCE_NANOS;
+      patientUntil = now + first + PATIENCE_NANOS * Math.min(place.ahead(), PLACES_COUNTED);
     }
     if (now - patientUntil < 0) {
       return null;
