@@ -4,11 +4,7 @@ import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
-import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -201,13 +197,7 @@ public final class Metrics {
     Scrape scrape = new Scrape(Set.copyOf(names));
     registry.scrape(scrape::includes).forEach(scrape::add);
     sources.forEach(source -> source.report(scrape));
-    ByteArrayOutputStream output = new ByteArrayOutputStream();
-    try {
-      PrometheusTextFormatWriter.create().write(output, scrape.snapshots());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return output.toByteArray();
+    return TextFormat.of(scrape.snapshots());
   }
 
   /** The metrics of these names, or all if none is named. */
