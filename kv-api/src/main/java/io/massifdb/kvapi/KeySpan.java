@@ -66,7 +66,9 @@ public record KeySpan(Key start, Key end) {
 
   /** True when the span holds one key only. */
   public boolean isPoint() {
-    return end.length() == start.length() + 1 && end.startsWith(start) && end.equals(start.next());
+    return end.length() == start.length() + 1
+        && end.bytes()[start.length()] == 0
+        && end.startsWith(start);
   }
 
   @Override

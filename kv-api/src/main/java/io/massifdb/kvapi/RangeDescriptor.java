@@ -24,6 +24,11 @@ public record RangeDescriptor(
   }
 
   public Optional<ReplicaDescriptor> replica(long replicaId) {
-    return replicas.stream().filter(replica -> replica.replicaId() == replicaId).findFirst();
+    for (ReplicaDescriptor replica : replicas) {
+      if (replica.replicaId() == replicaId) {
+        return Optional.of(replica);
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -5,8 +5,11 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 
 /**
  * What this node knows of the members: first from its identity file, then from the registry.
@@ -15,11 +18,15 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class NodeAddresses implements AddressBook {
   private final ConcurrentSkipListMap<NodeId, NodeDescriptor> members =
       new ConcurrentSkipListMap<>();
+  private final ReentrantLock learning = new ReentrantLock();
   private volatile int hosts;
+
+  /** Kept ready: every message asks for it. */
+  private volatile Map<NodeId, String> rpcAddresses = Map.of();
 
   @Override
   public Optional<String> rpcAddress(NodeId node) {
-    return find(node).map(NodeDescriptor::rpcAddress).filter(address -> isLatest(node, address));
+    return Optional.ofNullable(rpcAddresses.get(node));
   }
 
   /** Who came later under the same address has it: the other one is gone. */
@@ -33,8 +40,17 @@ public final class NodeAddresses implements AddressBook {
   }
 
   public void learn(Collection<NodeDescriptor> nodes) {
-    nodes.forEach(node -> members.put(node.id(), node));
-    hosts = (int) members.values().stream().map(NodeAddresses::hostOf).distinct().count();
+    learning.lock();
+    try {
+      nodes.forEach(node -> members.put(node.id(), node));
+      hosts = (int) members.values().stream().map(NodeAddresses::hostOf).distinct().count();
+      rpcAddresses =
+          members.values().stream()
+              .filter(node -> isLatest(node.id(), node.rpcAddress()))
+              .collect(Collectors.toMap(NodeDescriptor::id, NodeDescriptor::rpcAddress));
+    } finally {
+      learning.unlock();
+    }
   }
 
   /** The different hosts in the members' addresses; all of loopback is one. */

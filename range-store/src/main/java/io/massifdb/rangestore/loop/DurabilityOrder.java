@@ -74,7 +74,13 @@ final class DurabilityOrder {
   }
 
   private List<Message> addressed(List<Message> answers, boolean toSelf) {
-    return answers.stream().filter(answer -> (answer.to() == self) == toSelf).toList();
+    List<Message> found = new ArrayList<>(answers.size());
+    for (Message answer : answers) {
+      if ((answer.to() == self) == toSelf) {
+        found.add(answer);
+      }
+    }
+    return found;
   }
 
   private boolean promises(@Nullable HardState state) {

@@ -183,13 +183,17 @@ final class RaftMessageCodec {
                   new Envelope(new RangeId(envelope.getRange()), message, sleep(envelope))));
     }
     List<Notice> removals =
-        frame.getRemovalsList().stream()
-            .map(removal -> new Notice(new RangeId(removal.getRange()), removal.getReplica()))
-            .toList();
+        frame.getRemovalsCount() == 0
+            ? List.of()
+            : frame.getRemovalsList().stream()
+                .map(removal -> new Notice(new RangeId(removal.getRange()), removal.getReplica()))
+                .toList();
     List<Notice> wishes =
-        frame.getWishesList().stream()
-            .map(wish -> new Notice(new RangeId(wish.getRange()), wish.getReplica()))
-            .toList();
+        frame.getWishesCount() == 0
+            ? List.of()
+            : frame.getWishesList().stream()
+                .map(wish -> new Notice(new RangeId(wish.getRange()), wish.getReplica()))
+                .toList();
     return new Frame(
         frame.getIncarnation(),
         frame.getStalled(),
