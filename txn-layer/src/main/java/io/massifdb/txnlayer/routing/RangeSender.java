@@ -421,7 +421,16 @@ public final class RangeSender implements KvSender {
           return null; // the range's limit ended, perhaps not ours: nothing was done, wait on
         }
       }
+      if (maybeDone && answers.stream().allMatch(OneBatch::isCancelled)) {
+        // This try was stopped before it could see whether an earlier one had taken effect.
+        return new SendOutcome.Lost("cancelled after a reply was lost");
+      }
       return new SendOutcome.Answered(answers, maybeDone, result.begin());
+    }
+
+    private static boolean isCancelled(Answer answer) {
+      return answer instanceof Answer.Refused refused
+          && refused.reason() == Answer.Reason.CANCELLED;
     }
 
     private void redirect(RangeDescriptor range, NodeId node, BatchResult.NotLeaseholder answer) {

@@ -148,6 +148,19 @@ class RangeSenderTest {
   }
 
   @Test
+  void aCancelledTryDoesNotDenyWhatALostOneMayHaveDone() {
+    Answer cancelled = new Answer.Refused(Answer.Reason.CANCELLED, "cancelled while waiting");
+    RangeSender sender =
+        sender((_, _, _) ->
+            asked.size() == 1
+                ? new BatchResult.Ambiguous("lost")
+                : new BatchResult.Answers(List.of(cancelled)));
+    Request write = new Request.RemoveRecord(KEY, new TransactionId(Timestamp.MAX));
+    assertThat(send(sender, write, 1_000)).isInstanceOf(Answer.Unknown.class);
+    assertThat(send(sender, write, 1_000)).isEqualTo(cancelled);
+  }
+
+  @Test
   void aCompareAndSetIsNotSentAgainAfterALostReply() {
     RangeSender lost = sender((_, _, _) -> new BatchResult.Ambiguous("lost"));
     assertThat(send(lost, new Request.MetaPut(KEY, new byte[1], null), 1_000))
