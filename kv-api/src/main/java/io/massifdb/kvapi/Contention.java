@@ -6,11 +6,17 @@ import org.jspecify.annotations.Nullable;
  * Another transaction was in the way of a request. It is for people: nothing is decided by it.
  *
  * @param other the holder of the lock, or the writer of the change; null if unknown
+ * @param speculative the other's lock was a speculative one
  * @param shared the request wanted no exclusive lock
  * @param nanos how long the request waited
  */
 public record Contention(
-    Kind kind, Key key, @Nullable TransactionId other, boolean shared, long nanos) {
+    Kind kind,
+    Key key,
+    @Nullable TransactionId other,
+    boolean speculative,
+    boolean shared,
+    long nanos) {
   public enum Kind {
     /** The request waited for a lock, and went on. */
     WAITED,
@@ -21,6 +27,10 @@ public record Contention(
   }
 
   public static Contention changed(Key key, @Nullable TransactionId writer) {
-    return new Contention(Kind.CHANGED, key, writer, false, 0);
+    return new Contention(Kind.CHANGED, key, writer, false, false, 0);
+  }
+
+  public Contention lasting(long wholeNanos) {
+    return new Contention(kind, key, other, speculative, shared, wholeNanos);
   }
 }

@@ -3,6 +3,7 @@ package io.massifdb.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,7 @@ class ContentionTest {
       aRowOfWhichOnlySomeColumnsWereRead();
       anEntryOfAnIndex();
       aDeadlock();
+      aDeadlockThroughAWaiterAhead();
       aRoleIsToldOnlyWhatItMaySee();
       aSchemaChange();
     });
@@ -105,6 +107,18 @@ class ContentionTest {
     s.a.run("COMMIT");
   }
 
+  private void aDeadlockThroughAWaiterAhead() {
+    String sharing = "SELECT * FROM t WHERE id = 1 FOR SHARE";
+    s.a.run("BEGIN", sharing);
+    s.b.run("BEGIN", TWO);
+    Supplier<String> ahead = s.c.start(ONE);
+    Supplier<String> behind = s.b.start(sharing);
+    s.a.run(TWO, "COMMIT");
+    assertThat(behind.get()).startsWith("40P01").endsWith("blocked by process C: " + ONE + ")");
+    s.b.run("ROLLBACK");
+    assertThat(ahead.get()).isEqualTo("ok");
+  }
+
   private void aRoleIsToldOnlyWhatItMaySee() {
     s.a.run(
         "CREATE ROLE clerk", "GRANT SELECT (v) ON t TO clerk", "GRANT INSERT ON totals TO clerk");
@@ -136,6 +150,11 @@ class ContentionTest {
     s.play(() -> {
       aWaitIsLoggedAndCounted();
       aWaitThatTimesOut();
+      aLongQueueIsNoDeadlock();
+      aWriteThatOutlivesItsLeaseNamesWhoKeptItWaiting();
+      aStatementThatRunsAgainWithItsLock();
+      aSpeculativeLockIsThatOfItsRead();
+      waitsForTables();
       aRetryThatTheClientDoesNotSee();
     });
   }
@@ -177,6 +196,96 @@ class ContentionTest {
     s.a.run("ROLLBACK");
     s.b.run("RESET ALL");
     s.c.run("RESET ALL");
+  }
+
+  /** Each try of a request queues anew, so the waiters change places all the time. */
+  private void aLongQueueIsNoDeadlock() {
+    String locking = "UPDATE child SET n = 1 WHERE id = 1";
+    s.a.run(
+        "CREATE TABLE parent (id int PRIMARY KEY)",
+        "CREATE TABLE child (id int PRIMARY KEY, p int REFERENCES parent ON DELETE SET NULL, n"
+            + " int)",
+        "INSERT INTO parent VALUES (1)",
+        "INSERT INTO child VALUES (1, 1, 0)");
+    s.a.run("BEGIN", locking);
+    List<String> statements =
+        List.of(
+            "UPDATE child SET n = 2 WHERE id = 1",
+            "INSERT INTO child VALUES (1, NULL, 0)",
+            "INSERT INTO child VALUES (1, NULL, 0) ON CONFLICT (id) DO UPDATE SET n = 3",
+            "DELETE FROM child WHERE id = 1 AND n < 0",
+            "DELETE FROM parent",
+            "SELECT * FROM child WHERE id = 1 FOR SHARE");
+    List<Supplier<String>> waiters = new ArrayList<>();
+    for (String sql : statements) {
+      waiters.add(s.another(waiters.size() % 3).start(sql));
+    }
+    s.world.sleep(Duration.ofSeconds(7));
+    s.a.run("COMMIT");
+    assertThat(waiters.stream().map(it -> it.get().split(" ")[0]))
+        .containsExactly("ok", "23505", "ok", "ok", "ok", "ok");
+    assertThat(
+            s.c.rows(
+                "SELECT query, kind, wait_ms > 7500, key, blocking_pid, blocking_query FROM"
+                    + " massif_internal.massif_contention WHERE table_name = 'public.child' AND"
+                    + " (wait_ms > 1000 OR kind = 'deadlock')"))
+        .containsExactlyInAnyOrderElementsOf(
+            statements.stream().map(it -> it + "|lock wait|t|(id)=(1)|A|" + locking).toList());
+    assertThat(s.c.rows("SELECT sum(deadlocks) FROM pg_stat_database")).containsExactly("0");
+  }
+
+  private void aWriteThatOutlivesItsLeaseNamesWhoKeptItWaiting() {
+    aRetryAfterAWait("UPDATE t SET v = 0 WHERE id = 1", Duration.ofSeconds(12));
+  }
+
+  private void aStatementThatRunsAgainWithItsLock() {
+    aRetryAfterAWait("UPDATE t SET v = (SELECT max(v) FROM t) WHERE id = 1", Duration.ZERO);
+  }
+
+  private void aRetryAfterAWait(String sql, Duration wait) {
+    s.a.run("BEGIN", ONE);
+    Supplier<String> waiter = s.b.start(sql);
+    s.c.run("SELECT * FROM t"); // so the holder commits above the waiter's snapshot
+    s.world.sleep(wait);
+    s.a.run("COMMIT");
+    assertThat(waiter.get()).isEqualTo("ok");
+    String rest = "|B|" + sql + "|public.t|(id)=(1)|A|" + ONE;
+    assertThat(last(2))
+        .containsExactlyInAnyOrder("lock wait|f" + rest, "serialization failure|t" + rest);
+  }
+
+  private void aSpeculativeLockIsThatOfItsRead() {
+    for (String read : List.of("SELECT v FROM t WHERE id = 1", "SELECT sum(v) FROM t")) {
+      s.a.run("BEGIN", read);
+      s.b.run(ONE);
+      assertThat(s.a.outcome("UPDATE t SET v = 0 WHERE id = 1")).startsWith(CONFLICT);
+      s.a.run("ROLLBACK");
+      assertThat(last(2)).contains("lock wait|f|B|" + ONE + "|public.t|(id)=(1)|A|" + read);
+    }
+  }
+
+  private void waitsForTables() {
+    String read = "SELECT id FROM t";
+    String change = "ALTER TABLE t ADD w int";
+    s.a.run("BEGIN", "LOCK TABLE t", "SELECT 1");
+    s.b.run("SET lock_timeout = 300");
+    assertThat(s.b.outcome(read)).startsWith("55P03");
+    Supplier<String> reader = s.c.start(read);
+    s.a.run("COMMIT");
+    assertThat(reader.get()).isEqualTo("ok");
+    assertThat(last(2))
+        .containsExactly(
+            "lock wait|f|C|" + read + "|public.t|null|A|LOCK TABLE t",
+            "lock not available|f|B|" + read + "|public.t|null|A|LOCK TABLE t");
+
+    s.a.run("BEGIN", ONE, "SELECT * FROM t");
+    assertThat(s.b.outcome(change)).startsWith("55P03");
+    s.b.run("RESET lock_timeout");
+    Supplier<String> changer = s.b.start(change);
+    s.a.run("COMMIT");
+    assertThat(changer.get()).isEqualTo("ok");
+    String rest = "|f|B|" + change + "|public.t|null|A|" + ONE;
+    assertThat(last(2)).containsExactly("lock wait" + rest, "lock not available" + rest);
   }
 
   private void aRetryThatTheClientDoesNotSee() {

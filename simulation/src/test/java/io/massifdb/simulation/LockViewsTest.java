@@ -37,6 +37,9 @@ class LockViewsTest {
   private static final String TABLE_LOCKS =
       "SELECT pid, locktype, mode, granted FROM pg_locks WHERE relation = 't'::regclass ORDER BY 1,"
           + " 2, 3";
+  private static final String LOCKING =
+      "SELECT pid, blocking_pid, table_name, locking_query FROM massif_internal.massif_lock_waits"
+          + " ORDER BY 1, 2";
   private static final String UPDATE = "UPDATE t SET v = v + 1 WHERE id = 2";
 
   private final ThreeSessions s = new ThreeSessions();
@@ -46,6 +49,7 @@ class LockViewsTest {
     s.play(() -> {
       aQueueBeforeARow();
       aWaitThatOutlastsItsRequestsKeepsItsStart();
+      aLockIsKnownWhileItsStatementWaitsForTheNext();
       aBufferedWriteWaitsAtItsCommit();
       aNodeThatIsDownIsNamed();
     });
@@ -106,6 +110,17 @@ class LockViewsTest {
     assertThat(waiter.get()).isEqualTo("ok");
   }
 
+  private void aLockIsKnownWhileItsStatementWaitsForTheNext() {
+    String both = "SELECT * FROM t WHERE id < 3 FOR UPDATE";
+    s.a.run("BEGIN", UPDATE);
+    Supplier<String> first = s.b.start(both);
+    Supplier<String> second = s.c.start("DELETE FROM t WHERE id = 1 AND v < 0");
+    assertThat(s.watcher.rows(LOCKING))
+        .containsExactly("B|A|public.t|" + UPDATE, "C|B|public.t|" + both);
+    s.a.run("ROLLBACK");
+    assertThat(List.of(first.get(), second.get())).containsOnly("ok");
+  }
+
   private void aBufferedWriteWaitsAtItsCommit() {
     s.a.run("BEGIN", "SELECT * FROM t WHERE id = 2 FOR UPDATE");
     s.b.run("BEGIN", "INSERT INTO t VALUES (9, 9)");
@@ -153,11 +168,13 @@ class LockViewsTest {
   }
 
   private void aChangeWaitsForAReaderAndOthersBehindIt() {
-    s.a.run("BEGIN", "SELECT * FROM t");
+    s.a.run("BEGIN", "SELECT * FROM t", "SELECT 1");
     Supplier<String> change = s.b.start("ALTER TABLE t ADD w int");
     Supplier<String> reader = s.c.start("SELECT id FROM t");
     assertThat(s.watcher.rows(BLOCKED))
         .containsExactly("B|{A}|active|Lock|relation", "C|{B}|active|Lock|relation");
+    assertThat(s.watcher.rows(LOCKING))
+        .containsExactly("B|A|public.t|SELECT * FROM t", "C|B|public.t|ALTER TABLE t ADD w int");
     s.a.run("COMMIT");
     assertThat(List.of(change.get(), reader.get())).containsOnly("ok");
   }

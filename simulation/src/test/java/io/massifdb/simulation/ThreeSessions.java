@@ -65,6 +65,11 @@ final class ThreeSessions {
     }
   }
 
+  /** One more session, whose process id stays a number. */
+  Client another(int node) {
+    return new Client(node, "another");
+  }
+
   private String named(String text) {
     return text.replace(a.pid, "A").replace(b.pid, "B").replace(c.pid, "C");
   }

@@ -230,6 +230,7 @@ final class PointReads {
       TransactionHeader header =
           new TransactionHeader(id, state.anchor(), state.gateway.self(), at, 0);
       if (lock != LockStrength.NONE) {
+        state.watcher.locks(get.span());
         state.noteLocked(get.span());
       }
       Answer answer =
@@ -272,6 +273,10 @@ final class PointReads {
     List<Request> requests = new ArrayList<>(open.size());
     for (int i : open) {
       requests.add(new Request.Get(keys.get(i), spec.lock(), spec.waitPolicy()));
+    }
+    if (spec.lock() != LockStrength.NONE) {
+      // Others may meet the first lock while this round still waits for the next.
+      requests.forEach(request -> state.watcher.locks(request.span()));
     }
     List<RoutedAnswer> answers = ask(requests, position < 0 ? Integer.MAX_VALUE : position, spec);
     if (spec.lock() != LockStrength.NONE) {

@@ -125,6 +125,9 @@ final class RangeScanCursor implements ScanCursor {
     if (speculation != null && speculation.locks()) {
       return speculativePage(speculation, header, part, overlay);
     }
+    if (spec.lock() != LockStrength.NONE) {
+      part.all().forEach(state.watcher::locks);
+    }
     SendOutcome outcome =
         state
             .gateway

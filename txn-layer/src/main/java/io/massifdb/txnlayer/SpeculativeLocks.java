@@ -176,7 +176,7 @@ final class SpeculativeLocks {
 
     private void passGate() {
       Request gate = new Request.Get(target.gate(), LockStrength.SPECULATIVE, WaitPolicy.WAIT);
-      held.add(gate.span());
+      mayHold(List.of(gate.span()));
       // Granted or not: the rows have locks of their own.
       var _ =
           state
@@ -201,7 +201,11 @@ final class SpeculativeLocks {
 
     /** Before the request is sent: its answer may be lost. */
     void mayHold(List<KeySpan> asked) {
-      held.addAll(asked);
+      for (KeySpan span : asked) {
+        if (held.add(span)) {
+          state.watcher.speculates(span);
+        }
+      }
     }
 
     void found(long more) {

@@ -13,8 +13,11 @@ public interface TransactionWatcher {
 
   default void begun(TransactionId id) {}
 
-  /** It has locked rows in the span, or is about to. */
+  /** It is about to lock rows in the span. */
   default void locks(KeySpan span) {}
+
+  /** A plain read is about to lock rows in the span speculatively. */
+  default void speculates(KeySpan span) {}
 
   default void writes(Key key) {}
 

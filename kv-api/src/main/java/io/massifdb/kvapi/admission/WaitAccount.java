@@ -5,12 +5,15 @@ import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.trace.Span;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,17 +26,24 @@ import org.jspecify.annotations.Nullable;
 public final class WaitAccount {
   private static final List<WaitEvent> EVENTS = List.of(WaitEvent.values());
   private static final int KEYS_MAX = 8;
+  private static final Comparator<Contention> BY_TIME = Comparator.comparingLong(Contention::nanos);
+
+  /** A later holder of a key gets the blame for the whole wait once it has held for so long. */
+  private static final long TAKES_OVER_NANOS = 1_000_000_000;
 
   /** Of work that belongs to no session; it keeps nothing. */
   static final WaitAccount NOBODY = new WaitAccount(false);
 
   private final boolean keeps;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Map<WaitEvent, int[]> threads = new EnumMap<>(WaitEvent.class);
+  private final AtomicIntegerArray threads = new AtomicIntegerArray(EVENTS.size());
   private volatile long lockNanos;
   private volatile long consensusNanos;
   private volatile long oracleNanos;
+  private volatile long totalNanos;
   private volatile @Nullable TableWait tables;
+  private volatile LongSupplier tablesWaited = () -> 0;
+  private volatile @Nullable Function<TableWait, Work.Scope> tableWatcher;
   private volatile @Nullable LongWait longWait;
 
   /** Null until the statement meets somebody. */
@@ -49,7 +59,7 @@ public final class WaitAccount {
   /**
    * Who was in the way.
    *
-   * @param waits one for each key, of the first few
+   * @param waits one for each key, of the longest few
    * @param refused the last wait that ended without the lock
    * @param changed the last row that was found changed
    */
@@ -62,24 +72,28 @@ public final class WaitAccount {
         return new Met(waits, refused, next);
       }
       List<Contention> all = new ArrayList<>(waits);
-      long before = 0;
+      Contention whole = next;
       for (Contention earlier : waits) {
         if (earlier.key().equals(next.key())) {
-          before = earlier.nanos();
           all.remove(earlier);
+          boolean takesOver =
+              next.other() != null && next.nanos() >= Math.min(earlier.nanos(), TAKES_OVER_NANOS);
+          whole = (takesOver ? next : earlier).lasting(earlier.nanos() + next.nanos());
         }
       }
-      Contention sum =
-          new Contention(
-              next.kind(), next.key(), next.other(), next.shared(), before + next.nanos());
-      if (all.size() < KEYS_MAX) {
-        all.add(sum);
+      all.add(whole);
+      if (all.size() > KEYS_MAX) {
+        all.remove(Collections.min(all, BY_TIME));
       }
-      if (sum.kind() == Contention.Kind.GAVE_UP) {
-        return new Met(all, sum, changed);
+      if (next.kind() == Contention.Kind.GAVE_UP) {
+        return new Met(all, next.lasting(whole.nanos()), changed);
       }
       return new Met(
-          all, refused != null && refused.key().equals(sum.key()) ? null : refused, changed);
+          all, refused != null && refused.key().equals(next.key()) ? null : refused, changed);
+    }
+
+    public @Nullable Contention longest() {
+      return waits.stream().max(BY_TIME).orElse(null);
     }
   }
 
@@ -89,7 +103,6 @@ public final class WaitAccount {
 
   private WaitAccount(boolean keeps) {
     this.keeps = keeps;
-    EVENTS.forEach(event -> threads.put(event, new int[1]));
   }
 
   // ---- time
@@ -112,13 +125,8 @@ public final class WaitAccount {
     if (!keeps) {
       return 0;
     }
-    lock.lock();
-    try {
-      threads(event)[0]++;
-      return total();
-    } finally {
-      lock.unlock();
-    }
+    threads.incrementAndGet(slot(event));
+    return totalNanos;
   }
 
   /** The wait is over, and so much of it was spent on each cause. */
@@ -127,28 +135,29 @@ public final class WaitAccount {
     if (!keeps) {
       return;
     }
+    threads.decrementAndGet(slot(event));
+    long sum = spent.lockNanos() + spent.consensusNanos() + spent.oracleNanos();
+    if (sum == 0) {
+      return;
+    }
     lock.lock();
     try {
-      threads(event)[0]--;
-      long sum = spent.lockNanos() + spent.consensusNanos() + spent.oracleNanos();
-      long fresh = sum - (total() - begun);
+      long fresh = sum - (totalNanos - begun);
       if (fresh > 0) {
         double share = (double) fresh / sum;
         lockNanos += (long) (spent.lockNanos() * share);
         consensusNanos += (long) (spent.consensusNanos() * share);
         oracleNanos += (long) (spent.oracleNanos() * share);
+        totalNanos = lockNanos + consensusNanos + oracleNanos;
       }
     } finally {
       lock.unlock();
     }
   }
 
-  private int[] threads(WaitEvent event) {
-    return Objects.requireNonNull(threads.get(event));
-  }
-
-  private long total() {
-    return lockNanos + consensusNanos + oracleNanos;
+  @SuppressWarnings("EnumOrdinal") // an index that never leaves this object
+  private static int slot(WaitEvent event) {
+    return event.ordinal();
   }
 
   /** A wait that is shown until the scope is closed, and not counted. */
@@ -164,29 +173,39 @@ public final class WaitAccount {
     }
     long since = clock.monotonicNanos();
     long begun = begin(WaitEvent.SCHEMA_CHANGE);
-    tables = new TableWait(kind, wanted, version, clock.wallMillis());
+    TableWait wait = new TableWait(kind, wanted, version, clock.wallMillis());
+    tablesWaited = () -> clock.monotonicNanos() - since;
+    tables = wait;
+    Function<TableWait, Work.Scope> watcher = tableWatcher;
+    Work.Scope watched = watcher == null ? () -> {} : watcher.apply(wait);
     Span span = Span.current().detached("table wait");
     return () -> {
       span.close();
+      watched.close();
       tables = null;
       end(WaitEvent.SCHEMA_CHANGE, begun, new Waits(clock.monotonicNanos() - since, 0, 0));
     };
+  }
+
+  /** The watcher is told of each wait for tables; what it returns is closed at the wait's end. */
+  public void watchTables(Function<TableWait, Work.Scope> watcher) {
+    tableWatcher = watcher;
   }
 
   // ---- the present
 
   /** Null while no thread waits. */
   public @Nullable WaitEvent event() {
-    lock.lock();
-    try {
-      return EVENTS.stream().filter(event -> threads(event)[0] > 0).findFirst().orElse(null);
-    } finally {
-      lock.unlock();
-    }
+    return EVENTS.stream().filter(event -> threads.get(slot(event)) > 0).findFirst().orElse(null);
   }
 
   public @Nullable TableWait tableWait() {
     return tables;
+  }
+
+  /** How long the present wait for tables has lasted; 0 if there is none. */
+  public long tableWaitNanos() {
+    return tables == null ? 0 : tablesWaited.getAsLong();
   }
 
   public @Nullable LongWait longWait() {

@@ -115,6 +115,7 @@ final class PartsCodec {
     KvProto.Contention.Builder builder =
         KvProto.Contention.newBuilder()
             .setKey(bytes(contention.key()))
+            .setSpeculative(contention.speculative())
             .setShared(contention.shared())
             .setNanos(contention.nanos())
             .setGaveUp(contention.kind() == Contention.Kind.GAVE_UP)
@@ -133,6 +134,7 @@ final class PartsCodec {
         contention.getChanged() ? Contention.Kind.CHANGED : ofWait,
         key(contention.getKey()),
         contention.hasOther() ? transaction(contention.getOther()) : null,
+        contention.getSpeculative(),
         contention.getShared(),
         contention.getNanos());
   }

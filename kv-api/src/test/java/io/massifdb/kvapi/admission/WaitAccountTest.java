@@ -2,6 +2,10 @@ package io.massifdb.kvapi.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.kvapi.Contention;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.Waits;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +21,27 @@ class WaitAccountTest {
     account.end(WaitEvent.ORACLE, account.begin(WaitEvent.ORACLE), new Waits(0, 0, 3));
     account.end(WaitEvent.RANGE_WRITE, account.begin(WaitEvent.RANGE_WRITE), new Waits(10, 5, 1));
     assertThat(totals()).isEqualTo(new Waits(10, 5, 4));
+  }
+
+  private static Contention waited(int key, long holder, long millis) {
+    return new Contention(
+        Contention.Kind.WAITED,
+        Key.of(key),
+        new TransactionId(new Timestamp(holder)),
+        false,
+        false,
+        millis * 1_000_000);
+  }
+
+  @Test
+  void aLongWaitKeepsItsHolderAndOutlastsShortOnes() {
+    for (int key = 2; key < 20; key++) {
+      account.met(waited(key, 1, 5));
+    }
+    account.met(waited(1, 7, 3_000));
+    account.met(waited(1, 7, 3_000));
+    account.met(waited(1, 8, 20));
+    assertThat(account.takeMet().longest()).isEqualTo(waited(1, 7, 6_020));
   }
 
   @Test

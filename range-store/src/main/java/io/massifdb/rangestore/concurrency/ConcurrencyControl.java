@@ -89,6 +89,16 @@ public final class ConcurrencyControl {
       }
     }
 
+    /** The transactions that hold the key and must end first. */
+    public List<TransactionId> holders() {
+      mutex.lock();
+      try {
+        return locks.holdersBefore(waiter).stream().map(LockTable.Holder::transaction).toList();
+      } finally {
+        mutex.unlock();
+      }
+    }
+
     /** Who is in the way now. */
     public List<Blocker> blockers() {
       mutex.lock();
@@ -102,12 +112,18 @@ public final class ConcurrencyControl {
 
   /** In a waiter's way: a lock's holder or an earlier waiter (with its gateway), or an intent. */
   public record Blocker(
-      TransactionId transaction, @Nullable NodeId gateway, @Nullable Intent intent) {}
+      TransactionId transaction,
+      @Nullable NodeId gateway,
+      @Nullable Intent intent,
+      boolean speculative) {}
 
   private static Blocker blocker(LockTable.Holder holder) {
     LockTable.Holding holding = holder.holding();
     return new Blocker(
-        holder.transaction(), holding == null ? null : holding.gateway(), holder.intent());
+        holder.transaction(),
+        holding == null ? null : holding.gateway(),
+        holder.intent(),
+        holder.strength() == LockStrength.SPECULATIVE);
   }
 
   /** Takes all latches, waiting at most so long; null when the time was not enough. */

@@ -3,6 +3,8 @@ package io.massifdb.rangestore.concurrency;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Contention;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,16 +17,19 @@ public final class ContentionNotes {
 
   private ContentionNotes() {}
 
-  /** The notes and one more, if it is worth it. The newest stay: they explain the answer. */
+  /**
+   * The notes and one more, if it is worth it. The newest explains the answer; the longest others
+   * stay.
+   */
   public static List<Contention> with(List<Contention> notes, Contention next) {
     if (next.kind() == Contention.Kind.WAITED && next.nanos() < NOTED_NANOS) {
       return notes;
     }
     List<Contention> all = new ArrayList<>(notes);
-    all.add(next);
-    if (all.size() > NOTES_MAX) {
-      all.removeFirst();
+    if (all.size() == NOTES_MAX) {
+      all.remove(Collections.min(all, Comparator.comparingLong(Contention::nanos)));
     }
+    all.add(next);
     return all;
   }
 

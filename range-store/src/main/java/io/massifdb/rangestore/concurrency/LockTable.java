@@ -153,6 +153,23 @@ final class LockTable {
     return queue == null || position < 0 ? List.of() : blockers(queue, waiter.claim, position);
   }
 
+  /**
+   * The holders whose end the waiter needs: those in its way, or else those in the way of the
+   * waiters ahead.
+   */
+  List<Holder> holdersBefore(Waiter waiter) {
+    Claim claim = waiter.claim;
+    Queue queue = queues.get(claim.key());
+    if (queue == null || !queue.waiters.contains(waiter)) {
+      return List.of();
+    }
+    List<Holder> inTheWay = blockers(queue, claim, 0);
+    return inTheWay.isEmpty() && claim.strength() == LockStrength.SHARED
+        ? blockers(
+            queue, new Claim(claim.transaction(), claim.key(), LockStrength.EXCLUSIVE, NOBODY), 0)
+        : inTheWay;
+  }
+
   /** Null when the waiter waits no more. */
   @Nullable QueuePlace placeOf(Waiter waiter) {
     Queue queue = queues.get(waiter.claim.key());

@@ -17,6 +17,7 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.trace.Span;
+import io.massifdb.rangestore.concurrency.ConcurrencyControl.Blocker;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.ContentionNotes;
 import io.massifdb.rangestore.loop.ProposalOutcome;
@@ -48,6 +49,8 @@ final class BatchExecution {
   private final List<Key> scopedLocks = new ArrayList<>();
   private final List<Key> writtenKeys;
   private final boolean begins;
+
+  /** Its command is on the way or applied, so no refusal may be answered. */
   private boolean inDoubt;
 
   /** The batch has stood behind speculative locks, and passes them from now on. */
@@ -171,7 +174,7 @@ final class BatchExecution {
     if (obstacle.scoped()) {
       scopedLocks.add(obstacle.key());
     }
-    TransactionId holder = holder(obstacle);
+    Blocker holder = holder(obstacle);
     long since = nanos();
     Answer.Refused refused = null;
     try (Span _ = Span.child("lock wait")) {
@@ -190,22 +193,26 @@ final class BatchExecution {
     } finally {
       long waited = nanos() - since;
       lockNanos += waited;
-      TransactionId last = refused == null ? null : holder(obstacle);
+      // In a deadlock the last holder is the cause. Otherwise it may have come just now.
+      boolean inCycle = refused != null && refused.reason() == Answer.Reason.DEADLOCK;
+      Blocker last = inCycle ? holder(obstacle) : null;
+      Blocker other = last == null ? holder : last;
       boolean shared = obstacle.strength() != LockStrength.EXCLUSIVE;
       note(
           new Contention(
               ContentionNotes.kind(refused),
               obstacle.key(),
-              last == null ? holder : last,
+              other == null ? null : other.transaction(),
+              other != null && other.speculative(),
               shared,
               waited));
     }
   }
 
-  private @Nullable TransactionId holder(Obstacle obstacle) {
+  private @Nullable Blocker holder(Obstacle obstacle) {
     var blockers =
         replica.concurrency().blockers(header().id(), obstacle.key(), obstacle.strength());
-    return blockers.isEmpty() ? null : blockers.getFirst().transaction();
+    return blockers.isEmpty() ? null : blockers.getFirst();
   }
 
   private void note(Contention met) {
@@ -493,8 +500,9 @@ final class BatchExecution {
     if (!done) {
       return new Round.Finished(new BatchResult.Ambiguous("the command was not applied in time"));
     }
-    inDoubt = false;
-    return switch (proposal.join()) {
+    ProposalOutcome outcome = proposal.join();
+    inDoubt = outcome instanceof ProposalOutcome.Applied written && written.result() == null;
+    return switch (outcome) {
       case ProposalOutcome.Applied applied when applied.result() != null -> new Round.Again(true);
       case ProposalOutcome.Applied _ -> {
         if (!writtenKeys.isEmpty() && turn.writer.touchesIntents()) {

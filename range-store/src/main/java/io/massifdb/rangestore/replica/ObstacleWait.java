@@ -56,7 +56,7 @@ final class ObstacleWait {
   private final long beganNanos;
   private long reportedNanos;
   private long askedNanos;
-  private List<TransactionId> lastBlockers = List.of();
+  private List<TransactionId> lastHolders = List.of();
 
   ObstacleWait(
       StoreServices services,
@@ -166,7 +166,7 @@ final class ObstacleWait {
           obstacle.intents().isEmpty() ? settings.waitRound() : settings.firstPushDelay();
       Map<Key, Intent> toPush = obstacle.intents();
       List<Blocker> first = wait.blockers();
-      lastBlockers = transactions(first);
+      lastHolders = wait.holders();
       if (first.stream().anyMatch(this::hasEnded)
           && mayPush(first)
           && isOutOfTheWay(toPush, first)) {
@@ -181,8 +181,7 @@ final class ObstacleWait {
         if (blockers.isEmpty() || (mayPush(blockers) && isOutOfTheWay(toPush, blockers))) {
           return null;
         }
-        Answer.Refused refused =
-            speculative == null ? refusal(blockers) : speculative.refusal(wait);
+        Answer.Refused refused = speculative == null ? refusal(wait) : speculative.refusal(wait);
         if (refused != null) {
           return refused;
         }
@@ -266,7 +265,7 @@ final class ObstacleWait {
     return pushed;
   }
 
-  private Answer.@Nullable Refused refusal(List<Blocker> blockers) {
+  private Answer.@Nullable Refused refusal(LockWait wait) {
     long now = services.clock().monotonicNanos();
     if (obstacle.wish() == Turn.Wish.REFRESH
         && now - beganNanos >= settings.refreshWait().toNanos()) {
@@ -283,19 +282,18 @@ final class ObstacleWait {
     reportedNanos = now;
     // A queue that moves is in no deadlock, and before a hot row there would be as many reports as
     // commits.
-    if (!transactions(blockers).equals(lastBlockers)) {
-      lastBlockers = transactions(blockers);
+    List<TransactionId> holders = wait.holders();
+    if (holders.isEmpty() || !holders.equals(lastHolders)) {
+      lastHolders = holders;
       return null;
     }
+    // No edges to other waiters: each try of a request queues anew, so they change places, and an
+    // edge of the old order would close a cycle with one of the new.
     List<WaitsForSink.Edge> edges =
-        lastBlockers.stream().map(holder -> new WaitsForSink.Edge(header.id(), holder)).toList();
+        holders.stream().map(holder -> new WaitsForSink.Edge(header.id(), holder)).toList();
     return services.waits().report(edges).contains(header.id())
         ? new Answer.Refused(Answer.Reason.DEADLOCK, "deadlock detected")
         : null;
-  }
-
-  private static List<TransactionId> transactions(List<Blocker> blockers) {
-    return blockers.stream().map(Blocker::transaction).toList();
   }
 
   private void askHolders(List<Blocker> blockers) {

@@ -11,6 +11,7 @@ import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.sqlengine.contention.ContentionLog;
 import io.massifdb.sqlengine.locks.LockCensus;
+import io.massifdb.sqlengine.locks.TableWaitWatch;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ public final class ClusterBackends {
   private final NodeQuestions questions;
   private final LockCensus census;
   private final ContentionLog contention;
+  private final TableWaitWatch tableWaits;
 
   /**
    * @param storeLocks those who wait at this node, and at most so many locks that are held
@@ -65,6 +67,7 @@ public final class ClusterBackends {
                     .toList(),
             node -> standings.get().get(node) == NodeStanding.DECOMMISSIONING);
     this.census = new LockCensus(questions, local::reports, storeLocks, this::activitiesOf);
+    this.tableWaits = new TableWaitWatch(census, clock, scheduler);
     this.contention = new ContentionLog(questions, clock, scheduler);
   }
 
@@ -74,6 +77,10 @@ public final class ClusterBackends {
 
   public LockCensus census() {
     return census;
+  }
+
+  public TableWaitWatch tableWaits() {
+    return tableWaits;
   }
 
   public ContentionLog contention() {

@@ -35,8 +35,9 @@ public record SessionReport(
 
   /**
    * @param catalogVersion under which the transaction began to use the table
+   * @param statement the first that used it in this mode
    */
-  public record TableLock(long table, TableMode mode, long catalogVersion) {}
+  public record TableLock(long table, TableMode mode, long catalogVersion, String statement) {}
 
   /**
    * @param tableMode in which it wants the tables

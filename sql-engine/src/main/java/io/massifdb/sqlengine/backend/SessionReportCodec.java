@@ -65,11 +65,12 @@ public final class SessionReportCodec {
     out.writeLong(lock.table());
     out.writeUTF(lock.mode().name());
     out.writeLong(lock.catalogVersion());
+    out.writeUTF(lock.statement());
   }
 
   private static SessionReport.TableLock readTableLock(DataInputStream in) throws IOException {
     return new SessionReport.TableLock(
-        in.readLong(), TableMode.valueOf(in.readUTF()), in.readLong());
+        in.readLong(), TableMode.valueOf(in.readUTF()), in.readLong(), in.readUTF());
   }
 
   private static void writeTableWait(TableWait wait, DataOutputStream out) throws IOException {
@@ -92,6 +93,7 @@ public final class SessionReportCodec {
     Contention last = wait.contention();
     Wire.writeKey(last.key(), out);
     Wire.writeNullable(last.other(), out, Wire::writeTransaction);
+    out.writeBoolean(last.speculative());
     out.writeBoolean(last.shared());
     out.writeLong(last.nanos());
     out.writeLong(wait.sinceMillis());
@@ -103,6 +105,7 @@ public final class SessionReportCodec {
             Contention.Kind.GAVE_UP,
             Wire.readKey(in),
             in.readBoolean() ? Wire.readTransaction(in) : null,
+            in.readBoolean(),
             in.readBoolean(),
             in.readLong()),
         in.readLong());

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.backend;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,9 @@ final class UsedTables {
   private volatile boolean ended;
 
   private static final class Use {
-    final Set<TableMode> modes = EnumSet.noneOf(TableMode.class);
+    /** With the first statement of each. */
+    final Map<TableMode, String> modes = new EnumMap<>(TableMode.class);
+
     long table;
     long catalogVersion;
     String statement = "";
@@ -42,7 +44,7 @@ final class UsedTables {
         if (use == null) {
           use = begin(table, catalogVersion);
         }
-        use.modes.add(modes.of(table));
+        use.modes.putIfAbsent(modes.of(table), statement);
         use.statement = statement;
       }
     } finally {
@@ -112,8 +114,8 @@ final class UsedTables {
     lock.lock();
     try {
       for (Use use : uses.subList(0, ended ? 0 : count)) {
-        use.modes.forEach(
-            mode -> held.add(new SessionReport.TableLock(use.table, mode, use.catalogVersion)));
+        use.modes.forEach((mode, statement) ->
+            held.add(new SessionReport.TableLock(use.table, mode, use.catalogVersion, statement)));
       }
       return held;
     } finally {

@@ -7,8 +7,15 @@ import java.util.List;
 
 /** What is known of a statement that was in the way, by which its gateway can find it. */
 public sealed interface Clue {
-  /** It belongs to this transaction, and locked or wrote the key. */
-  record Row(TransactionId transaction, Key key) implements Clue {}
+  /** It belongs to this transaction, and did that to the key. */
+  record Row(TransactionId transaction, Key key, Act act) implements Clue {}
+
+  /** What a statement does to a key. */
+  enum Act {
+    SPECULATES,
+    LOCKS,
+    WRITES
+  }
 
   /** It is the last to have changed or fenced one of these objects since then. */
   record Ddl(List<Long> objects, long sinceMillis) implements Clue {}

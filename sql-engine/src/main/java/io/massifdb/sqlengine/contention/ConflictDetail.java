@@ -12,8 +12,12 @@ import io.massifdb.sqlfrontend.system.activity.TargetName;
 final class ConflictDetail {
   private ConflictDetail() {}
 
-  /** The key and the statement are left out for a role that may not see them. */
-  static SqlException addTo(SqlException error, Incident incident, Rights rights) {
+  /**
+   * The key and the statement are left out for a role that may not see them.
+   *
+   * @param changed the other has changed the row, and not only locked it
+   */
+  static SqlException addTo(SqlException error, Incident incident, boolean changed, Rights rights) {
     LockTarget target = incident.target();
     TargetName name = TargetName.of(target, rights, EvaluationContext.NONE);
     Party other = incident.other();
@@ -28,7 +32,7 @@ final class ConflictDetail {
     } else if (target instanceof LockTarget.OnRelation) {
       cause = capital(what) + " was altered or locked by " + who;
     } else {
-      cause = capital(what) + " was changed by " + who;
+      cause = capital(what) + (changed ? " was changed by " : " was locked by ") + who;
     }
 
     String sentence =

@@ -89,9 +89,10 @@ final class ContentionCodec {
   private static void write(Clue clue, DataOutputStream out) throws IOException {
     out.writeBoolean(clue instanceof Clue.Row);
     switch (clue) {
-      case Clue.Row(TransactionId transaction, Key key) -> {
+      case Clue.Row(TransactionId transaction, Key key, Clue.Act act) -> {
         Wire.writeTransaction(transaction, out);
         Wire.writeKey(key, out);
+        out.writeUTF(act.name());
       }
       case Clue.Ddl(List<Long> objects, long sinceMillis) -> {
         Wire.writeList(objects, out, (id, _) -> out.writeLong(id));
@@ -102,7 +103,7 @@ final class ContentionCodec {
 
   private static Clue readClue(DataInputStream in) throws IOException {
     return in.readBoolean()
-        ? new Clue.Row(Wire.readTransaction(in), Wire.readKey(in))
+        ? new Clue.Row(Wire.readTransaction(in), Wire.readKey(in), Clue.Act.valueOf(in.readUTF()))
         : new Clue.Ddl(Wire.readList(in, DataInputStream::readLong), in.readLong());
   }
 

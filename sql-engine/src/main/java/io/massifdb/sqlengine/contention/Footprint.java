@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.contention;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.sqlengine.contention.Clue.Act;
 import io.massifdb.sqlfrontend.system.activity.Activity.Party;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class Footprint {
   private static final int KEYS_MAX = 256;
   private static final int SPANS_MAX = 32;
+
+  // The low bits of a hash.
   private static final int WRITTEN = 1;
+  private static final int SPECULATIVE = 2;
 
   private final int pid;
   private final String user;
@@ -28,25 +32,31 @@ final class Footprint {
   private String last = "";
   private int bytes = 256;
 
-  private record Spanned(KeySpan span, String statement) {}
+  private record Spanned(KeySpan span, boolean speculative, String statement) {}
 
   Footprint(int pid, String user) {
     this.pid = pid;
     this.user = user;
   }
 
-  void add(Key key, boolean written, String statement) {
+  void add(Key key, Act act, String statement) {
     lock.lock();
     try {
       if (keys == KEYS_MAX) {
-        widen(KeySpan.of(key), statement);
+        widen(KeySpan.of(key), act == Act.SPECULATES, statement);
         return;
       }
       if (keys == hashes.length) {
         hashes = Arrays.copyOf(hashes, keys * 4);
         statements = Arrays.copyOf(statements, keys * 4);
       }
-      hashes[keys] = hash(key) | (written ? WRITTEN : 0);
+      hashes[keys] =
+          hash(key)
+              | switch (act) {
+                case SPECULATES -> SPECULATIVE;
+                case LOCKS -> 0;
+                case WRITES -> WRITTEN;
+              };
       statements[keys++] = statement;
       count(statement, 16);
     } finally {
@@ -54,26 +64,30 @@ final class Footprint {
     }
   }
 
-  void add(KeySpan span, String statement) {
+  void add(KeySpan span, Act act, String statement) {
+    if (span.isPoint()) {
+      add(span.start(), act, statement);
+      return;
+    }
     lock.lock();
     try {
-      widen(span, statement);
+      widen(span, act == Act.SPECULATES, statement);
     } finally {
       lock.unlock();
     }
   }
 
-  private void widen(KeySpan span, String statement) {
-    if (!spans.isEmpty() && spans.getLast().statement.equals(statement)) {
+  private void widen(KeySpan span, boolean speculative, String statement) {
+    if (!spans.isEmpty()
+        && spans.getLast().speculative == speculative
+        && spans.getLast().statement.equals(statement)) {
       KeySpan before = spans.getLast().span;
       if (!before.contains(span)) {
-        Key start = before.start().compareTo(span.start()) < 0 ? before.start() : span.start();
-        Key end = before.end().compareTo(span.end()) > 0 ? before.end() : span.end();
-        spans.set(spans.size() - 1, new Spanned(new KeySpan(start, end), statement));
+        spans.set(spans.size() - 1, new Spanned(before.hull(span), speculative, statement));
       }
-    } else if (spans.size() < SPANS_MAX) {
+    } else if (spans.size() < (speculative ? SPANS_MAX / 2 : SPANS_MAX)) {
       spans = new ArrayList<>(spans);
-      spans.add(new Spanned(span, statement));
+      spans.add(new Spanned(span, speculative, statement));
       count(statement, 128 + span.start().length() + span.end().length());
     }
   }
@@ -89,7 +103,7 @@ final class Footprint {
     for (byte next : key.bytes()) {
       hash = (hash ^ (next & 0xFF)) * 0x01000193;
     }
-    return hash << 1;
+    return hash << 2;
   }
 
   /** About how much memory it keeps. */
@@ -103,27 +117,48 @@ final class Footprint {
   }
 
   /**
-   * With the last statement that wrote the key, else the first that locked it; null if it is not
-   * known which did.
+   * Who did that to the key; null if it is not known. A change is that of the last write. A lock is
+   * that of the first statement to take it, whatever the transaction has done since.
    */
-  @Nullable Party at(Key key) {
-    int hash = hash(key);
+  @Nullable Party at(Key key, Act act) {
     lock.lock();
     try {
-      String found = null;
-      for (int i = 0; i < keys; i++) {
-        if (hashes[i] == (hash | WRITTEN) || (hashes[i] == hash && found == null)) {
-          found = statements[i];
-        }
+      String found = act == Act.WRITES ? lastWriter(key) : null;
+      boolean speculative = act == Act.SPECULATES;
+      if (found == null) {
+        found = locker(key, speculative);
       }
-      for (Spanned spanned : spans.reversed()) {
-        if (found == null && spanned.span.contains(key)) {
-          found = spanned.statement;
-        }
+      if (found == null && act != Act.WRITES) {
+        found = locker(key, !speculative);
       }
       return found == null ? null : new Party(pid, user, found);
     } finally {
       lock.unlock();
     }
+  }
+
+  private @Nullable String lastWriter(Key key) {
+    int wanted = hash(key) | WRITTEN;
+    for (int i = keys - 1; i >= 0; i--) {
+      if (hashes[i] == wanted) {
+        return statements[i];
+      }
+    }
+    return null;
+  }
+
+  private @Nullable String locker(Key key, boolean speculative) {
+    int wanted = hash(key) | (speculative ? SPECULATIVE : 0);
+    for (int i = 0; i < keys; i++) {
+      if ((hashes[i] & ~WRITTEN) == wanted) {
+        return statements[i];
+      }
+    }
+    for (Spanned spanned : spans.reversed()) {
+      if (spanned.speculative == speculative && spanned.span.contains(key)) {
+        return spanned.statement;
+      }
+    }
+    return null;
   }
 }

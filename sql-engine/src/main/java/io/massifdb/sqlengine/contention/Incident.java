@@ -36,6 +36,10 @@ record Incident(
     }
   }
 
+  Incident as(Kind another) {
+    return new Incident(atMillis, another, retried, waitNanos, key, objectId, party, clue, other);
+  }
+
   /** After the search that had this result. */
   Incident with(Map<Clue, Clue.Found> result) {
     if (clue == null) {

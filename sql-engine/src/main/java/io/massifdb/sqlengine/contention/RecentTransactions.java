@@ -72,9 +72,9 @@ public final class RecentTransactions {
     lock.lock();
     try {
       return switch (clue) {
-        case Clue.Row(TransactionId id, Key key) -> {
+        case Clue.Row(TransactionId id, Key key, Clue.Act act) -> {
           Footprint footprint = running.containsKey(id) ? running.get(id) : ended.get(id);
-          Party party = footprint == null ? null : footprint.at(key);
+          Party party = footprint == null ? null : footprint.at(key, act);
           yield party == null ? null : new Clue.Found(party, 0, 0);
         }
         case Clue.Ddl(List<Long> objects, long sinceMillis) ->

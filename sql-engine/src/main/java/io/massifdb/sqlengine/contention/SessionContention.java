@@ -3,16 +3,21 @@ package io.massifdb.sqlengine.contention;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.admission.TableWait;
 import io.massifdb.kvapi.admission.WaitAccount;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.backend.ShownTransaction;
+import io.massifdb.sqlengine.locks.TableWaitWatch;
 import io.massifdb.sqlengine.session.StatementErrors;
 import io.massifdb.sqlfrontend.system.activity.Activity.Party;
 import io.massifdb.sqlfrontend.system.activity.LockTarget;
 import io.massifdb.txnlayer.DeadlockException;
+import io.massifdb.txnlayer.TransactionAbortedException;
 import io.massifdb.txnlayer.TransactionException;
 import java.util.List;
 import java.util.function.Supplier;
@@ -26,6 +31,12 @@ public final class SessionContention {
   /** Shorter waits for a lock are not logged. */
   private static final long LOGGED_NANOS = 10_000_000;
 
+  /** A shorter wait for a table may end before its cause is found. */
+  private static final long LOGGED_TABLE_NANOS = 50_000_000;
+
+  /** A write that has waited so long may have outlived the lease with which it was sent. */
+  private static final long OUTLIVING_NANOS = 1_000_000_000;
+
   /** How far the wall clocks of nodes are taken to differ. */
   private static final long SKEW_MILLIS = 500;
 
@@ -33,16 +44,62 @@ public final class SessionContention {
   private static final int KEY_BYTES_MAX = 2048;
 
   private final ContentionLog log;
+  private final TableWaitWatch tableWaits;
   private final Clock clock;
   private final ShownTransaction shown;
 
-  public SessionContention(ContentionLog log, Clock clock, ShownTransaction shown) {
+  /** The statement's last wait for tables, until it is known whether it has failed by it. */
+  private @Nullable EndedWait lastTableWait;
+
+  private record EndedWait(Incident incident, boolean isLogged) {}
+
+  public SessionContention(
+      ContentionLog log, TableWaitWatch tableWaits, Clock clock, ShownTransaction shown) {
     this.log = log;
+    this.tableWaits = tableWaits;
     this.clock = clock;
     this.shown = shown;
   }
 
+  /** The result is to be closed when the wait ends. */
+  public Work.Scope waitsFor(TableWait tables) {
+    logTableWait();
+    Party party = shown.party();
+    long since = clock.monotonicNanos();
+    TableWaitWatch.Watched watched = tableWaits.watch(party.pid(), tables);
+    return () -> {
+      long nanos = clock.monotonicNanos() - since;
+      TableWaitWatch.Cause cause = watched.end();
+      // Who changes a table also waits for the nodes to take note, which is no lock.
+      boolean wasBlocked = cause.blocker() != null || tables.kind() == TableWait.Kind.USE;
+      lastTableWait =
+          new EndedWait(
+              new Incident(
+                  clock.wallMillis(),
+                  Incident.Kind.LOCK_WAIT,
+                  false,
+                  nanos,
+                  null,
+                  cause.table(),
+                  party,
+                  null,
+                  cause.blocker()),
+              wasBlocked && nanos >= LOGGED_TABLE_NANOS);
+    };
+  }
+
+  private void logTableWait() {
+    EndedWait ended = lastTableWait;
+    if (ended != null) {
+      lastTableWait = null;
+      if (ended.isLogged) {
+        log.add(ended.incident);
+      }
+    }
+  }
+
   public void statementEnded() {
+    logTableWait();
     logWaits(shown.waits().takeMet(), null);
   }
 
@@ -72,11 +129,21 @@ public final class SessionContention {
     Clue clue = incident.clue();
     Incident known = clue == null ? incident : incident.with(log.search().find(List.of(clue)));
     log.add(known);
-    return ConflictDetail.addTo(error, known, rights.get());
+    boolean changed =
+        failure instanceof TransactionException it
+            && it.origin() == TransactionException.Origin.CHANGE;
+    return ConflictDetail.addTo(error, known, changed, rights.get());
   }
 
   /** Null when the failure is no conflict. */
   private @Nullable Incident incident(RuntimeException failure, boolean retried) {
+    EndedWait ended = lastTableWait;
+    if (ended != null
+        && failure instanceof SqlException error
+        && error.state().equals(SqlState.LOCK_NOT_AVAILABLE)) {
+      lastTableWait = null;
+      return ended.incident.as(Incident.Kind.LOCK_NOT_AVAILABLE);
+    }
     if (failure instanceof StaleCatalogException stale) {
       long id = stale.objectId();
       return ofDdl(retried, id, id == 0 ? List.of() : List.of(id));
@@ -97,7 +164,15 @@ public final class SessionContention {
                   : Incident.Kind.LOCK_NOT_AVAILABLE,
               retried,
               refused);
-      case LEASE -> ofDdl(retried, 0, shown.tablesUsed());
+      case LEASE -> {
+        Contention longest = met == null ? null : met.longest();
+        // The time is that of the wait's own entry.
+        yield answer instanceof TransactionAbortedException
+                && longest != null
+                && longest.nanos() >= OUTLIVING_NANOS
+            ? ofRow(conflict, retried, longest.lasting(0))
+            : ofDdl(retried, 0, shown.tablesUsed());
+      }
       case OTHER -> StatementErrors.isRetryable(answer) ? ofRow(conflict, retried, null) : null;
     };
   }
@@ -107,7 +182,7 @@ public final class SessionContention {
       return;
     }
     for (Contention wait : met.waits()) {
-      if (wait.nanos() >= LOGGED_NANOS && !wait.equals(except)) {
+      if (wait.nanos() >= LOGGED_NANOS && (except == null || !wait.key().equals(except.key()))) {
         log.add(ofRow(Incident.Kind.LOCK_WAIT, false, wait));
       }
     }
@@ -125,8 +200,15 @@ public final class SessionContention {
       return new Incident(now, kind, retried, cause.nanos(), null, table, party, null, null);
     }
     TransactionId other = cause.other();
-    Clue clue = other == null ? null : new Clue.Row(other, key);
+    Clue clue = other == null ? null : new Clue.Row(other, key, act(cause));
     return new Incident(now, kind, retried, cause.nanos(), key, 0, party, clue, null);
+  }
+
+  private static Clue.Act act(Contention cause) {
+    if (cause.kind() == Contention.Kind.CHANGED) {
+      return Clue.Act.WRITES;
+    }
+    return cause.speculative() ? Clue.Act.SPECULATES : Clue.Act.LOCKS;
   }
 
   private Incident ofDdl(boolean retried, long objectId, List<Long> suspects) {

@@ -18,6 +18,7 @@ public final class TransactionTracker implements TransactionWatcher {
   private final Supplier<String> statement;
   private volatile @Nullable TransactionId id;
   private volatile @Nullable Footprint footprint;
+  private volatile boolean holdsRows;
 
   /**
    * @param statement the one that runs
@@ -35,9 +36,9 @@ public final class TransactionTracker implements TransactionWatcher {
     return id;
   }
 
-  /** Whether it has locked or written anything. */
+  /** Whether it has written anything, or locked it in earnest. */
   public boolean holdsRows() {
-    return footprint != null;
+    return holdsRows;
   }
 
   @Override
@@ -51,16 +52,19 @@ public final class TransactionTracker implements TransactionWatcher {
 
   @Override
   public void locks(KeySpan span) {
-    if (span.isPoint()) {
-      footprint().add(span.start(), false, statement.get());
-    } else {
-      footprint().add(span, statement.get());
-    }
+    footprint().add(span, Clue.Act.LOCKS, statement.get());
+    holdsRows = true;
+  }
+
+  @Override
+  public void speculates(KeySpan span) {
+    footprint().add(span, Clue.Act.SPECULATES, statement.get());
   }
 
   @Override
   public void writes(Key key) {
-    footprint().add(key, true, statement.get());
+    footprint().add(key, Clue.Act.WRITES, statement.get());
+    holdsRows = true;
   }
 
   private Footprint footprint() {
@@ -83,6 +87,7 @@ public final class TransactionTracker implements TransactionWatcher {
     Footprint known = footprint;
     if (known != null) {
       footprint = null;
+      holdsRows = false;
       if (begun != null) {
         recent.ended(begun, known);
       }

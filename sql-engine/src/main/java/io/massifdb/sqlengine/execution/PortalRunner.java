@@ -200,6 +200,7 @@ public final class PortalRunner {
         if (written || resumed || !mayRetry || !writer.rewind(mark)) {
           throw e;
         }
+        attempts.retried(e);
         portal.close();
         transaction.open().restartStatement();
       }

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.locks;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.KeyLock;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.admission.TableWait;
 import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.sqlengine.backend.SessionReport;
@@ -256,6 +257,14 @@ final class LockGraph {
       clues(wait).stream()
           .flatMap(clue -> Stream.ofNullable(found.get(clue)))
           .forEach(one -> locking.put(one.party().pid(), one.party().statement()));
+      TableWait forTables = session.waiting().tables();
+      if (wait.queue() == null
+          && forTables != null
+          && wait.target() instanceof LockTarget.OnRelation(long table)) {
+        wait.blockers()
+            .forEach(
+                it -> locking.put(it.pid(), TableBlocking.lockingStatement(it, table, forTables)));
+      }
       long since = wait.sinceMillis() * 1000;
       if (wait.blockers().isEmpty()) {
         waits.add(
@@ -279,7 +288,9 @@ final class LockGraph {
     KeyLock queue = wait.queue();
     return queue == null
         ? List.of()
-        : queue.blockers().stream().<Clue>map(id -> new Clue.Row(id, queue.key())).toList();
+        : queue.blockers().stream()
+            .<Clue>map(id -> new Clue.Row(id, queue.key(), Clue.Act.LOCKS))
+            .toList();
   }
 
   private static Party party(SessionReport session) {

@@ -5,7 +5,9 @@ import io.massifdb.sqlengine.backend.SessionReport;
 import io.massifdb.sqlengine.backend.TableMode;
 import io.massifdb.sqlfrontend.system.activity.LockTarget;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds who is in the way of a session that waits for tables. */
@@ -50,10 +52,23 @@ final class TableBlocking {
             LockGraph.SHARE);
   }
 
+  /** The blocker's statement that took the lock in the way, or that waits for it ahead. */
+  static String lockingStatement(SessionReport blocker, long table, TableWait wait) {
+    return locksInTheWay(blocker, table, wait)
+        .max(Comparator.comparing(SessionReport.TableLock::mode))
+        .map(SessionReport.TableLock::statement)
+        .orElse(blocker.activity().query());
+  }
+
   private static boolean holds(SessionReport session, long table, TableWait wait) {
+    return locksInTheWay(session, table, wait).findAny().isPresent();
+  }
+
+  private static Stream<SessionReport.TableLock> locksInTheWay(
+      SessionReport session, long table, TableWait wait) {
     return session.holding().tables().stream()
         .filter(lock -> lock.table() == table)
-        .anyMatch(lock ->
+        .filter(lock ->
             switch (wait.kind()) {
               case USE -> lock.mode() == TableMode.ACCESS_EXCLUSIVE;
               case FENCE -> true;

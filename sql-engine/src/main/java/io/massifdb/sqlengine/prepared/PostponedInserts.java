@@ -204,6 +204,7 @@ final class PostponedInserts {
         if (retries == RETRIES_MAX) {
           throw e;
         }
+        lifecycle.retried(e);
         insert.references().close();
         open.restartStatement();
       }

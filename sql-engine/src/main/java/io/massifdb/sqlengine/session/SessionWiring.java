@@ -148,7 +148,7 @@ final class SessionWiring {
                 portals,
                 cursors,
                 deferred,
-                new TableLocks(session, services.clock(), transaction, executor)),
+                new TableLocks(session, transaction, executor)),
             new SettingCommands(
                 writer, rows, transaction, settings, session.user(), resources.tokens()),
             new PreparedCommands(

@@ -69,8 +69,12 @@ public final class Attempts {
     this.user = user;
     this.contention =
         new SessionContention(
-            services.backends().contention(), services.clock(), transaction.shown());
+            services.backends().contention(),
+            services.backends().tableWaits(),
+            services.clock(),
+            transaction.shown());
     transaction.shown().activity().atRest(contention::statementEnded);
+    transaction.waits().watchTables(contention::waitsFor);
   }
 
   /** What runs. */
@@ -84,6 +88,12 @@ public final class Attempts {
   /** The listener is told of each conflict after which the statement runs again. */
   public void onRetry(Consumer<RuntimeException> listener) {
     retries = listener;
+  }
+
+  /** The running statement met a conflict, and runs again without its client's knowledge. */
+  public void retried(RuntimeException conflict) {
+    retries.accept(conflict);
+    contention.retried(conflict);
   }
 
   /** The running statement is the whole of its transaction. */
@@ -128,8 +138,7 @@ public final class Attempts {
           && StatementErrors.isRetryable(e)
           && interruption.reason() == null
           && writer.rewind(mark)) {
-        retries.accept(e);
-        contention.retried(e);
+        retried(e);
         undo(implicit);
         return false;
       }

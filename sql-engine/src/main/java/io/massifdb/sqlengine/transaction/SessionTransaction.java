@@ -335,7 +335,7 @@ public final class SessionTransaction {
     if (past == null && !tables.isEmpty()) {
       CatalogLease held = heldLease();
       shown.wants(modes);
-      catalogStore.touch(held, tables, cancelled);
+      catalogStore.touch(held, tables, withLockTimeout(cancelled));
       shown.uses(tables, modes, held.snapshot().version());
     }
   }
@@ -352,9 +352,20 @@ public final class SessionTransaction {
       return false;
     }
     shown.fences(wanted);
-    fences.add(catalogStore.fence(wanted, heldLease(), cancelled));
+    fences.add(catalogStore.fence(wanted, heldLease(), withLockTimeout(cancelled)));
     shown.uses(wanted, _ -> TableMode.ACCESS_EXCLUSIVE, heldLease().snapshot().version());
     return true;
+  }
+
+  private Runnable withLockTimeout(Runnable cancelled) {
+    return () -> {
+      cancelled.run();
+      long limit = lockTimeout().toNanos();
+      if (limit > 0 && waits().tableWaitNanos() >= limit) {
+        throw new SqlException(
+            SqlState.LOCK_NOT_AVAILABLE, "canceling statement due to lock timeout");
+      }
+    };
   }
 
   /** Nothing was done below yet, nor defined. */

@@ -3,14 +3,12 @@ package io.massifdb.sqlengine.transaction;
 import io.massifdb.ddl.Names;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.backend.TableMode;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlfrontend.bind.Access;
 import io.massifdb.sqlfrontend.tree.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,7 +20,7 @@ import org.apache.calcite.sql.SqlIdentifier;
  * which keeps readers away too; the weaker ones use it, which keeps fences away.
  */
 public record TableLocks(
-    SessionContext session, Clock clock, SessionTransaction transaction, PlanExecutor executor) {
+    SessionContext session, SessionTransaction transaction, PlanExecutor executor) {
   void take(Statement.LockTable lock) {
     TableMode mode = mode(lock.mode());
     boolean excludes = mode == TableMode.ACCESS_EXCLUSIVE;
@@ -62,12 +60,10 @@ public record TableLocks(
   }
 
   private Runnable patience(boolean nowait) {
-    long limit =
-        Duration.ofMillis(Long.parseLong(session.settings().get("lock_timeout"))).toNanos();
-    long begun = clock.monotonicNanos();
+
     return () -> {
       session.interruption().check();
-      if (nowait || (limit > 0 && clock.monotonicNanos() - begun > limit)) {
+      if (nowait) {
         throw new SqlException(SqlState.LOCK_NOT_AVAILABLE, "could not obtain lock on relation");
       }
     };

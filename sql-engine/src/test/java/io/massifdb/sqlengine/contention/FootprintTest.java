@@ -3,6 +3,8 @@ package io.massifdb.sqlengine.contention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.sqlengine.contention.Clue.Act;
 import org.junit.jupiter.api.Test;
 
 class FootprintTest {
@@ -13,25 +15,29 @@ class FootprintTest {
   }
 
   @Test
-  void theLastWriteCountsBeforeTheFirstLock() {
-    footprint.add(key(31), false, "first lock");
-    footprint.add(key(31), false, "second lock");
-    footprint.add(key(256), true, "other row");
-    assertThat(footprint.at(key(31)).statement()).isEqualTo("first lock");
-    footprint.add(key(31), true, "first write");
-    footprint.add(key(31), true, "second write");
-    assertThat(footprint.at(key(31)).statement()).isEqualTo("second write");
-    assertThat(footprint.at(key(32))).isNull();
+  void aChangeIsOfTheLastWriteAndALockOfTheFirstToTakeIt() {
+    footprint.add(KeySpan.of(key(31)), Act.SPECULATES, "read");
+    assertThat(footprint.at(key(31), Act.LOCKS).statement()).isEqualTo("read");
+    footprint.add(key(31), Act.LOCKS, "first lock");
+    footprint.add(key(31), Act.LOCKS, "second lock");
+    footprint.add(key(256), Act.WRITES, "other row");
+    assertThat(footprint.at(key(31), Act.WRITES).statement()).isEqualTo("first lock");
+    footprint.add(key(31), Act.WRITES, "first write");
+    footprint.add(key(31), Act.WRITES, "second write");
+    assertThat(footprint.at(key(31), Act.WRITES).statement()).isEqualTo("second write");
+    assertThat(footprint.at(key(31), Act.LOCKS).statement()).isEqualTo("first lock");
+    assertThat(footprint.at(key(31), Act.SPECULATES).statement()).isEqualTo("read");
+    assertThat(footprint.at(key(32), Act.LOCKS)).isNull();
   }
 
   @Test
   void aLargeTransactionKeepsASpanForEachStatement() {
     for (int i = 0; i < 100_000; i++) {
-      footprint.add(key(i), true, i < 50_000 ? "lower" : "upper");
+      footprint.add(key(i), Act.WRITES, i < 50_000 ? "lower" : "upper");
     }
-    assertThat(footprint.at(key(49_999)).statement()).isEqualTo("lower");
-    assertThat(footprint.at(key(50_000)).statement()).isEqualTo("upper");
-    assertThat(footprint.at(key(100_000))).isNull();
+    assertThat(footprint.at(key(49_999), Act.WRITES).statement()).isEqualTo("lower");
+    assertThat(footprint.at(key(50_000), Act.WRITES).statement()).isEqualTo("upper");
+    assertThat(footprint.at(key(100_000), Act.WRITES)).isNull();
     assertThat(footprint.bytes()).isLessThan(8192);
   }
 }
