@@ -131,7 +131,12 @@ final class MergeQueue {
                     null,
                     List.of(new Request.Merge(range.span().start())),
                     BUDGET_MILLIS));
-        LOG.info("merge: left={} right={} result={}", range.id(), right.range(), result);
+        if (UpkeepResults.isDone(result)) {
+          LOG.info("merged: left={} right={}", range.id(), right.range());
+        } else {
+          String cause = UpkeepResults.cause(result);
+          LOG.info("merge not done: left={} right={} cause={}", range.id(), right.range(), cause);
+        }
       }
     }
     scheduleMerges();

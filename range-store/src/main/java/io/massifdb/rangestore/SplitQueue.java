@@ -1,6 +1,5 @@
 package io.massifdb.rangestore;
 
-import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.Key;
@@ -261,8 +260,11 @@ final class SplitQueue {
     List<Request> split = List.of(new Request.Split(at, false));
     BatchResult result =
         replica.execute(new BatchRequest(range.id(), range.epoch(), null, split, BUDGET_MILLIS));
-    LOG.info("split by size: range={} bytes={} at={} result={}", range.id(), bytes, at, result);
-    return result instanceof BatchResult.Answers answers
-        && answers.answers().getFirst() instanceof Answer.Done;
+    if (!UpkeepResults.isDone(result)) {
+      LOG.info("split not done: range={} cause={}", range.id(), UpkeepResults.cause(result));
+      return false;
+    }
+    LOG.info("split by size: range={} bytes={}", range.id(), bytes);
+    return true;
   }
 }

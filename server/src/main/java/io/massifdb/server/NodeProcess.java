@@ -422,7 +422,7 @@ public final class NodeProcess implements AutoCloseable {
     try {
       if (!closed) {
         closed = true;
-        console.watch(() -> Optional.of("the node was killed"));
+        console.nodeWasKilled();
         transport.close();
         sql.abort();
         release();

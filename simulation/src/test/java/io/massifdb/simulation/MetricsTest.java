@@ -143,6 +143,7 @@ class MetricsTest {
     assertThat(values.sum("massif_healthy")).isZero();
     assertThat(values.sum("massif_leases")).isZero();
     assertThat(values.sum("massif_ranges_unavailable")).isEqualTo(gateway.replicas().size());
+    assertThat(values.sum("massif_ranges_under_replicated")).isZero();
   }
 
   private Node node() {

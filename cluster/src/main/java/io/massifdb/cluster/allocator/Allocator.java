@@ -7,6 +7,7 @@ import io.massifdb.cluster.meta.LeaderTask;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.KvSender;
 import io.massifdb.kvapi.port.LeaseView;
@@ -178,11 +179,42 @@ public final class Allocator implements AutoCloseable {
                 sender.send(
                     new Request.TransferLease(transfer.start(), transfer.to()), TRANSFER_BUDGET);
           };
-      LOG.info("{}: {}", move, answer);
+      if (answer instanceof Answer.Done) {
+        logDone(move);
+      } else {
+        logNotDone(
+            move,
+            answer instanceof Answer.Refused refused
+                ? "refused: " + refused.reason()
+                : "the outcome is unknown");
+        LOG.debug("{}: {}", move, answer);
+      }
     } catch (RuntimeException e) {
-      LOG.info("not done: {}", move, e);
+      logNotDone(move, e.getClass().getSimpleName());
+      LOG.debug("not done: {}", move, e);
     } finally {
       underWay.remove(move.range());
     }
+  }
+
+  /** Without the range's first key, which is user data. */
+  private static void logDone(Move move) {
+    RangeId range = new RangeId(move.range());
+    switch (move) {
+      case Move.Change change ->
+          LOG.info(
+              "replicas changed: range={} before={} after={} why={}",
+              range,
+              change.present(),
+              change.wanted(),
+              move.why());
+      case Move.Transfer transfer ->
+          LOG.info("lease moved: range={} to={} why={}", range, transfer.to(), move.why());
+    }
+  }
+
+  private static void logNotDone(Move move, String cause) {
+    LOG.info(
+        "move not done: range={} why={} cause={}", new RangeId(move.range()), move.why(), cause);
   }
 }

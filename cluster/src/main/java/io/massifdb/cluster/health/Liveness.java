@@ -16,7 +16,7 @@ import java.util.Set;
 public record Liveness(Set<NodeId> down, int lostPeers, int wantedVoters) {
   static final Liveness UNCHECKED = new Liveness(Set.of(), 0, 0);
 
-  /** An unavailable range is under-replicated too. */
+  /** By {@link RangeHealth.State}. */
   public record RangeCounts(int ranges, int underReplicated, int unavailable) {}
 
   /**
@@ -24,6 +24,7 @@ public record Liveness(Set<NodeId> down, int lostPeers, int wantedVoters) {
    * over the nodes has each range once, whether or not it has a leader.
    */
   public RangeCounts count(NodeId self, List<RangeDescriptor> ranges) {
+    RangeHealth health = new RangeHealth(List.copyOf(down), wantedVoters);
     int counted = 0;
     int underReplicated = 0;
     int unavailable = 0;
@@ -36,8 +37,9 @@ public record Liveness(Set<NodeId> down, int lostPeers, int wantedVoters) {
       List<NodeId> live = voters.stream().filter(node -> !down.contains(node)).sorted().toList();
       if (!live.isEmpty() && live.getFirst().equals(self)) {
         counted++;
-        underReplicated += live.size() < Math.max(voters.size(), wantedVoters) ? 1 : 0;
-        unavailable += live.size() <= voters.size() / 2 ? 1 : 0;
+        RangeHealth.State state = health.state(voters, List.of());
+        underReplicated += state == RangeHealth.State.UNDER_REPLICATED ? 1 : 0;
+        unavailable += state == RangeHealth.State.UNAVAILABLE ? 1 : 0;
       }
     }
     return new RangeCounts(counted, underReplicated, unavailable);

@@ -2,6 +2,7 @@ package io.massifdb.cluster.membership;
 
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.rangestore.RangeLoad;
@@ -77,5 +78,10 @@ public sealed interface ClusterReply {
       long sizeBytes,
       long appliedIndex,
       @Nullable NodeId wantedBy,
-      @Nullable RangeLoad load) {}
+      @Nullable RangeLoad load) {
+    /** Null for the system range and the directory, whose unversioned entries nobody counts. */
+    public @Nullable Long knownBytes() {
+      return end.compareTo(Keys.CATALOG_START) <= 0 ? null : sizeBytes;
+    }
+  }
 }

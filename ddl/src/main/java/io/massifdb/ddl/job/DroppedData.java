@@ -3,6 +3,7 @@ package io.massifdb.ddl.job;
 import io.massifdb.cluster.meta.LeaderTask;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -120,7 +121,7 @@ public final class DroppedData implements AutoCloseable {
             .allMatch(answer -> answer.answer() instanceof Answer.Done);
     if (done) {
       change(writer -> writer.delete(entry, null));
-      LOG.info("space of dropped data given back: span={}", span);
+      LOG.info("space of dropped data given back: table_id={}", KeyCodec.tableId(prefix.bytes()));
     }
   }
 

@@ -7,11 +7,13 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.logging.Level;
+import org.assertj.core.api.SoftAssertionsProvider.ThrowingRunnable;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.OutputType;
@@ -28,6 +30,7 @@ final class Browser implements AutoCloseable {
   static final Dimension WIDE = new Dimension(1440, 1100);
   static final Dimension NARROW = new Dimension(500, 1100);
 
+  private static final Duration REFRESH = Duration.ofMillis(400);
   private static final Path SCREENSHOTS = Path.of("target", "console");
 
   private final ChromeDriverService service;
@@ -111,7 +114,19 @@ final class Browser implements AutoCloseable {
 
   /** Waits until the first element that matches shows all these texts. */
   void shows(String selector, String... texts) throws Exception {
-    eventually(() -> assertThat(find(selector).getText()).as(selector).contains(texts));
+    soon(() -> assertThat(find(selector).getText()).as(selector).contains(texts));
+  }
+
+  /** As {@link Eventually#eventually}, without the seconds until the page's next refresh. */
+  void soon(ThrowingRunnable step) throws Exception {
+    long[] refreshed = {System.nanoTime()};
+    eventually(() -> {
+      if (System.nanoTime() - refreshed[0] > REFRESH.toNanos()) {
+        refreshed[0] = System.nanoTime();
+        evaluate("document.dispatchEvent(new Event('visibilitychange'))");
+      }
+      step.run();
+    });
   }
 
   void click(String selector) throws Exception {
@@ -122,7 +137,7 @@ final class Browser implements AutoCloseable {
   void press(String name) throws Exception {
     By named =
         By.xpath("(//button|//a)[normalize-space()='%1$s' or @aria-label='%1$s']".formatted(name));
-    eventually(() -> driver.findElement(named).click());
+    soon(() -> driver.findElement(named).click());
   }
 
   /** Types into whatever has the focus. */

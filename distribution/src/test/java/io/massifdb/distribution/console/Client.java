@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 
 /** An SQL session on one node. */
 final class Client implements AutoCloseable {
@@ -19,6 +18,13 @@ final class Client implements AutoCloseable {
     connection =
         DriverManager.getConnection(
             "jdbc:massif://127.0.0.1:" + port + "/massif?massif.discover=false", "massif", "");
+  }
+
+  /** As the superuser of a secure node. */
+  Client(String address, String password) throws SQLException {
+    connection =
+        DriverManager.getConnection(
+            "jdbc:postgresql://" + address + "/massif?sslmode=require", "massif", password);
   }
 
   void run(String... statements) throws SQLException {
@@ -31,13 +37,10 @@ final class Client implements AutoCloseable {
 
   /** Runs a statement on a thread of its own. */
   Future<?> start(String sql) {
-    FutureTask<?> task =
-        new FutureTask<>(() -> {
-          run(sql);
-          return null;
-        });
-    Thread.ofVirtual().start(task);
-    return task;
+    return Background.start(() -> {
+      run(sql);
+      return null;
+    });
   }
 
   /** Each row as its values with {@code |} between them. */

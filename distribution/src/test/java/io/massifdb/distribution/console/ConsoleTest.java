@@ -1,15 +1,19 @@
 package io.massifdb.distribution.console;
 
 import static io.massifdb.distribution.console.Eventually.eventually;
+import static java.net.InetAddress.getLoopbackAddress;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.massifdb.distribution.demo.DemoCluster;
 import io.massifdb.server.NodeProcess;
+import io.massifdb.server.console.DemoControls.NodeAction;
 import io.massifdb.server.memory.ProcessMemory;
 import java.io.RandomAccessFile;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -29,19 +33,22 @@ import org.openqa.selenium.Keys;
 
 /**
  * The console of the demo's cluster in Chromium. Each drill makes a trouble, and finds its cause
- * once in SQL and once on a page. All share one cluster, so those that break it come last.
+ * once in SQL and once on a page. All share one cluster, so those that break it come last, and what
+ * takes time to show is begun while other tests run.
  */
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleTest {
   private static final List<String> PAGES =
       List.of("Overview", "Ranges", "Statements", "Sessions", "Jobs", "Databases", "Demo");
+  private static final boolean LONG = Boolean.getBoolean("massif.long");
   private static final long DISK_BYTES = 4L << 30;
 
   @TempDir private static Path folder;
   private static DemoCluster demo;
   private static Browser browser;
   private static Client operator;
+  private static Future<NodeProcess> secure;
 
   @BeforeAll
   static void start() throws Exception {
@@ -49,8 +56,13 @@ class ConsoleTest {
       System.out.println("SKIPPED: the console's tests need chromium and chromedriver on the PATH");
     }
     assumeTrue(Browser.isInstalled());
-    browser = new Browser();
-    demo = DemoCluster.start(3, 0, 0, folder.resolve("demo"), ProcessMemory.ofThisProcess());
+    Future<Browser> starting = Background.start(Browser::new);
+    try {
+      demo = DemoCluster.start(3, 0, 0, folder.resolve("demo"), ProcessMemory.ofThisProcess());
+    } finally {
+      browser = starting.get();
+    }
+    secure = Background.start(() -> SecureNode.start(folder.resolve("secure")));
     // So that the machine's own disk has no say in the cluster's health.
     demo.cluster().nodes().forEach(node -> node.node().diskWatch().quota(DISK_BYTES));
     operator = client(1);
@@ -58,14 +70,19 @@ class ConsoleTest {
         "CREATE TABLE stock (id int PRIMARY KEY, amount int NOT NULL)",
         "INSERT INTO stock SELECT i, i % 50 FROM generate_series(1, 3000) AS g(i)",
         "ALTER TABLE stock SPLIT AT VALUES (1000), (2000)");
+    open("overview");
   }
 
   @AfterAll
   static void stop() throws Exception {
     try (DemoCluster _ = demo;
         Browser _ = browser;
-        Client _ = operator) {
-      // Closes those that were started.
+        Client _ = operator;
+        NodeProcess _ = secure == null ? null : secure.get()) {
+      if (demo != null) {
+        // The last one would wait in vain to hand over its leases.
+        demo.cluster().nodes().forEach(NodeProcess::kill);
+      }
     }
   }
 
@@ -74,7 +91,8 @@ class ConsoleTest {
   void noScriptFailed() {
     assertThat(browser.errors())
         .allMatch(error ->
-            error.matches("https?://127.0.0.1:\\d+/(api/\\S+|#\\S+)? - Failed to load .*"));
+            error.matches("https?://127.0.0.1:\\d+/(api/\\S+|#\\S+)? - Failed to load .*")
+                || error.contains("from origin 'http://127.0.0.1:"));
   }
 
   @Test
@@ -111,7 +129,10 @@ class ConsoleTest {
         Client holder = client(2)) {
       String holderPid = holder.value("SELECT pg_backend_pid()");
       String waiterPid = waiter.value("SELECT pg_backend_pid()");
-      holder.run("BEGIN", "SELECT amount FROM stock WHERE id = 7 FOR UPDATE");
+      holder.run(
+          "SELECT pg_advisory_lock(42)",
+          "BEGIN",
+          "SELECT amount FROM stock WHERE id = 7 FOR UPDATE");
       Future<?> cancelled = waiter.start("UPDATE stock SET amount = amount + 1 WHERE id = 7");
 
       String blocked =
@@ -133,15 +154,16 @@ class ConsoleTest {
           .isInstanceOfSatisfying(
               SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("57014"));
 
-      Future<?> freed = waiter.start("UPDATE stock SET amount = amount + 2 WHERE id = 7");
-      eventually(() -> assertThat(operator.rows(blocked)).hasSize(1));
+      Future<?> freed = waiter.start("SELECT pg_advisory_lock(42)");
+      browser.shows("#blocking .waiter", "advisory lock (42)");
       browser.press("End session " + holderPid);
       browser.press("End session");
       freed.get(30, SECONDS);
+      waiter.run("UPDATE stock SET amount = amount + 2 WHERE id = 7");
       assertThat(operator.value("SELECT amount FROM stock WHERE id = 7")).isEqualTo("9");
-      browser.reload();
       browser.shows("#blocking", "No session waits");
       browser.shows("#contention", "(id)=(7)", "UPDATE stock", "FOR UPDATE");
+      browser.shows("#contention", "Advisory lock\n(42)");
     }
   }
 
@@ -154,7 +176,7 @@ class ConsoleTest {
         "SELECT table_name, start_key, end_key FROM massif_internal.massif_hot_ranges LIMIT 1";
     open("ranges");
 
-    eventually(() -> {
+    browser.soon(() -> {
       operator.run(reads);
       assertThat(operator.rows(hottest))
           .singleElement()
@@ -195,11 +217,14 @@ class ConsoleTest {
 
   @Test
   @Order(6)
-  void everyPageFitsAWideAndANarrowWindowInBothThemes() throws Exception {
+  void everyPageFitsItsWindowAndTheThemeIsKept() throws Exception {
     open("overview");
-    eventually(() -> assertThat(browser.findAll("#charts canvas")).hasSize(6));
+    browser.soon(() -> assertThat(browser.findAll("#charts canvas")).hasSize(6));
     Object light = background();
-    visitEveryPage("light");
+    if (LONG) {
+      // The other tests see most pages so.
+      visitEveryPage("light");
+    }
 
     browser.press("Dark");
     browser.reload();
@@ -255,24 +280,60 @@ class ConsoleTest {
 
   @Test
   @Order(9)
+  void aPageOfAnotherOriginEndsNoSessionAndKillsNoNode() throws Exception {
+    HttpServer site = HttpServer.create(new InetSocketAddress(getLoopbackAddress(), 0), 0);
+    site.createContext(
+        "/",
+        exchange -> {
+          exchange.getResponseHeaders().set("Content-Type", "text/html");
+          exchange.sendResponseHeaders(200, -1);
+          exchange.close();
+        });
+    site.start();
+    String pid = operator.value("SELECT pg_backend_pid()");
+    try {
+      browser.open("http://127.0.0.1:" + site.getAddress().getPort() + "/");
+      Object outcomes =
+          browser.evaluate(
+              """
+              Promise.allSettled(['demo/node', 'sessions/terminate'].flatMap((route) =>
+                ['no-cors', 'cors'].map((mode) => fetch('http://%s/api/' + route, {
+                  method: 'POST', mode, headers: { 'X-Massif-Console': '1' },
+                  body: new URLSearchParams('node=2&action=kill&pid=%s'),
+                })))).then((all) => all.map(({ status }) => status).join())\
+              """
+                  .formatted(demo.httpAddress(), pid));
+
+      // Without CORS the browser drops the header; with it, it asks first and sends nothing.
+      assertThat(outcomes).isEqualTo("fulfilled,rejected,fulfilled,rejected");
+      assertThat(nodes(true)).hasSize(3);
+      assertThat(operator.value("SELECT pg_backend_pid()")).isEqualTo(pid);
+    } finally {
+      site.stop(0);
+    }
+  }
+
+  @Test
+  @Order(10)
   void drillDeadNode() throws Exception {
     open("demo");
     browser.press("Start the load");
     browser.shows("#bank", "The same total");
     int dead = nodeWithMostLeases();
     String itsLeases = ".map-range[data-leaseholder='%d']".formatted(dead);
-    eventually(() -> assertThat(browser.findAll(itsLeases)).isNotEmpty());
-
-    browser.press("Kill node " + dead);
+    browser.soon(() -> assertThat(browser.findAll(itsLeases)).isNotEmpty());
 
     try (Client survivor = client(dead % 3 + 1)) {
+      browser.press("Kill node " + dead);
+
       String down = "SELECT node_id FROM massif_internal.massif_nodes WHERE status = 'down'";
       eventually(() -> assertThat(survivor.rows(down)).containsExactly(Integer.toString(dead)));
     }
 
     browser.shows(".map-lane.unreachable", "Node " + dead);
     browser.shows("#events", "Node down", "Failover");
-    String transfers = transfers();
+    // Here the page has to refresh by itself.
+    Object transfers = transfers();
     eventually(() -> assertThat(transfers()).isNotEqualTo(transfers));
     browser.shows("#bank .total", "1,000,000");
     browser.shows("#bank", "The same total");
@@ -281,59 +342,92 @@ class ConsoleTest {
 
     browser.click("#events button:has(.node_down)");
     browser.shows("#map header", "As of");
-    browser.press("Previous event");
-    eventually(() -> assertThat(browser.findAll(".map-lane.unreachable")).isEmpty());
+    // On a busy machine another node may have missed a sample, so this can take several steps.
+    eventually(() -> {
+      browser.press("Previous event");
+      assertThat(browser.findAll(".map-lane.unreachable")).isEmpty();
+    });
     browser.press("Replay");
     browser.shows(".map-lane.unreachable", "Node " + dead);
 
     open("overview");
     browser.shows("#health", "Node " + dead, "too few live replicas");
     browser.shows("#nodes", "Unreachable");
+  }
 
+  /** What the faults do to the cluster is in DemoClusterTest. This ends the quorum. */
+  @Test
+  @Order(11)
+  void aNodeIsPausedRestoredAndCutOff() throws Exception {
+    int node = nodes(true).getLast();
+    String state = ".faults li:nth-child(%d) .badge".formatted(node);
     open("demo");
-    browser.press("Restore node " + dead);
-    browser.shows("#events", "Node up");
-    eventually(() -> assertThat(browser.findAll(".map-range:not(.ok)")).isEmpty());
+
+    browser.press("Pause node " + node);
+    browser.shows(state, "Paused");
+    browser.press("Restore node " + node);
+    browser.shows(state, "Running");
+    browser.press("Cut off node " + node);
+    browser.shows(state, "Cut off");
   }
 
   @Test
-  @Order(10)
+  @Order(12)
+  void aSecureClusterShowsARoleOnlyWhatItMaySee() throws Exception {
+    NodeProcess node = secure.get();
+    try (Client admin = new Client(node.sqlAddress(), SecureNode.PASSWORD)) {
+      admin.run(
+          "CREATE ROLE alice LOGIN PASSWORD 'wonderland'",
+          "CREATE TABLE salaries (name text PRIMARY KEY)",
+          "ALTER TABLE salaries SPLIT AT VALUES ('classified')");
+      String pid = admin.value("SELECT pg_backend_pid() AS classified");
+      browser.open("https://" + node.httpAddress() + "/#/sessions");
+      browser.shows("h1", "Log in");
+
+      browser.type("alice", Keys.TAB, "wrong", Keys.ENTER);
+      browser.shows("[role=alert]", "assword");
+      browser.screenshot("login");
+      browser.type("wonderland", Keys.ENTER);
+      browser.shows("#sessions", pid, "<insufficient privilege>");
+      assertThat(browser.find("body").getText())
+          .contains("alice")
+          .doesNotContain("Demo", "classified");
+
+      browser.press("End session " + pid);
+      browser.press("End session");
+      browser.shows("#toasts", "superuser");
+      assertThat(admin.value("SELECT pg_backend_pid()")).isEqualTo(pid);
+      browser.screenshot("unprivileged");
+    }
+
+    browser.press("Log out");
+    browser.shows("h1", "Log in");
+    browser.reload();
+    browser.shows("h1", "Log in");
+  }
+
+  @Test
+  @Order(13)
   void withoutAQuorumHealthAndMapStillAnswer() throws Exception {
-    open("demo");
-    browser.press("Kill node 2");
-    browser.press("Kill node 3");
+    nodes(true).stream().skip(1).forEach(node -> demo.act(node, NodeAction.KILL));
 
     open("overview");
-    browser.shows("#health.critical", "Node 2", "Node 3", "cannot serve SQL");
+    for (int node : nodes(false)) {
+      browser.shows("#health.critical", "Node " + node + " does not answer", "cannot serve SQL");
+    }
     browser.screenshot("no-quorum");
     open("ranges");
-    eventually(() -> assertThat(browser.findAll(".map-range.unavailable")).isNotEmpty());
+    browser.soon(() -> assertThat(browser.findAll(".map-range.unavailable")).isNotEmpty());
     browser.shows("#map", "stock");
     open("jobs");
     browser.shows("main [role=alert]", "quorum");
   }
 
-  @Test
-  @Order(11)
-  void aSecureClusterAsksForALogin() throws Exception {
-    try (NodeProcess node = SecureNode.start(folder.resolve("secure"))) {
-      node.initialise("open sesame");
-      node.ready().join();
-      browser.open("https://" + node.httpAddress() + "/#/ranges");
-      browser.shows("h1", "Log in");
-
-      browser.type("massif", Keys.TAB, "wrong", Keys.ENTER);
-      browser.shows("[role=alert]", "assword");
-      browser.screenshot("login");
-      browser.type("open sesame", Keys.ENTER);
-      browser.shows("#map", "Node 1");
-      assertThat(browser.find("nav").getText()).doesNotContain("Demo");
-
-      browser.press("Log out");
-      browser.shows("h1", "Log in");
-      browser.reload();
-      browser.shows("h1", "Log in");
-    }
+  private static List<Integer> nodes(boolean running) {
+    return demo.state().nodes().stream()
+        .filter(node -> node.state().equals("running") == running)
+        .map(DemoCluster.Member::id)
+        .toList();
   }
 
   private static void visitEveryPage(String look) throws Exception {
@@ -344,7 +438,9 @@ class ConsoleTest {
       assertThat(browser.evaluate("document.documentElement.scrollWidth <= innerWidth"))
           .as("%s fits", page)
           .isEqualTo(true);
-      browser.screenshot(page + "-" + look);
+      if (LONG) {
+        browser.screenshot(page + "-" + look);
+      }
     }
   }
 
@@ -357,16 +453,19 @@ class ConsoleTest {
             """));
   }
 
-  private static String transfers() {
-    return browser.find("#bank .facts > :nth-child(3)").getText();
+  /** In one step, since the page may redraw the element. */
+  private static Object transfers() {
+    return browser.evaluate("document.querySelector('#bank .facts > :nth-child(3)').textContent");
   }
 
   private static Object background() {
     return browser.evaluate("getComputedStyle(document.body).backgroundColor");
   }
 
-  private static void open(String page) {
+  /** Returns when the page before is gone, so that no check passes on that. */
+  private static void open(String page) throws Exception {
     browser.open("http://" + demo.httpAddress() + "/#/" + page);
+    browser.shows("h1", page.substring(1).replaceFirst("\\?.*", ""));
   }
 
   private static Client client(int node) throws SQLException {

@@ -1,5 +1,6 @@
 package io.massifdb.distribution.console;
 
+import java.sql.SQLException;
 import java.time.Duration;
 import org.assertj.core.api.SoftAssertionsProvider.ThrowingRunnable;
 import org.openqa.selenium.WebDriverException;
@@ -11,14 +12,14 @@ final class Eventually {
 
   private Eventually() {}
 
-  /** Repeats {@code step} until it passes; an element may be missing or redrawn meanwhile. */
+  /** Repeats {@code step} until it passes; an element may be redrawn, or a lease move. */
   static void eventually(ThrowingRunnable step) throws Exception {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (true) {
       try {
         step.run();
         return;
-      } catch (AssertionError | WebDriverException e) {
+      } catch (AssertionError | WebDriverException | SQLException e) {
         if (System.nanoTime() - deadline > 0) {
           throw e;
         }

@@ -18,31 +18,37 @@ import java.util.Map;
 
 /** A cluster of one node with TLS and passwords, in this process. */
 final class SecureNode {
+  static final String PASSWORD = "open sesame";
+
   private SecureNode() {}
 
-  /** The node waits for {@link NodeProcess#initialise}. */
+  /** Returns when the node serves SQL. */
   static NodeProcess start(Path folder) throws IOException {
     Path certs = folder.resolve("certs");
     massif("cert", "create-ca", "--certs", certs.toString());
     massif("cert", "create-node", "127.0.0.1", "--certs", certs.toString());
     List<String> rpc = FreePorts.addresses(1);
-    return NodeProcess.start(
-        new NodeConfiguration(
-            folder.resolve("data"),
-            "127.0.0.1:0",
-            rpc.getFirst(),
-            "127.0.0.1:0",
-            rpc,
-            /* trust= */ false,
-            new Certificates(certs),
-            NodeConfiguration.RANGE_SPLIT_BYTES,
-            NodeConfiguration.GC_TTL,
-            NodeConfiguration.DEAD_AFTER,
-            LeaseSettings.DEFAULT,
-            /* acceptsClock= */ true,
-            ProcessMemory.ofThisProcess().sharedWithApplication(4),
-            LoginSettings.DEFAULT,
-            AuditSettings.DEFAULT));
+    NodeProcess node =
+        NodeProcess.start(
+            new NodeConfiguration(
+                folder.resolve("data"),
+                "127.0.0.1:0",
+                rpc.getFirst(),
+                "127.0.0.1:0",
+                rpc,
+                /* trust= */ false,
+                new Certificates(certs),
+                NodeConfiguration.RANGE_SPLIT_BYTES,
+                NodeConfiguration.GC_TTL,
+                NodeConfiguration.DEAD_AFTER,
+                LeaseSettings.DEFAULT,
+                /* acceptsClock= */ true,
+                ProcessMemory.ofThisProcess().sharedWithApplication(4),
+                LoginSettings.DEFAULT,
+                AuditSettings.DEFAULT));
+    node.initialise(PASSWORD);
+    node.ready().join();
+    return node;
   }
 
   private static void massif(String... arguments) {

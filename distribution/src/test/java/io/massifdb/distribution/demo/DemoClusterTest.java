@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.massifdb.server.NodeProcess;
 import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.sqlengine.metrics.MetricValues;
+import io.massifdb.sqlengine.metrics.Metrics;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -37,7 +40,6 @@ class DemoClusterTest {
   @BeforeAll
   static void start() {
     demo = DemoCluster.start(3, 0, 0, null, ProcessMemory.ofThisProcess());
-    demo.runBank(true);
   }
 
   @AfterAll
@@ -62,13 +64,22 @@ class DemoClusterTest {
   }
 
   private static JsonNode json(String line, String body) throws IOException {
-    String response = ask(line, OWN, body);
+    return body(ask(line, OWN, body));
+  }
+
+  private static JsonNode body(String response) throws IOException {
     assertThat(response).startsWith("HTTP/1.1 200 ");
     return JSON.readTree(response.substring(response.indexOf("\r\n\r\n")));
   }
 
-  private static JsonNode get(String route) throws IOException {
-    return json("GET /api/" + route, "");
+  /** On a busy machine a node may say "try again". */
+  private static JsonNode get(String route) throws IOException, InterruptedException {
+    String response = ask("GET /api/" + route, OWN, "");
+    while (response.startsWith("HTTP/1.1 503 ")) {
+      Thread.sleep(50);
+      response = ask("GET /api/" + route, OWN, "");
+    }
+    return body(response);
   }
 
   private static JsonNode await(String route, Predicate<JsonNode> condition) throws Exception {
@@ -106,7 +117,7 @@ class DemoClusterTest {
 
   @Test
   @Order(1)
-  void foreignPagesAndMistakesAreRefused() throws IOException {
+  void foreignPagesAndMistakesAreRefused() throws Exception {
     assertThat(ask("POST /api/demo/node", "Host: localhost\r\n", "node=2&action=kill"))
         .startsWith("HTTP/1.1 403 ");
     assertThat(ask("GET /api/sessions", "Host: rebound.example:7480\r\n", ""))
@@ -130,20 +141,42 @@ class DemoClusterTest {
 
   @Test
   @Order(2)
+  void anUnusedClusterShowsNoLoadAndNoMadeUpSizes() throws Exception {
+    get("sessions");
+    assertThat(get("databases").findValuesAsText("connections")).containsOnly("0");
+    for (NodeProcess node : demo.cluster().nodes()) {
+      MetricValues values = node.node().services().metrics().values();
+      assertThat(values.sum("massif_sql_statements_total")).isZero();
+      assertThat(values.sum("massif_transactions_total")).isZero();
+    }
+
+    JsonNode ranges = await("ranges", it -> it.path("ranges").size() == 4).path("ranges");
+    assertThat(ranges.findValuesAsText("name"))
+        .containsExactly("system", "directory", "catalog", "no table");
+    assertThat(ranges.findValues("bytes"))
+        .map(JsonNode::isNull)
+        .containsExactly(true, true, false, false);
+  }
+
+  @Test
+  @Order(3)
   void everyViewShowsTheBank() throws Exception {
+    demo.runBank(true);
     awaitBusiness();
-    JsonNode ranges = await("ranges", it -> !where(it.path("ranges"), "start", "(875)").isEmpty());
-    assertThat(where(ranges.path("ranges"), "table", "public.demo_bank")).hasSize(8);
+    await("ranges", it -> where(it.path("ranges"), "table", "public.demo_bank").size() == 8);
     await("charts", it -> it.path("p99_ms").path(it.path("time").size() - 1).isNumber());
-    assertThat(get("overview").at("/nodes/2/disk_total_bytes").asLong()).isPositive();
+    await("overview", it -> it.at("/nodes/2/disk_total_bytes").asLong() > 0);
     JsonNode statements = get("statements").path("statements");
     assertThat(statements.findValuesAsText("query"))
         .anyMatch(text -> text.startsWith("UPDATE demo_bank"));
     assertThat(statements.findValues("Plan")).isNotEmpty();
-    assertThat(where(get("tables").path("tables"), "table_name", "demo_bank"))
+    JsonNode tables = await("tables?find=BANK", it -> it.path("notices").isEmpty()).path("tables");
+    assertThat(where(tables, "table_name", "demo_bank"))
         .singleElement()
         .matches(table -> table.path("ranges").asInt() == 8)
+        .matches(table -> table.path("estimated_rows").asInt() == 1000)
         .matches(table -> table.path("table_bytes").asLong() > 0);
+    assertThat(get("tables?find=other").path("tables")).isEmpty();
     assertThat(get("tables?database=massif").toString()).contains("demo_bank");
     assertThat(status("GET /api/tables?database=none", "")).isEqualTo(404);
     assertThat(where(get("databases").path("databases"), "name", "massif")).hasSize(1);
@@ -152,7 +185,7 @@ class DemoClusterTest {
   }
 
   @Test
-  @Order(3)
+  @Order(4)
   void aBlockedSessionIsShownAndCancelled() throws Exception {
     try (Connection first = DriverManager.getConnection(demo.url(), "massif", "");
         Connection second = DriverManager.getConnection(demo.url(), "massif", "");
@@ -188,19 +221,58 @@ class DemoClusterTest {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
+  void theBankGoesOnWhileANodeIsPaused() throws Exception {
+    demo.runBank(true);
+    int other = get("session").path("node").asInt() % 3 + 1;
+    act(other, "pause");
+    awaitDown(other);
+    awaitBusiness();
+    act(other, "restore");
+  }
+
+  private static void awaitDown(int node) throws Exception {
+    JsonNode overview =
+        await(
+            "overview",
+            it ->
+                where(it.path("nodes"), "state", "unreachable").stream()
+                    .map(member -> member.path("id").asInt())
+                    .toList()
+                    .equals(List.of(node)));
+    assertThat(overview.at("/ranges/under_replicated")).isEqualTo(overview.at("/ranges/total"));
+  }
+
+  @Test
+  @Order(6)
   void theConsoleOutlivesItsNodeAndTheQuorumAndTheTotalStays() throws Exception {
-    long healthy = get("ranges").path("time").asLong();
+    demo.runBank(true);
+    long healthy =
+        await("overview", it -> where(it.path("nodes"), "state", "live").size() == 3)
+            .path("time")
+            .asLong();
     int own = get("session").path("node").asInt();
     int other = own % 3 + 1;
+    act(other, "isolate");
+    awaitDown(other);
+    awaitBusiness();
+
     act(own, "kill");
-    act(other, "pause");
     assertThat(status("GET /health", "")).isEqualTo(503);
+    assertThat(status("GET /metrics", "")).isEqualTo(503);
     assertThat(status("POST /api/demo/node", "action=isolate&node=" + (other % 3 + 1)))
         .isEqualTo(409);
     JsonNode overview = await("overview", it -> it.at("/ranges/unavailable").asInt() > 0);
     assertThat(overview.path("status").asText()).isEqualTo("critical");
     assertThat(where(overview.path("problems"), "kind", "node_down")).hasSize(2);
+    Metrics metrics = demo.viewpoint().services().metrics();
+    while (metrics.values().sum("massif_peers_down") < 2) {
+      Thread.sleep(50);
+    }
+    for (String count : List.of("unavailable", "under_replicated")) {
+      assertThat(metrics.values().sum("massif_ranges_" + count))
+          .isEqualTo(get("overview").at("/ranges/" + count).asDouble());
+    }
     assertThat(get("ranges").path("ranges").findValuesAsText("state")).containsOnly("unavailable");
     assertThat(get("ranges?at=" + healthy).path("ranges").findValuesAsText("state"))
         .containsOnly("ok");
@@ -209,6 +281,7 @@ class DemoClusterTest {
     act(own, "restore");
     await("demo", it -> where(it.path("nodes"), "state", "running").size() == 3);
     awaitBusiness();
+    assertThat(status("GET /metrics", "")).isEqualTo(200);
     assertThat(get("events").findValuesAsText("kind")).contains("node_down");
   }
 }

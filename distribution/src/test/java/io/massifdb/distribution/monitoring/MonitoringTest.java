@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.massifdb.server.NodeProcess;
 import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.sqlengine.metrics.MetricValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,9 +45,17 @@ class MonitoringTest {
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
     assumeTrue(Prometheus.isInstalled(), "SKIPPED: prometheus or promtool is not installed");
-    cluster = EmbeddedCluster.start(3, 0, 0, null);
-    prometheus =
-        new Prometheus(directory, cluster.nodes().stream().map(NodeProcess::httpAddress).toList());
+    // Prometheus takes five seconds to its first scrape, so it starts first.
+    List<String> http = FreePorts.addresses(3);
+    while (port(http.getLast()) != port(http.getFirst()) + 2) {
+      http = FreePorts.addresses(3);
+    }
+    prometheus = new Prometheus(directory, http);
+    cluster = EmbeddedCluster.start(3, 0, port(http.getFirst()), null);
+  }
+
+  private static int port(String address) {
+    return Integer.parseInt(address.substring(address.indexOf(':') + 1));
   }
 
   @AfterAll
@@ -55,6 +64,8 @@ class MonitoringTest {
       prometheus.close();
     }
     if (cluster != null) {
+      // The last one would wait in vain to hand over its leases.
+      cluster.nodes().forEach(NodeProcess::kill);
       cluster.close();
     }
   }
@@ -139,18 +150,28 @@ class MonitoringTest {
     await("Prometheus is ready", prometheus::isReady);
     NodeProcess first = cluster.nodes().getFirst();
     double used = MetricValues.parse(scrape().getBytes(UTF_8)).sum("massif_disk_used_bytes");
-    requireNonNull(first.node()).diskWatch().quota((long) (used * 1.1));
-    cluster.nodes().subList(1, 3).parallelStream().forEach(NodeProcess::close);
+    requireNonNull(first.node()).diskWatch().quota((long) (used / 2));
+    cluster.nodes().subList(1, 3).forEach(NodeProcess::kill);
 
-    for (String alert : List.of("DiskLow", "NodeDown", "RangesUnavailable", "NodeCannotServe")) {
-      await(alert, () -> !prometheus.query("ALERTS{alertname='Massif" + alert + "'}").isEmpty());
+    for (String alert : List.of("DiskLow", "RangesUnavailable", "NodeCannotServe")) {
+      awaitFiring(alert, first);
     }
+    awaitFiring("NodeDown", cluster.nodes().getLast());
+
     String text = scrape();
     assertThat(Prometheus.promtool(text, "check", "metrics")).isEmpty();
     MetricValues values = MetricValues.parse(text.getBytes(UTF_8));
     assertThat(values.sum("massif_healthy")).isZero();
-    assertThat(values.sum("massif_ranges_unavailable")).isPositive();
+    assertThat(values.sum("massif_ranges_unavailable")).isEqualTo(values.sum("massif_replicas"));
+    assertThat(values.sum("massif_ranges_under_replicated")).isZero();
     assertThat(values.sum("massif_rpc_failures_total")).isPositive();
+  }
+
+  private static void awaitFiring(String alert, NodeProcess node) throws Exception {
+    String query =
+        "ALERTS{alertname='Massif%s', alertstate='firing', instance='%s'}"
+            .formatted(alert, node.httpAddress());
+    await(query, () -> !prometheus.query(query).isEmpty());
   }
 
   private static Connection connect() throws SQLException {

@@ -38,7 +38,11 @@ final class Prometheus implements AutoCloseable {
             directory.resolve("prometheus.yml"),
             demo.replace(DEMO_TARGETS, '"' + String.join("\", \"", targets) + '"')
                 .replace("_interval: 5s", "_interval: 500ms"));
-    Files.copy(Path.of("../monitoring/alerts.yml"), directory.resolve("alerts.yml"));
+    // How long a rule waits before it fires is tested with promtool.
+    Files.writeString(
+        directory.resolve("alerts.yml"),
+        Files.readString(Path.of("../monitoring/alerts.yml"))
+            .replaceAll("for: \\d+\\w", "for: 0s"));
     address = FreePorts.addresses(1).getFirst();
     log = directory.resolve("prometheus.log");
     process =

@@ -5,6 +5,7 @@ import io.massifdb.cluster.membership.ClusterRequest;
 import io.massifdb.kvapi.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,13 +28,13 @@ public final class RangeCommand {
     for (RangeReport range : ranges) {
       NodeId leaseholder = range.leaseholder();
       System.out.printf(
-          "%-7d %-11s %-12s %12d %10d  %s%n",
+          "%-7d %-11s %-12s %12s %10d  %s%n",
           range.id(),
           leaseholder == null ? "-" : leaseholder.toString(),
           range.replicas().stream()
               .map(node -> node + (range.learners().contains(node) ? "*" : ""))
               .collect(Collectors.joining(",")),
-          range.sizeBytes(),
+          Objects.toString(range.knownBytes(), "-"),
           range.appliedIndex(),
           range.start());
     }

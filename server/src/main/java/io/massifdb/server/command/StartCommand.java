@@ -10,6 +10,7 @@ import io.massifdb.server.command.config.OptionFiller;
 import io.massifdb.server.command.config.Settings;
 import io.massifdb.server.command.config.SizeConverter;
 import io.massifdb.server.log.LineFormat;
+import io.massifdb.server.log.ProcessLog;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.MemoryOptions;
 import io.massifdb.server.memory.MemoryPlan;
@@ -81,7 +82,7 @@ public final class StartCommand implements Callable<Integer> {
       converter = SizeConverter.class,
       description =
           "the data directory's share of its disk, for metrics and warnings; writes are not"
-              + " limited (default: the whole file system)")
+              + " limited (default 0: the whole file system)")
   private long diskQuotaBytes;
 
   @Option(
@@ -209,7 +210,7 @@ public final class StartCommand implements Callable<Integer> {
       Settings settings = Settings.load(config, environment());
       settings.requireOnly(OptionFiller.keys(command));
       filler.fill(command, settings);
-      logFormat = telemetry.configureLog();
+      logFormat = telemetry.configureLog(environment());
       settings.misspelledVariables(OptionFiller.keys(command)).forEach(this::warn);
       return resolve();
     } catch (IllegalArgumentException | ParameterException e) {
@@ -300,6 +301,7 @@ public final class StartCommand implements Callable<Integer> {
       LOG.warn("{}", message);
     } else {
       commandLine().getErr().println(message);
+      ProcessLog.keep(StartCommand.class, message);
     }
   }
 

@@ -33,7 +33,9 @@ final class TelemetryOptions {
   @Option(
       names = "--log-min-duration-statement",
       paramLabel = "DURATION",
-      description = "log statements that take so long, as 250ms; 0 logs all (default -1: none)")
+      description =
+          "log statements that take so long, as 250ms; a bare number is milliseconds; 0 logs all"
+              + " (default -1: none)")
   private String slow = "-1";
 
   @Option(
@@ -53,16 +55,23 @@ final class TelemetryOptions {
   private @Nullable String ratio;
 
   /** From now on the process logs as the options say. */
-  LineFormat configureLog() {
-    String given = level;
-    LogLevels levels =
-        given == null
-            ? ProcessLog.levels()
-            : StartCommand.checked("--log-level", () -> LogLevels.parse(given));
+  LineFormat configureLog(Map<String, String> environment) {
+    LogLevels levels = levels(environment);
     LineFormat lines = StartCommand.checked("--log-format", () -> LineFormat.parse(format));
     // The memory budget is logged at every level.
     ProcessLog.configure(levels.withDefault(NodeMemory.class, Severity.INFO), lines);
     return lines;
+  }
+
+  private LogLevels levels(Map<String, String> environment) {
+    String given = level;
+    if (given != null) {
+      return StartCommand.checked("--log-level", () -> LogLevels.parse(given));
+    }
+    String variable = environment.getOrDefault("MASSIF_LOG", "");
+    return variable.isBlank()
+        ? ProcessLog.levels()
+        : StartCommand.checked("MASSIF_LOG", () -> LogLevels.parse(variable));
   }
 
   TelemetrySettings resolve(Map<String, String> environment, Consumer<String> warn) {

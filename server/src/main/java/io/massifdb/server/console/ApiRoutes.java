@@ -4,9 +4,11 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.console.api.Charts;
+import io.massifdb.server.console.api.NameSearch;
 import io.massifdb.server.console.api.Overview;
 import io.massifdb.server.console.api.RangeAnswers;
 import io.massifdb.server.console.api.SqlAnswers;
+import io.massifdb.server.console.api.TableSizes;
 import io.massifdb.server.console.api.Viewer;
 import io.massifdb.server.console.api.ViewerSession;
 import io.massifdb.server.console.history.ChartHistory;
@@ -56,7 +58,8 @@ final class ApiRoutes {
     return switch (request.path()) {
       case "/api/overview" -> Overview.of(node, sight(), shared.watch().charts());
       case "/api/charts" -> charts();
-      case "/api/ranges" -> ranges().at(request.number("at", 0, Long.MAX_VALUE, Long.MAX_VALUE));
+      case "/api/ranges" ->
+          ranges().at(request.number("at", 0, Long.MAX_VALUE, Long.MAX_VALUE), search());
       case "/api/events" -> ranges().eventsAfter(request.number("since", 0, Long.MAX_VALUE, 0));
       case "/api/statements" -> sql(SqlAnswers::statements);
       case "/api/sessions" -> sql(SqlAnswers::sessions);
@@ -119,11 +122,20 @@ final class ApiRoutes {
     if (only != null && !open.contains(only)) {
       throw new Refusal(404, "there is no such database that this role may connect to");
     }
-    return SqlAnswers.Tables.together(
-        (only == null ? open : List.of(only))
-            .stream()
-                .map(database -> sql(database, answers -> answers.tables(map, rights())))
-                .toList());
+    SqlAnswers.Tables tables =
+        SqlAnswers.Tables.together(
+            (only == null ? open : List.of(only))
+                .stream().map(database -> sql(database, SqlAnswers::tables)).toList());
+    takeTurn();
+    try {
+      return new TableSizes(node.sizes(), map, rights()).measured(tables, search());
+    } finally {
+      shared.sqlTurns().release();
+    }
+  }
+
+  private NameSearch search() {
+    return new NameSearch(request.optional("find"));
   }
 
   private List<String> databases() {

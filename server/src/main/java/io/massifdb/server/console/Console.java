@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Console implements AutoCloseable {
   private static final int SQL_SESSIONS_MAX = 8;
+  private static final String KILLED = "the node was killed";
   private static final String NOT_READY = "the node is starting, or the cluster is not initialised";
 
   private final boolean secure;
@@ -33,6 +34,7 @@ public final class Console implements AutoCloseable {
   private volatile @Nullable DemoControls demo;
   private volatile Supplier<Optional<String>> trouble = Optional::empty;
   private volatile boolean restarting;
+  private volatile boolean killed;
   private boolean closed;
 
   /** What there is to see once the node is a running member, and who may see it. */
@@ -96,10 +98,17 @@ public final class Console implements AutoCloseable {
     demo = controls;
   }
 
+  /** The pages go on, but the node has no metrics any more. */
+  public void nodeWasKilled() {
+    killed = true;
+    trouble = () -> Optional.of(KILLED);
+  }
+
   /** Goes on, with its history, for the next run of a node that was killed. */
   public Console reusedWith(Metrics ofNextRun) {
     metrics = ofNextRun;
     restarting = true;
+    killed = false;
     return this;
   }
 
@@ -120,7 +129,9 @@ public final class Console implements AutoCloseable {
       case "/health" -> health(now == null || restarting ? null : now.view());
       case "/health/live" -> new Response(200, Response.JSON, "{\"status\":\"live\"}\n");
       case "/metrics" ->
-          new Response(200, "text/plain; version=0.0.4; charset=utf-8", metrics.text());
+          killed
+              ? Response.text(503, KILLED)
+              : new Response(200, "text/plain; version=0.0.4; charset=utf-8", metrics.text());
       default -> {
         if (secure && !request.encrypted()) {
           yield HttpLogin.redirectToTls(request);

@@ -2,6 +2,7 @@ package io.massifdb.server.log;
 
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.sqlengine.telemetry.QueryId;
 import io.massifdb.sqlengine.telemetry.SqlStateCode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,14 +17,16 @@ import org.jspecify.annotations.Nullable;
 final class Anonymous {
   private static final String HIDDEN = "?";
 
-  /** These speak of nodes, addresses and the system's own ranges only. */
+  /** These speak of nodes, addresses, options and the system's own ranges only. */
   private static final List<String> WITHOUT_USER_DATA =
       List.of(
+          "io.massifdb.cluster.allocator.",
           "io.massifdb.cluster.health.",
           "io.massifdb.cluster.membership.",
           "io.massifdb.cluster.rpc.",
           "io.massifdb.cluster.version.",
           "io.massifdb.rangestore.loop.StallDetector",
+          "io.massifdb.server.command.StartCommand",
           "io.massifdb.server.memory.",
           "io.massifdb.txnlayer.oracle.");
 
@@ -58,6 +61,7 @@ final class Anonymous {
     return switch (argument) {
       case null -> true;
       case Number _, Boolean _, Enum<?> _, Duration _, NodeId _, RangeId _, SqlStateCode _ -> true;
+      case QueryId _ -> true;
       default -> false;
     };
   }

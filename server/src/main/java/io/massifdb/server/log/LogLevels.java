@@ -2,6 +2,7 @@ package io.massifdb.server.log;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Which entries are written: {@code LEVEL[,LOGGER=LEVEL]...}.
@@ -18,7 +19,7 @@ public record LogLevels(Severity general, Map<String, Severity> byLogger) {
   }
 
   /**
-   * @throws IllegalArgumentException if a level is unknown
+   * @throws IllegalArgumentException if a level or a logger is unknown
    */
   public static LogLevels parse(String text) {
     Severity general = DEFAULT.general;
@@ -29,10 +30,25 @@ public record LogLevels(Severity general, Map<String, Severity> byLogger) {
       if (equals < 0) {
         general = level;
       } else {
-        byLogger.put(shortened(part.substring(0, equals).strip()), level);
+        byLogger.put(shortened(existing(part.substring(0, equals).strip())), level);
       }
     }
     return new LogLevels(general, byLogger);
+  }
+
+  /** A misspelled name would be without effect. The JDK's packages cannot be looked up. */
+  private static String existing(String logger) {
+    ClassLoader classes = LogLevels.class.getClassLoader();
+    if (logger.matches("(javax?|jdk|sun|com\\.sun)(\\..+)?")
+        || (logger.matches("[\\w$]+(\\.[\\w$]+)*")
+            && Stream.of(OWN + logger, logger)
+                .map(name -> name.replace('.', '/'))
+                .flatMap(name -> Stream.of(name + "/", name + ".class"))
+                .anyMatch(name -> classes.getResource(name) != null))) {
+      return logger;
+    }
+    throw new IllegalArgumentException(
+        "'" + logger + "' is no package or class, as rangestore or rangestore.SplitQueue are");
   }
 
   /** Unless that logger has a level of its own. */

@@ -59,6 +59,13 @@ public final class ProcessLog {
     javaLogging = bridge;
   }
 
+  /** For {@link #recent} only: a warning that the caller prints in its own way. */
+  public static void keep(Class<?> logger, String warning) {
+    RECENT.add(
+        new LogEntry(
+            Instant.now(), Severity.WARN, logger.getName(), "{}", List.of(warning), null, null));
+  }
+
   /** The last entries from INFO up, whatever the levels are, without user data. */
   public static String recent() {
     return RECENT.text();

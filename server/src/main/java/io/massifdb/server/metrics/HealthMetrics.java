@@ -29,7 +29,7 @@ public record HealthMetrics(NodeId self, HealthMonitor health, Store store)
           counts.ranges());
       scrape.gauge(
           "massif_ranges_under_replicated",
-          "Those of massif_ranges that lack a voter or have one on a lost node",
+          "Those of massif_ranges that have a quorum, but lack a voter or have one on a lost node",
           counts.underReplicated());
       scrape.gauge(
           "massif_ranges_unavailable",

@@ -495,6 +495,10 @@ public final class Node implements ClusterService, AutoCloseable {
     return health;
   }
 
+  public RelationSizes sizes() {
+    return new RelationSizes(sender);
+  }
+
   public DiskWatch diskWatch() {
     return diskWatch;
   }

@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.cluster.health.RangeHealth;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeStates;
@@ -20,6 +21,7 @@ import io.massifdb.sqlfrontend.system.RangeActivity;
 import io.massifdb.sqlfrontend.system.SystemState;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What system tables show of the running node. */
@@ -127,7 +129,7 @@ final class NodeSystemState implements SystemState {
         table(range.start(), catalog),
         leaseholder == null ? null : (long) leaseholder.value(),
         range.replicas().stream().map(replica -> (long) replica.value()).toList(),
-        range.sizeBytes(),
+        Objects.requireNonNullElse(range.knownBytes(), -1L),
         health.state(range.replicas(), range.learners()).label(),
         activity(range.load()));
   }

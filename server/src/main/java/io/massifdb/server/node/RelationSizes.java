@@ -19,7 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the ranges for the uncompressed size of a table's rows or of an index, in one replica. */
-final class RelationSizes {
+public final class RelationSizes {
   private static final Duration BUDGET = Duration.ofSeconds(30);
 
   /** The view that asks has other figures, which an unavailable range shall not hold up. */
@@ -27,22 +27,49 @@ final class RelationSizes {
 
   private final RangeSender sender;
 
+  /**
+   * @param rows null when a node of an older release leads one of the ranges
+   */
+  public record Sizes(long tableBytes, long indexBytes, @Nullable Long rows) {}
+
   RelationSizes(RangeSender sender) {
     this.sender = sender;
   }
 
   long bytes(TableDescriptor table, IndexDescriptor index) {
-    return measure(table, index, BUDGET).stream().mapToLong(Answer.Size::bytes).sum();
+    return bytes(measure(table, index, BUDGET));
   }
 
   /** Null when a node of an older release leads one of the ranges. */
   @Nullable RowCounts rows(TableDescriptor table) {
-    List<Answer.Size> parts = measure(table, table.primary(), ROWS_BUDGET);
+    return counts(measure(table, table.primary(), ROWS_BUDGET));
+  }
+
+  private static @Nullable RowCounts counts(List<Answer.Size> parts) {
     return parts.stream().anyMatch(part -> part.liveKeys() < 0)
         ? null
         : new RowCounts(
             parts.stream().mapToLong(Answer.Size::liveKeys).sum(),
             parts.stream().mapToLong(Answer.Size::deadVersions).sum());
+  }
+
+  /** Null if a range gives no answer within the budget, which is for each index. */
+  public @Nullable Sizes of(TableDescriptor table, Duration budget) {
+    try {
+      List<Answer.Size> rows = measure(table, table.primary(), budget);
+      long indexBytes = 0;
+      for (IndexDescriptor index : table.indexes()) {
+        indexBytes += bytes(measure(table, index, budget));
+      }
+      RowCounts counts = counts(rows);
+      return new Sizes(bytes(rows), indexBytes, counts == null ? null : counts.live());
+    } catch (SqlException _) {
+      return null;
+    }
+  }
+
+  private static long bytes(List<Answer.Size> parts) {
+    return parts.stream().mapToLong(Answer.Size::bytes).sum();
   }
 
   private List<Answer.Size> measure(TableDescriptor table, IndexDescriptor index, Duration budget) {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -202,11 +203,47 @@ class StartOptionsTest {
     assertThat(new Massif(folder, "start --dta @d").fails(2)).contains("Did you mean --data?");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          log-level | loud | is not a level
+          log-level | info, | is not a level
+          log-level | info,nosuch=debug | is no package or class
+          log-level | =debug | is no package or class
+          log-format | xml | neither text nor json
+          log-min-duration-statement | -5s | is not a duration
+          log-min-duration-statement | 1.5 | is not a duration
+          log-min-duration-statement | 30d | more than 24 days
+          log-min-duration-statement | 99999999999999999999 | more than 100 years
+          disk-quota | -1 | is not a size
+          disk-quota | 80% | is not a size
+          otlp-endpoint | 127.0.0.1:4318 | must be a URL
+          trace-sample-ratio | half | from 0 to 1
+          trace-sample-ratio | 2 | from 0 to 1
+          """)
+  void aBadValueForMonitoringIsAUsageError(String option, String value, String message) {
+    String variable = "MASSIF_" + option.toUpperCase(Locale.ROOT).replace('-', '_');
+    String flag = "--data @d --" + option + "=" + value;
+    assertRefused(Map.of(variable, value), "--data @d", message);
+    assertRefused(Map.of(variable, value), "--data @d", variable);
+    assertThatThrownBy(() -> start(Map.of(), flag)).hasMessageContaining(option);
+    assertThat(new Massif(folder, "start " + flag).fails(2)).contains(message);
+  }
+
+  @Test
+  void slowStatementsWithoutAUnitAreMilliseconds() {
+    String options = "--data @d --disk-quota 0 --log-min-duration-statement 250";
+    assertThat(start(Map.of(), options).telemetry().slowStatementMillis()).isEqualTo(250);
+  }
+
   @Test
   void mistakesInTheEnvironment() {
     assertRefused(Map.of(), "", "--data DIR is required");
     assertRefused(Map.of(), "--config @conf", "conf does not exist");
     assertRefused(Map.of("MASSIF_GC_TTL", "4"), "--data @d", "MASSIF_GC_TTL: invalid value");
+    assertRefused(Map.of("MASSIF_LOG", "loud"), "--data @d", "MASSIF_LOG: 'loud' is not a level");
     assertRefused(Map.of("MASSIF_CERTS", "c"), "--data @d --insecure", "is set by MASSIF_CERTS");
     Massif typo =
         new Massif(

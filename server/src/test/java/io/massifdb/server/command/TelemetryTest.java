@@ -18,10 +18,15 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,12 +43,23 @@ class TelemetryTest {
   /** The bytes of all exports, by their path and header. */
   private final Map<String, String> exports = new ConcurrentHashMap<>();
 
+  private final Logger splitLog = Logger.getLogger("io.massifdb.rangestore.SplitQueue");
+  private final BlockingQueue<String> splits = new LinkedBlockingQueue<>();
+
   private HttpServer collector;
+
+  @BeforeEach
+  void hearOfSplits() {
+    splitLog.setLevel(Level.INFO);
+    splitLog.setFilter(entry -> !splits.add(entry.getMessage()));
+  }
 
   @AfterEach
   void stop() {
     nodes.forEach(StartedNode::close);
     collector.stop(0);
+    splitLog.setFilter(null);
+    splitLog.setLevel(null);
   }
 
   private String startCollector() throws IOException {
@@ -65,7 +81,8 @@ class TelemetryTest {
   private void start(int node, List<String> rpc, Map<String, String> environment, String options) {
     String line =
         "start --insecure --data @d%d --sql 0 --http 0 --rpc %s --join %s%s"
-            .formatted(node, rpc.get(node - 1), String.join(",", rpc), options);
+                .formatted(node, rpc.get(node - 1), String.join(",", rpc), options)
+            + " --range-split-bytes 64KiB";
     nodes.add(new Massif(folder, environment, line).start());
   }
 
@@ -85,7 +102,9 @@ class TelemetryTest {
     String url = startCollector();
     List<String> rpc = FreePorts.addresses(2);
     start(1, rpc, Map.of(), " --otlp-endpoint " + url + " --trace-sample-ratio 0");
-    assertThat(bundle("early.zip", rpc.get(0)).get("node/node.txt")).contains("cluster: none");
+    Map<String, String> early = bundle("early.zip", rpc.get(0));
+    assertThat(early.get("node/node.txt")).contains("cluster: none");
+    assertThat(early.get("node/log.txt")).contains("WARN StartCommand waiting for a cluster");
     start(
         2,
         rpc,
@@ -98,6 +117,12 @@ class TelemetryTest {
     for (StartedNode node : nodes) {
       write(node, nodes.indexOf(node));
     }
+
+    String split;
+    do {
+      split = splits.take();
+    } while (!split.startsWith("split by size"));
+    assertThat(split).matches("split by size: range=r\\d+ bytes=\\d+");
 
     Map<String, String> whole = bundle("whole.zip", rpc.get(0));
     assertThat(whole.get("README.txt")).contains("All nodes have answered");
@@ -133,6 +158,8 @@ class TelemetryTest {
       statement.execute("CREATE TABLE IF NOT EXISTS private_table (k text PRIMARY KEY)");
       if (number == 0) {
         statement.execute("ALTER TABLE private_table SPLIT AT VALUES ('private')");
+        statement.execute(
+            "INSERT INTO private_table SELECT lpad(i::text, 500) FROM generate_series(1, 300) i");
       }
       statement.execute(
           "INSERT INTO private_table VALUES ('private value %d') /*traceparent='00-%s-%016x-01'*/"

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.trace.TraceParent;
+import io.massifdb.sqlengine.telemetry.QueryId;
 import io.massifdb.sqlengine.telemetry.Quoted;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.time.Instant;
@@ -83,6 +84,14 @@ class LogTest {
             "fields":{"range":7,"by":"\\"\\\\"},\
             "trace_id":"00000000000000010000000000000002","span_id":"0000000000000003"}
             """);
+  }
+
+  @Test
+  void aQueryIdIsAStringInJsonAndStaysInABundle() {
+    LogEntry entry = entry(Severity.WARN, null, "query_id={}", new QueryId(Long.MIN_VALUE + 1));
+
+    assertThat(LineFormat.JSON.write(entry)).contains("{\"query_id\":\"-9223372036854775807\"}");
+    assertThat(Anonymous.line(entry)).endsWith("query_id=-9223372036854775807\n");
   }
 
   @Test

@@ -44,6 +44,32 @@ public record SqlServices(
     Telemetry telemetry,
     Clock clock,
     RandomSource random) {
+  /** For sessions whose statements shall not count in the node's metrics. */
+  public SqlServices countingIn(Metrics other) {
+    return new SqlServices(
+        transactions,
+        catalog,
+        planner,
+        plans,
+        statistics,
+        sampler,
+        usage,
+        rowIds,
+        sequences,
+        notifications,
+        backends,
+        ranges,
+        system,
+        other,
+        memory,
+        spill,
+        flows,
+        admission,
+        telemetry,
+        clock,
+        random);
+  }
+
   public long nowMicros() {
     return clock.wallMillis() * 1000;
   }

@@ -53,7 +53,7 @@ public final class SlowStatements implements StatementListener {
         statement.rows(),
         outcome,
         names.processId(),
-        statement.queryId(),
+        new QueryId(statement.queryId()),
         new Quoted(names.user()),
         new Quoted(names.database()),
         new Quoted(names.application()),

@@ -34,7 +34,7 @@ final class MassifHotRanges extends ListedTable {
               .set("requests_per_second", load.requests())
               .set("reads_per_second", load.reads())
               .set("writes_per_second", load.writes())
-              .set("size_bytes", range.sizeBytes());
+              .set("size_bytes", range.sizeBytes() < 0 ? null : range.sizeBytes());
       KeySpan span = range.span();
       Key key = load.busyKey();
       TableDescriptor table = names.mainTable(span, key);

@@ -31,7 +31,7 @@ final class MassifRanges extends ListedTable {
           .set("table_name", range.tableName())
           .set("leaseholder", range.leaseholder())
           .set("replicas", ArrayValue.of(SqlType.INT8, range.replicas()))
-          .set("size_bytes", range.sizeBytes())
+          .set("size_bytes", range.sizeBytes() < 0 ? null : range.sizeBytes())
           .set("state", range.state());
     }
   }

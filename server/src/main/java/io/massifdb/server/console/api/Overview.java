@@ -3,6 +3,7 @@ package io.massifdb.server.console.api;
 import static io.massifdb.server.console.api.Numbers.rounded;
 import static io.massifdb.server.console.api.Numbers.whole;
 
+import io.massifdb.cluster.health.RangeHealth.State;
 import io.massifdb.cluster.membership.NodeStates;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -12,7 +13,6 @@ import io.massifdb.server.console.history.MappedRange;
 import io.massifdb.server.console.history.NodeFigures;
 import io.massifdb.server.console.history.RangeMap;
 import io.massifdb.server.node.Node;
-import io.massifdb.server.node.RangeHealth.State;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -84,7 +84,7 @@ public record Overview(
   }
 
   private static long bytes(List<MappedRange> ranges) {
-    return ranges.stream().mapToLong(MappedRange::bytes).sum();
+    return ranges.stream().mapToLong(MappedRange::countedBytes).sum();
   }
 
   /** The worst first. */

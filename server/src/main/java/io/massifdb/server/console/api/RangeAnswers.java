@@ -14,8 +14,11 @@ import io.massifdb.server.console.history.RangeEvent;
 import io.massifdb.server.console.history.RangeHistory;
 import io.massifdb.server.console.history.RangeMap;
 import io.massifdb.sqlfrontend.system.KeyNames;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +32,9 @@ public final class RangeAnswers {
   private final long newest;
   private final KeyNames names;
 
+  /** A range can hold thousands of tables, and have hundreds of events. */
+  private final Map<KeySpan, String> eventNames = new HashMap<>();
+
   /** The map at {@code time}; it can be had from {@code oldest} to {@code newest}. */
   public record Ranges(
       long time, long oldest, long newest, List<Member> nodes, List<Range> ranges) {}
@@ -40,6 +46,7 @@ public final class RangeAnswers {
    * A range on the map.
    *
    * @param table the one that gets most requests, else the first; {@code index} likewise
+   * @param tables some of those in it, first those that were searched for
    * @param start null where the range begins before that index; {@code end} likewise
    * @param hotKey the key that most requests are for, if there is one
    */
@@ -56,7 +63,7 @@ public final class RangeAnswers {
       List<Integer> replicas,
       List<Integer> learners,
       @Nullable Integer leaseholder,
-      long bytes,
+      @Nullable Long bytes,
       @Nullable Double readsPerSecond,
       @Nullable Double writesPerSecond,
       String state) {}
@@ -77,7 +84,7 @@ public final class RangeAnswers {
     this.names = new KeyNames(rights, EvaluationContext.NONE);
   }
 
-  public Ranges at(long time) {
+  public Ranges at(long time, NameSearch search) {
     RangeMap map = history.at(time);
     return new Ranges(
         map.time(),
@@ -86,10 +93,10 @@ public final class RangeAnswers {
         map.nodes().entrySet().stream()
             .map(node -> new Member(node.getKey().value(), node.getValue()))
             .toList(),
-        map.ranges().stream().map(range -> range(range, map)).toList());
+        map.ranges().stream().map(range -> range(range, map, search)).toList());
   }
 
-  private Range range(MappedRange range, RangeMap map) {
+  private Range range(MappedRange range, RangeMap map, NameSearch search) {
     KeySpan span = range.span();
     RangeLoad load = range.load();
     Key busy = load == null ? null : load.medianKey();
@@ -101,7 +108,11 @@ public final class RangeAnswers {
         table == null ? null : names.database(table),
         table == null ? null : names.name(table),
         index == null ? null : index.name(),
-        names.tables(span).stream().limit(TABLES_MAX).map(names::name).toList(),
+        names.tables(span).stream()
+            .map(names::name)
+            .sorted(Comparator.comparing(name -> !search.finds(name)))
+            .limit(TABLES_MAX)
+            .toList(),
         values(table, index, span.start()),
         values(table, index, span.end()),
         values(table, index, load != null && load.mostlyOneKey() ? busy : null),
@@ -142,7 +153,7 @@ public final class RangeAnswers {
     if (start.compareTo(Keys.CATALOG_START) < 0) {
       return "directory";
     }
-    return start.compareTo(Keys.TABLES_START) < 0 ? "catalog" : "(no table)";
+    return start.compareTo(Keys.TABLES_START) < 0 ? "catalog" : "no table";
   }
 
   public Events eventsAfter(long time) {
@@ -161,8 +172,9 @@ public final class RangeAnswers {
   }
 
   private String subject(MappedRange first, int ranges) {
+    String name = eventNames.computeIfAbsent(first.span(), _ -> name(first));
     return "Range %d (%s)%s"
-        .formatted(first.id(), name(first), ranges > 1 ? " and " + (ranges - 1) + " more" : "");
+        .formatted(first.id(), name, ranges > 1 ? " and " + (ranges - 1) + " more" : "");
   }
 
   private static String what(RangeEvent event) {

@@ -1,12 +1,5 @@
 package io.massifdb.server.console.api;
 
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.server.console.history.MappedRange;
-import io.massifdb.server.console.history.RangeMap;
-import io.massifdb.sqlfrontend.system.KeyNames;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +54,8 @@ public final class SqlAnswers {
       """
       SELECT d.datname AS name, pg_get_userbyid(d.datdba) AS owner,
              has_database_privilege(d.oid, 'CONNECT') AS may_connect,
-             numbackends AS connections, xact_commit AS commits, xact_rollback AS rollbacks
+             numbackends - (d.datname = current_database())::int AS connections,
+             xact_commit AS commits, xact_rollback AS rollbacks
       FROM pg_database AS d LEFT JOIN pg_stat_database AS massif_console ON datid = d.oid
       WHERE NOT d.datistemplate ORDER BY d.datname\
       """;
@@ -71,8 +65,7 @@ public final class SqlAnswers {
       SELECT current_database() AS database_name, schemaname AS schema_name,
              c.relname AS table_name, relid AS table_id,
              CASE WHEN reltuples >= 0 THEN reltuples::int8 END AS estimated_rows,
-             pg_table_size(relid::regclass) AS table_bytes,
-             pg_indexes_size(relid::regclass) AS index_bytes, seq_scan, idx_scan,
+             seq_scan, idx_scan,
              seq_tup_read + coalesce(idx_tup_fetch, 0) AS rows_read,
              n_tup_ins + n_tup_upd + n_tup_del AS rows_written
       FROM pg_stat_user_tables AS massif_console JOIN pg_class AS c ON c.oid = relid
@@ -81,7 +74,7 @@ public final class SqlAnswers {
 
   private final ViewerSession session;
 
-  /** Tables with their sizes and how they are used. */
+  /** Tables and how they are used; {@link TableSizes} adds their sizes. */
   public record Tables(List<Map<String, @Nullable Object>> tables, List<String> notices) {
     public static Tables together(List<Tables> parts) {
       return new Tables(
@@ -125,19 +118,8 @@ public final class SqlAnswers {
   }
 
   /** Of the session's database. */
-  public Tables tables(RangeMap map, Rights rights) {
-    KeyNames names = new KeyNames(rights, EvaluationContext.NONE);
-    Map<Long, Integer> ranges = new HashMap<>();
-    for (MappedRange range : map.ranges()) {
-      for (TableDescriptor table : names.tables(range.span())) {
-        ranges.merge(table.id(), 1, Integer::sum);
-      }
-    }
-    var tables = session.query(TABLES);
-    for (Map<String, @Nullable Object> table : tables) {
-      table.put("ranges", table.get("table_id") instanceof Long id ? ranges.get(id) : null);
-    }
-    return new Tables(tables, session.notices());
+  public Tables tables() {
+    return new Tables(session.query(TABLES), session.notices());
   }
 
   public Object cancel(int processId) {

@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.audit.AuditLog;
 import io.massifdb.sqlengine.audit.SessionAudit;
+import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.session.SqlServices;
 import java.util.List;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * takes no place under the connection limits: the console is needed most when those are used up.
  */
 public final class ViewerSession implements AutoCloseable {
+  /** Nobody reads these. In the node's, an open console would look like load. */
+  private static final Metrics UNSEEN = new Metrics();
+
   private final SqlRows rows = new SqlRows();
   private final MessageWriter writer = new MessageWriter(rows);
   private final Session session;
@@ -38,7 +42,9 @@ public final class ViewerSession implements AutoCloseable {
             "DateStyle", "ISO",
             "TimeZone", "UTC");
     int processId = services.backends().local().newProcessId();
-    session = new Session(services, writer, processId, 0, parameters, viewer.authentication());
+    session =
+        new Session(
+            services.countingIn(UNSEEN), writer, processId, 0, parameters, viewer.authentication());
     audit = session.auditTo(log, client);
   }
 

@@ -1,10 +1,10 @@
 package io.massifdb.server.console.history;
 
+import io.massifdb.cluster.health.RangeHealth;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.node.Node;
-import io.massifdb.server.node.RangeHealth;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

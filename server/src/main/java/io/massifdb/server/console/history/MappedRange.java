@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A range on the map.
  *
+ * @param bytes null if unknown
  * @param load null if unknown
  */
 public record MappedRange(
@@ -19,7 +20,7 @@ public record MappedRange(
     List<NodeId> replicas,
     List<NodeId> learners,
     @Nullable NodeId leaseholder,
-    long bytes,
+    @Nullable Long bytes,
     @Nullable RangeLoad load) {
   /** Below these, a change of size or load hardly shows. */
   private static final double FEW_BYTES = 64 << 10;
@@ -35,7 +36,7 @@ public record MappedRange(
         before == null ? report.replicas() : shared(report.replicas(), before.replicas),
         List.copyOf(report.learners()),
         report.leaseholder(),
-        report.sizeBytes(),
+        report.knownBytes(),
         report.load());
   }
 
@@ -46,6 +47,11 @@ public record MappedRange(
   /** As last seen, now that none of its replicas answers. */
   MappedRange lost() {
     return new MappedRange(id, span, replicas, learners, null, bytes, null);
+  }
+
+  /** For sums, to which an unknown size adds nothing. */
+  public long countedBytes() {
+    return bytes == null ? 0 : bytes;
   }
 
   List<NodeId> voters() {
@@ -62,7 +68,7 @@ public record MappedRange(
   /** How much size or load differ: from 0, not at all, towards 1. */
   double drift(MappedRange other) {
     return Math.max(
-        drift((double) bytes, (double) other.bytes, FEW_BYTES),
+        drift((double) countedBytes(), (double) other.countedBytes(), FEW_BYTES),
         drift(requests(), other.requests(), FEW_REQUESTS));
   }
 

@@ -1,7 +1,7 @@
 package io.massifdb.server.console.history;
 
+import io.massifdb.cluster.health.RangeHealth;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.server.node.RangeHealth;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

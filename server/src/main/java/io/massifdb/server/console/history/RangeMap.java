@@ -1,12 +1,12 @@
 package io.massifdb.server.console.history;
 
+import io.massifdb.cluster.health.RangeHealth;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeStates;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.server.node.RangeHealth;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,13 +2,13 @@ package io.massifdb.server.console.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.cluster.health.RangeHealth.State;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.rangestore.RangeLoad;
-import io.massifdb.server.node.RangeHealth.State;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,7 @@ import { rangeDetails } from './range-details.js';
 import { rangeMap } from './range-map.js';
 import { Timeline } from './timeline.js';
 
-/** Properties: `filter` and `tools` of the map; `beside(ranges, select)` draws what stands next to the events. */
+/** Properties: `find`, `filter` and `tools` of the map; `beside(ranges, select)` draws what stands next to the events. */
 export class Replay extends Component {
   state = { at: null, selected: null };
 
@@ -18,8 +18,8 @@ export class Replay extends Component {
   select = (selected) => this.setState({ selected });
   showEvent = ({ time, range }) => this.setState({ at: time, selected: range });
 
-  render({ beside }, { at }) {
-    return poll('events', 2000, (history) => poll(withQuery('ranges', { at }), at == null ? 1000 : 10_000, (answer) =>
+  render({ beside, find }, { at }) {
+    return poll('events', 2000, (history) => poll(withQuery('ranges', { at, find }), at == null ? 1000 : 10_000, (answer) =>
       loaded(answer, (map) => [
         this.mapCard(map, history.data),
         h('div.halves',

@@ -15,7 +15,7 @@ export function Databases({ params }) {
     return [
       card({ name: 'databases', title: 'Databases' }, databaseTable(databases, chosen)),
       chosen && card({ name: 'tables', title: `Tables of ${chosen}`, tools: finder('Find a table', params.find) },
-        h('div', { key: chosen }, poll(withQuery('tables', { database: chosen }), 10_000, (tables) =>
+        h('div', { key: chosen }, poll(withQuery('tables', { database: chosen, find: params.find }), 10_000, (tables) =>
           loaded(tables, (data) => tableTable(data.tables, params.find))))),
     ];
   }));

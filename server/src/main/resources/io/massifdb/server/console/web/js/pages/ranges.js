@@ -12,6 +12,7 @@ const BUSIEST = 6;
 
 export function Ranges({ params: { find, only = '' } }) {
   return h(Replay, {
+    find,
     filter: (range) => matches(find, range.name, range.database, ...range.tables) && (!only || range.state !== 'ok'),
     tools: [
       choice('Ranges shown', [['', 'All'], ['risk', 'At risk']], only, (chosen) => setParams({ only: chosen })),

@@ -13,12 +13,17 @@ export function contentionTable({ events }) {
     columns: [
       { title: 'Time', value: (event) => event.occurred_at, cell: (event) => clock(event.occurred_at) },
       { title: 'Kind', value: (event) => event.kind, cell: kind },
-      { title: 'Table and key', value: (event) => event.table_name, cell: (event) => event.table_name && twoLines(event.table_name, event.key) },
+      { title: 'Table and key', value: (event) => event.table_name, cell: subject },
       { title: 'Statement', wide: true, cell: (event) => sqlExcerpt(event.query) },
       { title: 'Other statement', wide: true, cell: (event) => sqlExcerpt(event.blocking_query) },
       { title: 'Waited', value: (event) => event.wait_ms, format: duration },
     ],
   });
+}
+
+/** A key without a table is that of an advisory lock. */
+function subject({ table_name: name, key }) {
+  return name == null && key == null ? null : twoLines(name ?? 'Advisory lock', key);
 }
 
 function kind(event) {

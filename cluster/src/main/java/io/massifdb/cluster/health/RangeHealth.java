@@ -1,4 +1,4 @@
-package io.massifdb.server.node;
+package io.massifdb.cluster.health;
 
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.InitialRanges;
@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Judges ranges by which nodes answer.
+ * Judges ranges by which nodes answer, for the metrics, SQL and the console alike.
  *
- * @param votersWanted fewer than three in a smaller cluster
+ * @param votersWanted 0 while the cluster is too small for the allocator to add voters
  */
 public record RangeHealth(List<NodeId> unreachable, int votersWanted) {
-  /** How a range stands. */
+  /** How a range stands. One without a quorum is not counted as under-replicated too. */
   public enum State {
     OK,
     UNDER_REPLICATED,
@@ -30,8 +30,8 @@ public record RangeHealth(List<NodeId> unreachable, int votersWanted) {
             .map(member -> report.standings().getOrDefault(member.id(), NodeStanding.ACTIVE))
             .filter(standing -> standing == NodeStanding.ACTIVE)
             .count();
-    return new RangeHealth(
-        report.unreachable(), (int) Math.min(active, InitialRanges.REPLICATION_FACTOR));
+    int wanted = InitialRanges.REPLICATION_FACTOR;
+    return new RangeHealth(report.unreachable(), active >= wanted ? wanted : 0);
   }
 
   public State state(List<NodeId> replicas, List<NodeId> learners) {
