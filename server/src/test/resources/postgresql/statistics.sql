@@ -55,3 +55,14 @@ UPDATE bare SET a = -7 WHERE a IN (3, 4);
 UPDATE bare SET a = 8 WHERE a IN (0, 1);
 SELECT calls, rows, toplevel FROM pg_stat_statements WHERE query LIKE '%UPDATE bare SET a = $_ WHERE a IN ($_, $_)';
 SELECT pg_blocking_pids(pg_backend_pid());
+-- section: what monitoring tools ask
+SELECT pg_wal_lsn_diff('1/a', pg_lsn('0/2')), pg_lsn('0a/ffffffff')::text, pg_lsn('0/2') - '0/5';
+SELECT pg_last_wal_receive_lsn()::text, pg_last_wal_replay_lsn()::text, pg_last_xact_replay_timestamp();
+SELECT pg_current_wal_lsn() - pg_current_wal_flush_lsn(), pg_current_wal_insert_lsn() - sent_lsn FROM pg_stat_replication;
+SELECT CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() ELSE false END AS paused;
+SELECT * FROM pg_ls_waldir() WHERE size < 0 UNION ALL SELECT * FROM pg_ls_archive_statusdir();
+SELECT * FROM pg_stat_get_progress_info('CLUSTER');
+SELECT * FROM pg_stat_archiver, pg_stat_bgwriter, pg_stat_wal, pg_stat_recovery_prefetch, pg_stat_slru, pg_stat_database_conflicts, pg_stat_gssapi LIMIT 0;
+SELECT * FROM pg_stat_progress_basebackup, pg_stat_progress_cluster, pg_stat_progress_vacuum LIMIT 0;
+SELECT * FROM pg_stat_replication_slots, pg_stat_subscription_stats, pg_stat_user_functions, pg_stat_xact_user_functions;
+SELECT roleid::regrole::text, member::regrole::text, roleid, member, grantor, admin_option FROM pg_auth_members WHERE member < 16384 ORDER BY 1;

@@ -14,11 +14,15 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.privilege.PredefinedRole;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The whole catalog of the cluster at one moment. Immutable, so that a statement sees one state
@@ -191,9 +195,30 @@ public final class CatalogSnapshot {
     return indexed(Kind.TYPE, databaseId, TypeDescriptor.class);
   }
 
+  /// Those that are stored.
   public Collection<RoleDescriptor> roles() {
     noteEverything();
     return contents.roles.values();
+  }
+
+  /// The stored roles and the predefined ones.
+  public List<RoleDescriptor> allRoles() {
+    return Stream.concat(roles().stream(), unstoredRoles())
+        .sorted(Comparator.comparingLong(RoleDescriptor::id))
+        .toList();
+  }
+
+  /// The predefined roles whose id and name no stored role has.
+  private Stream<RoleDescriptor> unstoredRoles() {
+    return Stream.of(PredefinedRole.values())
+        .filter(it -> contents.roles.get(it.id()) == null)
+        .filter(
+            it -> contents.lookups.ids(new LookupKey(Kind.ROLE_NAME, 0, it.roleName())).isEmpty())
+        .map(PredefinedRole::descriptor);
+  }
+
+  private Optional<RoleDescriptor> unstoredRole(Predicate<RoleDescriptor> wanted) {
+    return recorded(unstoredRoles().filter(wanted).findFirst().orElse(null));
   }
 
   /// The tables, views, sequences and types of one schema.
@@ -261,12 +286,15 @@ public final class CatalogSnapshot {
 
   public Optional<RoleDescriptor> role(String name) {
     noteEverything();
-    return named(contents.roles, Kind.ROLE_NAME, 0, name);
+    Optional<RoleDescriptor> stored = named(contents.roles, Kind.ROLE_NAME, 0, name);
+    return stored.isPresent() || !name.startsWith("pg_")
+        ? stored
+        : unstoredRole(it -> it.name().equals(name));
   }
 
   public Optional<RoleDescriptor> role(long id) {
     noteEverything();
-    return recorded(contents.roles.get(id));
+    return recorded(contents.roles.get(id)).or(() -> unstoredRole(it -> it.id() == id));
   }
 
   public Optional<Relation> relation(long id) {
@@ -413,6 +441,15 @@ public final class CatalogSnapshot {
 
   public CatalogSnapshot with(RoleDescriptor role) {
     return changed(role, true);
+  }
+
+  /// With the predefined roles among the stored ones.
+  public CatalogSnapshot withPredefinedRoles() {
+    CatalogSnapshot catalog = this;
+    for (RoleDescriptor role : unstoredRoles().toList()) {
+      catalog = catalog.with(role);
+    }
+    return catalog;
   }
 
   /// With the outcome of a change, whatever the object is here.

@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.ddl.role.LoginOptions;
 import io.massifdb.ddl.role.Owners;
+import io.massifdb.ddl.role.Roles;
 import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -108,6 +109,7 @@ public final class Databases {
       @Nullable String value,
       DdlContext context) {
     RoleDescriptor role = context.role(context.roleName(roleName));
+    Roles.requireUnreserved(role);
     long databaseId = database == null ? 0 : existing(database, context).id();
     return role.withSettings(changed(role.settings(), databaseId, name, value, context));
   }

@@ -63,13 +63,19 @@ public final class Drops {
               context,
               SqlState.UNDEFINED_FUNCTION,
               word(statement.kind()) + " " + String.join(".", name.names) + "()");
-      case EXTENSION ->
-          missing(
-              statement,
-              context,
-              SqlState.UNDEFINED_OBJECT,
-              "extension",
-              String.join(".", name.names));
+      case EXTENSION -> {
+        if (last(name).equals("massif")) {
+          throw new SqlException(
+              SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+              "cannot drop extension massif because it is required by the database system");
+        }
+        yield missing(
+            statement,
+            context,
+            SqlState.UNDEFINED_OBJECT,
+            "extension",
+            String.join(".", name.names));
+      }
     };
   }
 

@@ -132,6 +132,10 @@ public final class Rights {
     return unrestricted || inherited.contains(roleId);
   }
 
+  public boolean has(PredefinedRole predefined) {
+    return has(predefined.id());
+  }
+
   /// Whether the user may become the role, whether he inherits from it or not.
   public boolean isMember(RoleDescriptor other) {
     return unrestricted || (role != null && reached(catalog, role, false).contains(other.id()));

@@ -5,6 +5,7 @@ import static io.massifdb.ddl.DdlContext.last;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.privilege.Membership;
+import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
@@ -121,6 +122,7 @@ public final class Roles {
   /** ALTER ROLE ... RENAME: the owner of what the role owned is called so too. */
   public static SchemaChange rename(String name, String newName, DdlContext context) {
     RoleDescriptor role = context.role(name);
+    requireUnreserved(role);
     if (name.equals(context.user())) {
       throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "current user cannot be renamed");
     }
@@ -140,6 +142,11 @@ public final class Roles {
     if (role.name().equals(context.user())) {
       throw new SqlException(SqlState.OBJECT_IN_USE, "current user cannot be dropped");
     }
+    if (PredefinedRole.hasId(role.id())) {
+      throw new SqlException(
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+          "cannot drop role " + role.name() + " because it is required by the database system");
+    }
     Owners.requireNothing(role, context.catalog());
     CatalogSnapshot catalog = context.catalog().withoutRole(role.id());
     requireAdministrator(role, catalog);
@@ -157,10 +164,22 @@ public final class Roles {
   public static SchemaChange alter(
       Statement.AlterRole statement, DdlContext context, UnaryOperator<String> verifier) {
     RoleDescriptor role = context.role(context.roleName(statement.name()));
+    requireUnreserved(role);
     CatalogSnapshot catalog =
         context.catalog().with(changed(role, statement.options(), context, verifier));
     requireAdministrator(role, catalog);
     return withPasswordNotice(catalog, statement.options(), role.name());
+  }
+
+  /** Refuses to alter a predefined role. */
+  public static void requireUnreserved(RoleDescriptor role) {
+    if (PredefinedRole.hasId(role.id())) {
+      throw new SqlException(
+          new SqlState("42939"),
+          "role name \"" + role.name() + "\" is reserved",
+          "Cannot alter reserved roles.",
+          null);
+    }
   }
 
   /** Looks the role up by id, so that the commit fails if somebody demotes it meanwhile. */

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.DescriptorCodec;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.ddl.job.DroppedPrefixes;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
@@ -43,7 +44,9 @@ final class CatalogWriter {
       CatalogSnapshot changed,
       Timestamp lockedAt,
       Set<Long> read) {
-    CatalogSnapshot after = versioned(before, changed);
+    boolean usesPredefinedRole = read.stream().anyMatch(PredefinedRole::hasId);
+    CatalogSnapshot after =
+        versioned(before, usesPredefinedRole ? changed.withPredefinedRoles() : changed);
     transaction.put(CatalogKeys.VERSION, CatalogKeys.longBytes(after.version()), lockedAt);
     List<KeyValue> writes = new ArrayList<>();
     SortedSet<Long> onlyRead = new TreeSet<>(read);

@@ -23,6 +23,7 @@ import io.massifdb.expression.function.system.AdvisoryFunctions;
 import io.massifdb.expression.function.system.CatalogFunctionSignatures;
 import io.massifdb.expression.function.system.CatalogSetSignatures;
 import io.massifdb.expression.function.system.LargeObjectFunctions;
+import io.massifdb.expression.function.system.MonitoringFunctions;
 import io.massifdb.expression.function.system.NotificationFunctions;
 import io.massifdb.expression.function.system.SessionFunctions;
 import io.massifdb.expression.type.SqlType;
@@ -70,6 +71,7 @@ public final class FunctionLibrary {
     NotificationFunctions.register(registry);
     CatalogFunctionSignatures.register(registry);
     CatalogSetSignatures.register(registry);
+    MonitoringFunctions.register(registry);
     TypeMeasures.register(registry);
     SetFunctions.register(registry);
     EnumFunctions.register(registry);

@@ -60,15 +60,10 @@ public record PostgresSetting(
     return ALL.get(name.toLowerCase(Locale.ROOT));
   }
 
-  /// No other role may fill a node's log, or hide from it.
+  /// No other role may fill a node's log, or hide from it. Earlier releases let every role set it
+  /// without effect, so others get a warning and no error.
   public static boolean needsSuperuser(String name) {
     return name.equalsIgnoreCase("log_min_duration_statement");
-  }
-
-  /// For [#needsSuperuser].
-  public static SqlException denied(String name) {
-    return new SqlException(
-        SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to set parameter \"" + name + "\"");
   }
 
   /// `pg_dump` turns on `restrict_nonsystem_relation_kind` if `pg_settings` lists it.

@@ -11,15 +11,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Counts the rows of a table and keeps a random sample of them, of which it makes statistics. The
-/// sample is a reservoir (Vitter's algorithm R); the number of different values is estimated from
-/// it as PostgreSQL does, after Haas and Stokes (IBM research report RJ 10025, estimator Duj1).
+/// sample is a reservoir (Li's algorithm L, which draws how many rows to skip); the number of
+/// different values is estimated from it as PostgreSQL does, after Haas and Stokes (IBM research
+/// report RJ 10025, estimator Duj1).
 public final class StatisticsSample {
   /// PostgreSQL takes 300 rows for each histogram bucket.
   public static final int ROWS_MAX = 30_000;
+
+  /// A table of more than 100 columns gets fewer rows, which bounds the memory.
+  private static final int VALUES_MAX = 100 * ROWS_MAX;
 
   private static final int COMMON_MAX = 100;
   private static final int BUCKETS = 100;
@@ -27,23 +32,34 @@ public final class StatisticsSample {
   private final List<Integer> columnIds;
   private final List<SqlType> types;
   private final RandomSource random;
-  private final List<byte[] @Nullable []> sample = new ArrayList<>();
+  private final int capacity;
+  private final List<Sampled> sample = new ArrayList<>();
   private long rows;
+  private long nextWanted = 1;
+
+  /// The chance that a row enters the full sample.
+  private double chance = 1;
+
+  private static final class Sampled {
+    final long number;
+    final byte[] @Nullable [] keys;
+
+    Sampled(long number, byte[] @Nullable [] keys) {
+      this.number = number;
+      this.keys = keys;
+    }
+  }
 
   public StatisticsSample(List<Integer> columnIds, List<SqlType> types, RandomSource random) {
     this.columnIds = List.copyOf(columnIds);
     this.types = List.copyOf(types);
     this.random = random;
+    this.capacity = Math.min(ROWS_MAX, VALUES_MAX / Math.max(1, types.size()));
   }
 
   /// Counts a row; true when its values are wanted, by [#take].
   public boolean wants() {
-    rows++;
-    return sample.size() < ROWS_MAX || below(rows) < ROWS_MAX;
-  }
-
-  private long below(long bound) {
-    return Math.floorMod(random.nextLong(), bound);
+    return ++rows == nextWanted;
   }
 
   /// Takes the values of the row that was counted last.
@@ -53,14 +69,25 @@ public final class StatisticsSample {
       Object value = values[i];
       keys[i] = value == null ? null : ValueKey.of(value, types.get(i));
     }
-    // The sample stays in the order of the table.
-    if (sample.size() == ROWS_MAX) {
-      sample.remove(random.nextInt(ROWS_MAX));
+    if (sample.size() < capacity) {
+      sample.add(new Sampled(rows, keys));
+    } else {
+      sample.set(random.nextInt(capacity), new Sampled(rows, keys));
     }
-    sample.add(keys);
+    nextWanted = rows + 1;
+    if (sample.size() == capacity) {
+      chance *= StrictMath.exp(logOfUniform() / capacity);
+      nextWanted += (long) (logOfUniform() / StrictMath.log1p(-chance));
+    }
+  }
+
+  private double logOfUniform() {
+    return StrictMath.log(1 - random.nextDouble());
   }
 
   public TableStatistics statistics() {
+    // The correlation needs the order of the table.
+    sample.sort(Comparator.comparingLong(it -> it.number));
     Map<Integer, ColumnStatistics> columns = new TreeMap<>();
     for (int i = 0; i < columnIds.size(); i++) {
       if (ValueKey.isSupported(types.get(i))) {
@@ -75,8 +102,8 @@ public final class StatisticsSample {
 
   private ColumnStatistics column(int column) {
     List<byte[]> keys = new ArrayList<>();
-    for (byte[] @Nullable [] row : sample) {
-      byte[] key = row[column];
+    for (Sampled row : sample) {
+      byte[] key = row.keys[column];
       if (key != null) {
         keys.add(key);
       }
@@ -95,7 +122,7 @@ public final class StatisticsSample {
         distinct,
         correlation(asStored, values),
         common.stream().map(it -> new CommonValue(it.key(), it.count() / sampled)).toList(),
-        bounds(values, common));
+        bounds(values, Set.copyOf(common)));
   }
 
   /// Spearman's, of places and ranks, both counted from the middle; equal values share their mean
@@ -164,7 +191,7 @@ public final class StatisticsSample {
         .toList();
   }
 
-  private static List<byte[]> bounds(List<Counted> values, List<Counted> common) {
+  private static List<byte[]> bounds(List<Counted> values, Set<Counted> common) {
     List<byte[]> others = new ArrayList<>();
     for (Counted value : values) {
       if (!common.contains(value)) {

@@ -85,7 +85,6 @@ final class NodeSystemState implements SystemState {
                 zone(member.id()),
                 member.version(),
                 state(member.id(), report),
-                -1,
                 member.id().equals(node.id())))
         .toList();
   }

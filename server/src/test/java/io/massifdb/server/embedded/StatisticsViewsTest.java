@@ -178,6 +178,148 @@ class StatisticsViewsTest {
   }
 
   @Test
+  void predefinedRolesGiveTheirRights() throws SQLException {
+    assertThat(rows(two, "SELECT oid, rolname FROM pg_roles WHERE oid BETWEEN 3000 AND 5000"))
+        .containsExactly(
+            "3373|pg_monitor",
+            "3374|pg_read_all_settings",
+            "3375|pg_read_all_stats",
+            "3377|pg_stat_scan_tables",
+            "4200|pg_signal_backend");
+    run(
+        one,
+        "CREATE ROLE exporter LOGIN",
+        "CREATE ROLE worker LOGIN",
+        "CREATE DATABASE closed",
+        "REVOKE CONNECT ON DATABASE closed FROM PUBLIC");
+    try (Connection exporter = CLUSTER.connect(1, "exporter", "massif");
+        Connection worker = CLUSTER.connect(0, "worker", "massif")) {
+      run(worker, "SELECT 7 AS work");
+      String seen =
+          "SELECT a.query, s.query FROM pg_stat_activity a LEFT JOIN pg_stat_statements s ON"
+              + " queryid = query_id WHERE usename = 'worker'";
+      String cancel = "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE usename = ";
+      assertThat(rows(exporter, seen)).containsExactly("<insufficient privilege>|null");
+      assertFails(exporter, "SELECT pg_database_size('closed')", "42501");
+
+      run(two, "GRANT pg_monitor TO exporter");
+      assertThat(rows(exporter, seen)).containsExactly("SELECT 7 AS work|SELECT $1 AS work");
+      assertThat(
+              rows(
+                  exporter,
+                  "SELECT pg_database_size('closed'), pg_has_role('pg_read_all_settings',"
+                      + " 'usage')"))
+          .containsExactly("0|t");
+      assertFails(exporter, "SELECT pg_stat_reset()", "42501");
+      assertFails(exporter, cancel + "'worker'", "42501");
+
+      run(two, "REVOKE pg_monitor FROM exporter", "GRANT pg_signal_backend TO exporter");
+      assertThat(rows(exporter, seen)).containsExactly("<insufficient privilege>|null");
+      assertThat(rows(exporter, cancel + "'worker'")).containsExactly("t");
+      assertFails(exporter, cancel + "'massif'", "42501");
+    }
+    assertThat(rows(two, "SELECT count(*) FROM pg_auth_members WHERE member = 3373"))
+        .containsExactly("3");
+    assertFails(one, "DROP ROLE pg_monitor", "2BP01");
+    assertFails(one, "ALTER ROLE pg_monitor LOGIN", "42939");
+    assertFails(one, "ALTER ROLE pg_monitor RENAME TO watcher", "42939");
+    assertFails(one, "ALTER ROLE pg_monitor SET work_mem = '8MB'", "42939");
+  }
+
+  @Test
+  void theQueryIdOfASessionIsThatOfItsStatement() throws SQLException {
+    String sql =
+        "SELECT s.query FROM pg_stat_activity JOIN pg_stat_statements s ON queryid = query_id WHERE"
+            + " pid = "
+            + rows(two, "SELECT pg_backend_pid()").getFirst();
+    run(two, "SELECT '" + "x".repeat(2000) + "' AS long_text");
+    assertThat(rows(one, sql)).containsExactly("SELECT $1 AS long_text");
+    run(two, "PREPARE q AS SELECT $1::int AS prepared", "EXECUTE q(1)");
+    assertThat(rows(one, sql)).containsExactly("SELECT $1::int AS prepared");
+  }
+
+  @Test
+  void whatMassifDbLacksIsNullOrEmptyForMonitoringTools() throws SQLException {
+    assertThat(
+            rows(
+                one,
+                "SELECT buffers_alloc, archived_count, wal_bytes, pg_current_wal_lsn() - '0/0',"
+                    + " pg_last_xact_replay_timestamp() FROM pg_stat_bgwriter, pg_stat_archiver,"
+                    + " pg_stat_wal"))
+        .containsExactly("null|null|null|null|null");
+    assertThat(
+            rows(one, "SELECT confl_lock FROM pg_stat_database_conflicts WHERE datname = 'massif'"))
+        .containsExactly("null");
+    assertThat(rows(one, "SELECT encrypted FROM pg_stat_gssapi WHERE pid = pg_backend_pid()"))
+        .containsExactly("f");
+    for (String empty :
+        List.of(
+            "SELECT coalesce(confirmed_flush_lsn, '0/0') - '0/0' FROM pg_replication_slots",
+            "SELECT sent_lsn - replay_lsn FROM pg_stat_replication",
+            "SELECT size FROM pg_ls_waldir()",
+            "SELECT param20 FROM pg_stat_get_progress_info('VACUUM')",
+            "TABLE pg_stat_wal_receiver")) {
+      assertThat(rows(one, empty)).as(empty).isEmpty();
+    }
+    assertThat(rows(one, "SELECT pg_wal_lsn_diff('1/a', pg_lsn('0/2')), pg_lsn('0a/ffffffff')"))
+        .containsExactly("4294967304|A/FFFFFFFF");
+    assertFails(one, "SELECT 'a'::text - 'b'", "42883");
+  }
+
+  @Test
+  void aNewViewDoesNotHideAUsersTable() throws SQLException {
+    try (Connection user = CLUSTER.connect(0)) {
+      String read = "SELECT * FROM pg_stat_wal";
+      run(
+          user,
+          "CREATE SCHEMA own",
+          "SET search_path = own",
+          read,
+          "CREATE VIEW theirs AS SELECT wal_bytes FROM pg_stat_wal",
+          "CREATE TABLE pg_stat_wal (ranges int)",
+          "INSERT INTO pg_stat_wal VALUES (1)",
+          "UPDATE pg_stat_wal SET ranges = ranges + 1",
+          "ANALYZE pg_stat_wal",
+          "CREATE VIEW mine AS " + read);
+      assertThat(rows(user, read)).containsExactly("2");
+      assertThat(rows(user, "SELECT * FROM mine, theirs")).containsExactly("2|null");
+      assertThat(
+              rows(
+                  user,
+                  "SELECT reltuples, pg_table_is_visible(oid), 'pg_catalog.pg_stat_wal'::regclass"
+                      + " FROM pg_class WHERE oid = 'pg_stat_wal'::regclass"))
+          .containsExactly("1|t|pg_catalog.pg_stat_wal");
+      run(user, "DROP SCHEMA own CASCADE");
+    }
+  }
+
+  @Test
+  void truncateRemovesTheAnalysisWhenItCommits() throws SQLException {
+    String tuples = "SELECT reltuples FROM pg_class WHERE relname = 'emptied'";
+    run(
+        one,
+        "CREATE TABLE emptied (id int)",
+        "INSERT INTO emptied VALUES (1), (2)",
+        "ANALYZE emptied");
+    run(one, "BEGIN", "SAVEPOINT s", "TRUNCATE emptied", "ROLLBACK TO s", "COMMIT");
+    assertThat(rows(two, tuples)).containsExactly("2");
+    run(one, "TRUNCATE emptied");
+    assertThat(rows(one, tuples)).containsExactly("-1");
+    assertThat(rows(two, tuples)).containsExactly("-1");
+  }
+
+  @Test
+  void droppingABuiltInExtensionHasNoEffect() throws SQLException {
+    try (Statement statement = one.createStatement()) {
+      statement.execute("DROP EXTENSION pg_stat_statements");
+      assertThat(statement.getWarnings().getMessage())
+          .isEqualTo("DROP EXTENSION \"pg_stat_statements\" has no effect");
+    }
+    assertFails(one, "DROP EXTENSION pgcrypto, hstore", "42704");
+    assertFails(one, "DROP EXTENSION massif", "2BP01");
+  }
+
+  @Test
   void tablesAndIndexesCountScansAndRows() throws SQLException {
     run(
         one,
@@ -350,5 +492,8 @@ class StatisticsViewsTest {
       assertThat(statement.getWarnings().getMessage())
           .isEqualTo("pg_stat_statements is incomplete: node 3 did not answer");
     }
+    assertThat(
+            rows(one, "SELECT connections > 0 FROM massif_internal.massif_nodes ORDER BY node_id"))
+        .containsExactly("t", "t", "null");
   }
 }

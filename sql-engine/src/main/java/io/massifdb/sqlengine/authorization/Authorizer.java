@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.authorization;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.GrantAuthority;
@@ -124,7 +125,7 @@ public final class Authorizer {
           "must be a superuser to "
               + (terminate ? "terminate superuser process" : "cancel superuser query"));
     }
-    if (!user.has(role.id())) {
+    if (!user.has(role.id()) && !user.has(PredefinedRole.SIGNAL_BACKEND)) {
       throw refusal(
           "must be a member of the role whose "
               + (terminate ? "process is being terminated" : "query is being canceled")

@@ -10,7 +10,6 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.table.Truncation;
-import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
@@ -347,10 +346,6 @@ final class Requirements {
       ownDatabase(Objects.requireNonNull(alter.database()));
     } else {
       roles().alterSettings(role);
-    }
-    String name = alter.name();
-    if (name != null && PostgresSetting.needsSuperuser(name)) {
-      throw PostgresSetting.denied(name);
     }
   }
 }

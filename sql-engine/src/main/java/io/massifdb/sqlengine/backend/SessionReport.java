@@ -20,8 +20,10 @@ public record SessionReport(
   /**
    * @param changedMicros when the state changed, since 1970
    * @param transactions how many the session has begun
+   * @param queryId 0 before its first statement
    */
-  public record Details(long changedMicros, long transactions, Activity.Encryption encryption) {}
+  public record Details(
+      long changedMicros, long transactions, Activity.Encryption encryption, long queryId) {}
 
   /**
    * @param rows the transaction has locked or written something

@@ -51,13 +51,15 @@ public final class SessionReportCodec {
     out.writeLong(details.transactions());
     Wire.writeText(details.encryption().version(), out);
     Wire.writeText(details.encryption().cipher(), out);
+    out.writeLong(details.queryId());
   }
 
   private static SessionReport.Details readDetails(DataInputStream in) throws IOException {
     return new SessionReport.Details(
         in.readLong(),
         in.readLong(),
-        new Activity.Encryption(Wire.readText(in), Wire.readText(in)));
+        new Activity.Encryption(Wire.readText(in), Wire.readText(in)),
+        in.readLong());
   }
 
   private static void writeTableLock(SessionReport.TableLock lock, DataOutputStream out)

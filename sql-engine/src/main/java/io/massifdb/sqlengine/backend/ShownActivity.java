@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.backend;
 
+import io.massifdb.sqlfrontend.fingerprint.NormalizedText;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +18,22 @@ public final class ShownActivity {
   private final long started;
   private final StatementProgress progress = new StatementProgress();
   private volatile String application;
-  private volatile Moment moment = new Moment("", 0, 0, "idle");
+  private volatile Moment moment = new Moment("", "", 0, 0, "idle");
+  private volatile @Nullable Identified identified;
   private volatile long changedMicros;
   private volatile long transactions;
   private Runnable atRest = () -> {};
 
-  /** Times are µs since 1970; 0 for none. */
-  private record Moment(String query, long queryStarted, long transactionStarted, String state) {}
+  /**
+   * Times are µs since 1970; 0 for none.
+   *
+   * @param executed the whole text; for EXECUTE, that of the prepared statement
+   */
+  private record Moment(
+      String query, String executed, long queryStarted, long transactionStarted, String state) {}
+
+  /** Kept because a text may be long, and monitors ask again and again. */
+  private record Identified(String text, long id) {}
 
   public ShownActivity(LongSupplier nowMicros, String application) {
     this.nowMicros = nowMicros;
@@ -74,21 +84,47 @@ public final class ShownActivity {
     long now = nowMicros.getAsLong();
     Moment before = moment;
     changedMicros = now;
+    if (identified != null) {
+      identified = null;
+    }
     if (before.transactionStarted == 0) {
       transactions++;
     }
     moment =
         new Moment(
             sql.length() > QUERY_CHARACTERS_MAX ? sql.substring(0, QUERY_CHARACTERS_MAX) : sql,
+            sql,
             now,
             before.transactionStarted == 0 ? now : before.transactionStarted,
             "active");
   }
 
+  /** The running statement runs the prepared one of this text. */
+  public void executes(String prepared) {
+    Moment now = moment;
+    if (!prepared.equals(now.executed)) {
+      moment = new Moment(now.query, prepared, now.queryStarted, now.transactionStarted, now.state);
+    }
+  }
+
+  /** As in {@code pg_stat_statements}, of a query that {@link #show} gave; 0 for none. */
+  long queryId(String shown) {
+    Moment now = moment;
+    String text = now.query.equals(shown) ? now.executed : shown;
+    Identified known = identified;
+    if (known == null || !known.text.equals(text)) {
+      known = new Identified(text, text.isEmpty() ? 0 : NormalizedText.of(text).id());
+      identified = known;
+    }
+    return known.id;
+  }
+
   /** The last statement is active again, for the commit of its implicit transaction. */
   public void resumes() {
     Moment before = moment;
-    moment = new Moment(before.query, before.queryStarted, before.queryStarted, "active");
+    moment =
+        new Moment(
+            before.query, before.executed, before.queryStarted, before.queryStarted, "active");
   }
 
   /**
@@ -107,7 +143,7 @@ public final class ShownActivity {
     if (!state.equals(before.state)) {
       changedMicros = nowMicros.getAsLong();
       long transaction = status == 'I' ? 0 : before.transactionStarted;
-      moment = new Moment(before.query, before.queryStarted, transaction, state);
+      moment = new Moment(before.query, before.executed, before.queryStarted, transaction, state);
     }
   }
 

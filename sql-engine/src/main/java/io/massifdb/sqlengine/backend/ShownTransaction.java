@@ -142,7 +142,11 @@ public final class ShownTransaction {
     }
     return new SessionReport(
         shown,
-        new SessionReport.Details(activity.changedMicros(), activity.transactions(), encryption),
+        new SessionReport.Details(
+            activity.changedMicros(),
+            activity.transactions(),
+            encryption,
+            activity.queryId(shown.query())),
         new SessionReport.Holding(tracker.id(), tracker.holdsRows(), lent, tables.held()),
         new SessionReport.Waiting(waits.event(), tableWait, wantedMode, waits.longWait()));
   }

@@ -193,7 +193,8 @@ final class LockGraph {
         id == null ? null : xids.get(id),
         type,
         name,
-        details == null ? null : details.encryption());
+        details == null ? null : details.encryption(),
+        details == null || details.queryId() == 0 ? null : details.queryId());
   }
 
   List<Activity.LockStatus> locks() {

@@ -72,6 +72,7 @@ public final class DdlCommit {
             runJob(index, SchemaJob.Kind.CREATE_INDEX, statement);
         case SchemaWork.RetireIndex(var index, String statement) ->
             runJob(index, SchemaJob.Kind.DROP_INDEX, statement);
+        case SchemaWork.RemoveStatistics(var tableIds) -> services.usage().emptied(tableIds);
         case SchemaWork.Restart _ -> {}
       }
     }

@@ -208,14 +208,16 @@ public final class DdlRunner {
     DdlContext context = contexts.of(before);
     Authorizer.check(statement, () -> context);
     CatalogSnapshot after = before;
+    List<Long> emptied = new ArrayList<>();
     for (TableDescriptor table : Truncation.tables(statement, context)) {
+      emptied.add(table.id());
       after = after.with(Truncation.emptied(after.table(table.id()).orElseThrow()));
       if (statement.restartIdentity()) {
         after = Truncation.restarted(table.id(), after, context.newId());
       }
     }
     after = IndexIds.madeUnique(before, SchemaChange.of(after), context.newId()).catalog();
-    transaction.change(after, List.of());
+    transaction.change(after, List.of(new SchemaWork.RemoveStatistics(emptied)));
   }
 
   private static boolean isSplit(Statement.Alter alter) {

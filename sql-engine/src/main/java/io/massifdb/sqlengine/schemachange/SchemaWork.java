@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.schemachange;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.ddl.SchemaChange;
+import java.util.List;
 
 /** What a committed definition still asks for: it runs before the statement is acknowledged. */
 public sealed interface SchemaWork {
@@ -11,6 +12,9 @@ public sealed interface SchemaWork {
 
   /** Take a dropped index from WRITE_ONLY to nothing. */
   record RetireIndex(SchemaChange.NewIndex index, String statement) implements SchemaWork {}
+
+  /** Remove the statistics of the tables that TRUNCATE has emptied. */
+  record RemoveStatistics(List<Long> tableIds) implements SchemaWork {}
 
   /** Store the position of a restarted sequence, which only its transaction has used so far. */
   final class Restart implements SchemaWork {

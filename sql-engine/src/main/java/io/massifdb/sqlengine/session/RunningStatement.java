@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlengine.backend.ShownActivity;
 import io.massifdb.sqlfrontend.fingerprint.NormalizedText;
 import io.massifdb.txnlayer.DeadlockException;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunningStatement {
   private final WaitAccount waits;
+  private final ShownActivity activity;
 
   private String sql = "";
   private String executed = "";
@@ -32,8 +34,9 @@ public final class RunningStatement {
   private int deadlocks;
   private @Nullable Throwable failure;
 
-  RunningStatement(WaitAccount waits) {
+  RunningStatement(WaitAccount waits, ShownActivity activity) {
     this.waits = waits;
+    this.activity = activity;
   }
 
   void begin(String text, boolean isRemainder, long nowNanos) {
@@ -89,6 +92,7 @@ public final class RunningStatement {
   public void executes(String prepared) {
     executed = prepared;
     shape = prepared;
+    activity.executes(prepared);
   }
 
   void hasShape(String text) {

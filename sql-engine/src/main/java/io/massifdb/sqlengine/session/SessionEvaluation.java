@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.function.system.CatalogFunctionPort;
 import io.massifdb.expression.function.system.SequenceAccess;
+import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.expression.text.TextStyle;
 import io.massifdb.expression.zone.TimeZoneSetting;
@@ -16,6 +17,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.settings.SearchPath;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
+import io.massifdb.sqlfrontend.system.SystemContext;
 import io.massifdb.sqlfrontend.system.function.CatalogFunctionImplementations;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +33,7 @@ public final class SessionEvaluation implements EvaluationContext {
   private final SqlServices services;
   private final List<@Nullable Object> parameters;
   private final long statementMicros;
+  private @Nullable CatalogFunctionImplementations catalogFunctions;
   private String zoneName = "";
   private @Nullable Zone zone;
 
@@ -180,7 +183,9 @@ public final class SessionEvaluation implements EvaluationContext {
       session.user().set(name, value, local);
     } else {
       session.settings().set(name, value, local);
-      if (value != null) {
+      if (value != null && !session.settings().maySet(name)) {
+        resources.report(Ignored.SUPERUSER_SETTING.of("parameter", name));
+      } else if (value != null) {
         IgnoredOptions.setting(name, value).ifPresent(resources::report);
       }
     }
@@ -204,7 +209,14 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public CatalogFunctionPort catalog() {
-    return new CatalogFunctionImplementations(resources.systemContext());
+    // Kept, or a function that is called for each relation would list them all each time.
+    SystemContext context = resources.systemContext();
+    CatalogFunctionImplementations functions = catalogFunctions;
+    if (functions == null || !functions.isFor(context)) {
+      functions = new CatalogFunctionImplementations(context);
+      catalogFunctions = functions;
+    }
+    return functions;
   }
 
   @Override

@@ -94,7 +94,7 @@ final class SessionOpening {
             searchPath,
             interruption,
             activity.progress(),
-            new RunningStatement(transaction.waits()),
+            new RunningStatement(transaction.waits(), activity),
             usage);
   }
 

@@ -26,6 +26,10 @@ public final class SessionUser {
   private final Login identity;
   private final SessionSettings settings;
   private final Supplier<CatalogSnapshot> catalog;
+  // Each statement asks several times who the user is.
+  private String current = "";
+  private long currentVersion = -1;
+
   private @Nullable Rights rights;
   private @Nullable CatalogSnapshot rightsCatalog;
 
@@ -44,8 +48,12 @@ public final class SessionUser {
 
   /** {@code current_user}. */
   public String current() {
-    String role = settings.get(ROLE);
-    return role.equals(NONE) ? session() : role;
+    if (currentVersion != settings.version()) {
+      currentVersion = settings.version();
+      String role = settings.get(ROLE);
+      current = role.equals(NONE) ? session() : role;
+    }
+    return current;
   }
 
   /** Whether this user may do everything though there is no role of his name. */

@@ -9,6 +9,8 @@ import io.massifdb.ddl.DdlStatements;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.LinkedHashMap;
@@ -37,6 +39,12 @@ public final class DefaultSettings {
     String value = values == null ? null : SessionSettings.joined(name, values);
     if (value != null && definition != null && !SessionUser.isSetting(name)) {
       var _ = definition.normalise(value);
+    }
+    if (PostgresSetting.needsSuperuser(name) && !context.rights().isUnrestricted()) {
+      Ignored kind = Ignored.SUPERUSER_SETTING;
+      String message = kind.of("parameter", name).subject() + " " + kind.predicate();
+      return SchemaChange.of(context.catalog())
+          .with(new SchemaChange.Notice("01000", message, kind.reason()));
     }
     return DdlStatements.alterSettings(
         statement, definition == null ? name : definition.name(), value, context);

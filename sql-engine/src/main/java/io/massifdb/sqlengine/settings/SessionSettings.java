@@ -114,8 +114,9 @@ public final class SessionSettings {
     if (definition == null && !name.contains(".")) {
       throw unknown(name);
     }
-    if (value != null && !maySet(name)) {
-      throw PostgresSetting.denied(name);
+    if (value != null && definition != null && !maySet(name)) {
+      var _ = definition.normalise(value);
+      return;
     }
     String key = key(name);
     String before = values.get(key);
@@ -138,7 +139,8 @@ public final class SessionSettings {
     change(key, after);
   }
 
-  boolean maySet(String name) {
+  /** If not, {@link #set} only checks the value, and its caller warns. */
+  public boolean maySet(String name) {
     return !PostgresSetting.needsSuperuser(name) || get("is_superuser").equals("on");
   }
 

@@ -71,8 +71,9 @@ public final class SessionStart {
       apply(name, value);
       IgnoredOptions.setting(name, value).ifPresent(notices::add);
     } catch (SqlException e) {
-      // Clients of the first release could log in with any value of these.
-      if (PostgresSetting.find(name) == null) {
+      // Clients of earlier releases could log in with any value of these.
+      if (PostgresSetting.find(name) == null
+          && !name.equalsIgnoreCase(SettingDefinition.TRACE_PARENT)) {
         throw e;
       }
       notices.add(Ignored.UNSUPPORTED_VALUE.of("start-up parameter", name));

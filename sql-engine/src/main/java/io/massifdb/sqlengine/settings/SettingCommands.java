@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.settings;
 
+import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.sqlengine.session.SessionUser;
@@ -53,11 +54,15 @@ public final class SettingCommands {
           transaction.setModes(new Statement.TransactionModes(null, only, null));
         }
       }
-      default ->
-          settings.set(
-              set.name(),
-              values == null ? null : SessionSettings.joined(set.name(), values),
-              set.local());
+      default -> {
+        settings.set(
+            set.name(),
+            values == null ? null : SessionSettings.joined(set.name(), values),
+            set.local());
+        if (values != null && !settings.maySet(set.name())) {
+          writer.ignored(Ignored.SUPERUSER_SETTING.of("parameter", set.name()));
+        }
+      }
     }
     writer.commandComplete("SET");
   }

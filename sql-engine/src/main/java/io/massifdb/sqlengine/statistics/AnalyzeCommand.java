@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.statistics;
 
+import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -71,6 +72,11 @@ public final class AnalyzeCommand {
             .planner()
             .systemTables()
             .find(SystemSchemas.PG_CATALOG, name.getSimple())
+            .filter(it ->
+                !it.yields()
+                    || CatalogNames.relation(
+                            parts, catalog, session.databaseId(), session.searchPath().all())
+                        .isEmpty())
             .isPresent()
         : services
             .planner()

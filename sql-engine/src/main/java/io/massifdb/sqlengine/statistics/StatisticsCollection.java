@@ -7,6 +7,8 @@ import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.usage.NodeUsage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +26,9 @@ public final class StatisticsCollection {
   private final CatalogStore catalog;
   private final Clock clock;
   private volatile boolean closed;
+
+  /** The tables that had statistics but were not in the catalog, in the last round. */
+  private Set<Long> missing = Set.of();
 
   public StatisticsCollection(SqlServices services) {
     this.store = services.statistics();
@@ -55,10 +60,19 @@ public final class StatisticsCollection {
         known = true;
         store.due().forEach(this::collect);
         usage.sweep();
+        removeOrphans();
       } catch (RuntimeException e) {
         LOG.debug("statistics not refreshed", e);
       }
     }
+  }
+
+  /** A table that is missing only once may be new to this node. */
+  private void removeOrphans() {
+    Set<Long> before = missing;
+    missing = new TreeSet<>(store.knownTables());
+    missing.removeIf(id -> catalog.latest().table(id).isPresent());
+    missing.stream().filter(id -> !closed && before.contains(id)).forEach(store::remove);
   }
 
   private void collect(long tableId) {

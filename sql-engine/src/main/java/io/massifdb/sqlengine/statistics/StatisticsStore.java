@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.statistics;
 
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.store.StatisticsKeys;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.planner.Statistics;
 import io.massifdb.planner.statistics.StatisticsCodec;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The statistics of all tables. They lie in the system area, where every node writes what it
@@ -23,10 +25,13 @@ public final class StatisticsStore implements Statistics {
   private static final long CHANGES_MIN = 500;
   private static final double CHANGES_SHARE = 0.1;
 
+  /** For more tables than this, one scan is cheaper than a read of each. */
+  private static final int SINGLE_READS_MAX = 8;
+
   private final MetaEntries entries;
   private final Runnable changed;
   private final Map<Long, LongAdder> changes = new ConcurrentHashMap<>();
-  private volatile Map<Long, TableStatistics> tables = Map.of();
+  private volatile Map<Long, TableStatistics> tables = new ConcurrentHashMap<>();
 
   /**
    * @param changed runs when plans may look different now
@@ -45,19 +50,55 @@ public final class StatisticsStore implements Statistics {
   public void put(long tableId, TableStatistics statistics) {
     changes.remove(tableId);
     entries.put(StatisticsKeys.table(tableId), StatisticsCodec.encode(statistics));
-    refresh();
+    replace(tableId, statistics);
+  }
+
+  public boolean isKnown(long tableId) {
+    return tables.containsKey(tableId);
+  }
+
+  List<Long> knownTables() {
+    return tables.keySet().stream().sorted().toList();
+  }
+
+  /** Removes the statistics of a table. Its count of changes stays, and makes it due again. */
+  public void remove(long tableId) {
+    Key key = StatisticsKeys.table(tableId);
+    byte[] stored = entries.get(key);
+    if (stored == null || entries.compareAndRemove(key, stored)) {
+      replace(tableId, null);
+    }
+  }
+
+  /** Reads what another node wrote about these tables. */
+  public void reload(List<Long> tableIds) {
+    if (tableIds.size() > SINGLE_READS_MAX) {
+      refresh();
+      return;
+    }
+    for (long tableId : tableIds) {
+      byte[] stored = entries.get(StatisticsKeys.table(tableId));
+      replace(tableId, stored == null ? null : StatisticsCodec.decode(stored));
+    }
+  }
+
+  private void replace(long tableId, @Nullable TableStatistics now) {
+    TableStatistics before = now == null ? tables.remove(tableId) : tables.put(tableId, now);
+    if (before == null ? now != null : now == null || now.rows() != before.rows()) {
+      changed.run();
+    }
   }
 
   /** Reads what other nodes wrote. */
   public void refresh() {
-    Map<Long, TableStatistics> read = new TreeMap<>();
+    Map<Long, TableStatistics> read = new ConcurrentHashMap<>();
     for (KeyValue entry : entries.scan(StatisticsKeys.TABLES)) {
       byte[] value = entry.value();
       if (value != null) {
         read.put(StatisticsKeys.tableId(entry.key()), StatisticsCodec.decode(value));
       }
     }
-    boolean different = false;
+    boolean different = !read.keySet().containsAll(tables.keySet());
     for (Map.Entry<Long, TableStatistics> entry : read.entrySet()) {
       if (entry.getValue().rows() != table(entry.getKey()).rows()) {
         changes.remove(entry.getKey());

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +22,23 @@ final class CounterRegistry {
   private final Map<Long, Counters> databases = new ConcurrentHashMap<>();
   private final Map<Long, Counters> relations = new ConcurrentHashMap<>();
 
+  private final AtomicInteger sweeps = new AtomicInteger();
+
   /** By table id and index id, as plans name them. */
   private final Map<Long, Place> places = new ConcurrentHashMap<>();
 
   /**
    * @param holdsRows a primary index: reading an entry fetches the row
+   * @param sweeps how many there had been when it was made
    */
-  record Place(Counters counters, boolean holdsRows) {}
+  record Place(Counters counters, int indexId, boolean holdsRows, int sweeps) {}
+
+  /** Whether {@link #find} may be skipped for a place that the caller has kept. */
+  boolean isCurrent(Place place, long tableId, int indexId) {
+    return place.sweeps == sweeps.get()
+        && place.counters.tableId == tableId
+        && place.indexId == indexId;
+  }
 
   Counters database(long id) {
     return databases.computeIfAbsent(id, _ -> new Counters(id, id, null));
@@ -56,7 +67,9 @@ final class CounterRegistry {
     Place place =
         new Place(
             relations.computeIfAbsent(oid, _ -> new Counters(oid, tableId, database)),
-            primary && !table.hasImplicitKey());
+            indexId,
+            primary && !table.hasImplicitKey(),
+            sweeps.get());
     places.put(key(tableId, indexId), place);
     return place;
   }
@@ -80,6 +93,7 @@ final class CounterRegistry {
     databases.values().removeIf(it -> catalog.database(it.oid).isEmpty() && isGivenUp(it));
     relations.values().removeIf(it -> !exists(it, catalog) && isGivenUp(it));
     places.clear();
+    sweeps.incrementAndGet();
   }
 
   private static boolean isGivenUp(Counters counters) {

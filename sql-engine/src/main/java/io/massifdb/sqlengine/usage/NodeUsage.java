@@ -91,6 +91,22 @@ public final class NodeUsage {
             UsageCodec.ANALYZED, UsageCodec.numbers(tableIds), TELLING_TIMEOUT, _ -> false);
   }
 
+  /** A TRUNCATE has committed: the tables count as never analyzed, on all nodes. Does not fail. */
+  public void emptied(List<Long> tableIds) {
+    List<Long> known = tableIds.stream().filter(statistics::isKnown).toList();
+    if (known.isEmpty()) {
+      return;
+    }
+    try {
+      known.forEach(statistics::remove);
+    } catch (SqlException e) {
+      LOG.debug("statistics not removed", e);
+    }
+    var _ =
+        questions.askOthers(
+            UsageCodec.EMPTIED, UsageCodec.numbers(known), TELLING_TIMEOUT, _ -> false);
+  }
+
   private List<Counters> countersOf(List<Long> tableIds) {
     List<Counters> found = new ArrayList<>();
     for (long id : tableIds) {
@@ -122,6 +138,8 @@ public final class NodeUsage {
         case UsageCodec.RESET_STATEMENTS ->
             resetStatements(new StatementCost.Key(asked.get(0), asked.get(1), asked.get(2)));
         case UsageCodec.ANALYZED -> analyzedElsewhere(asked);
+        case UsageCodec.EMPTIED -> reload(asked);
+        case UsageCodec.SESSIONS -> UsageCodec.numbers(List.of((long) sessions.size()));
         default -> throw new AssertionError("no answer to " + topic);
       };
     }
@@ -189,8 +207,12 @@ public final class NodeUsage {
   private byte[] analyzedElsewhere(List<Long> tableIds) {
     countersOf(tableIds).forEach(table -> table.set(Counter.MODIFIED_SINCE_ANALYSIS, 0));
     tableIds.forEach(statistics::forget);
+    return reload(tableIds);
+  }
+
+  private byte[] reload(List<Long> tableIds) {
     try {
-      statistics.refresh();
+      statistics.reload(tableIds);
     } catch (SqlException e) {
       LOG.debug("statistics not refreshed", e);
     }

@@ -14,6 +14,7 @@ import io.massifdb.sqlfrontend.system.statistics.StatisticsPort;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +33,7 @@ public final class SessionStatistics implements StatisticsPort, StatementListene
   private final SqlServices services;
   private final SessionContext session;
   private final BiConsumer<String, @Nullable String> warnings;
+  private boolean asked;
   private @Nullable Counts relations;
   private @Nullable Counts databases;
   private final Map<Detail, Statements> statements = new EnumMap<>(Detail.class);
@@ -48,10 +50,13 @@ public final class SessionStatistics implements StatisticsPort, StatementListene
 
   @Override
   public void ends(RunningStatement statement) {
-    forget();
+    if (asked) {
+      forget();
+    }
   }
 
   private void forget() {
+    asked = false;
     relations = null;
     databases = null;
     statements.clear();
@@ -79,6 +84,19 @@ public final class SessionStatistics implements StatisticsPort, StatementListene
       var _ = UsageCodec.addFigures(answer, counts);
     }
     return counts;
+  }
+
+  @Override
+  public Map<Long, Long> sessionsByNode() {
+    Map<Long, Long> sessions = new HashMap<>();
+    services
+        .backends()
+        .questions()
+        .ask(UsageCodec.SESSIONS, UsageCodec.numbers(List.of()))
+        .byNode()
+        .forEach((node, answer) ->
+            sessions.put((long) node.value(), UsageCodec.numbers(answer).getFirst()));
+    return sessions;
   }
 
   @Override
@@ -124,6 +142,7 @@ public final class SessionStatistics implements StatisticsPort, StatementListene
   }
 
   private Collection<byte[]> ask(String view, String topic, List<Long> question) {
+    asked = true;
     NodeQuestions.Answers answers =
         services.backends().questions().ask(topic, UsageCodec.numbers(question), TIMEOUT);
     session.interruption().check();

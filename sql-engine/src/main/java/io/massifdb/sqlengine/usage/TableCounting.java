@@ -10,10 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts what plans read and write, for the table or index and for its database. */
 final class TableCounting implements TableUsage {
+  private static final int RECENT = 32;
+
   private final CounterRegistry registry;
   private final CatalogStore catalog;
   private final @Nullable SessionTransaction transaction;
   private final Counts ofBlock = new Counts();
+
+  /** A session's latest places, by a hash of table and index; null when threads share this. */
+  private final @Nullable Place @Nullable [] recent;
 
   /**
    * @param transaction of the session to whose thread this is confined; without one it is
@@ -24,6 +29,7 @@ final class TableCounting implements TableUsage {
     this.registry = registry;
     this.catalog = catalog;
     this.transaction = transaction;
+    this.recent = transaction == null ? null : new @Nullable Place[RECENT];
   }
 
   /** What the open transaction block has done; the caller clears it at the end. */
@@ -71,6 +77,19 @@ final class TableCounting implements TableUsage {
   }
 
   private @Nullable Place place(long tableId, int indexId) {
+    if (recent == null) {
+      return lookUp(tableId, indexId);
+    }
+    int slot = (int) (tableId * 3 + indexId) & (RECENT - 1);
+    Place place = recent[slot];
+    if (place == null || !registry.isCurrent(place, tableId, indexId)) {
+      place = lookUp(tableId, indexId);
+      recent[slot] = place;
+    }
+    return place;
+  }
+
+  private @Nullable Place lookUp(long tableId, int indexId) {
     Place place = registry.find(tableId, indexId);
     if (place == null) {
       place = registry.add(tableId, indexId, catalog.latest());

@@ -24,8 +24,18 @@ final class UsageCodec {
   static final String RESET_STATEMENTS = "usage.reset-statements";
   static final String ANALYZED = "usage.analyzed";
 
+  static final String EMPTIED = "usage.emptied";
+  static final String SESSIONS = "usage.sessions";
   static final List<String> TOPICS =
-      List.of(DATABASES, RELATIONS, STATEMENTS, RESET_COUNTERS, RESET_STATEMENTS, ANALYZED);
+      List.of(
+          DATABASES,
+          RELATIONS,
+          STATEMENTS,
+          RESET_COUNTERS,
+          RESET_STATEMENTS,
+          ANALYZED,
+          EMPTIED,
+          SESSIONS);
 
   private static final List<Counter> COUNTERS = List.of(Counter.values());
 

@@ -31,7 +31,11 @@ final class ObjectTexts {
   @Nullable Relation find(List<String> name) {
     if (name.size() == 1) {
       for (String schema : CatalogNames.withImplicit(context.searchPath())) {
-        if (isSystemTable(schema, name.getFirst())) {
+        if (context
+            .systemTables()
+            .find(schema, name.getFirst())
+            .filter(it -> !it.yields())
+            .isPresent()) {
           return null;
         }
         Relation found = lookUp(List.of(schema, name.getFirst()));

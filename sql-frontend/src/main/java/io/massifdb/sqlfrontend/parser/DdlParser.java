@@ -384,6 +384,14 @@ final class DdlParser {
         argumentTypes();
       }
     } while (in.accept(COMMA));
+    if (kind == ObjectKind.EXTENSION) {
+      for (SqlIdentifier name : List.copyOf(names)) {
+        if (name.isSimple() && BUILT_IN_EXTENSIONS.contains(name.getSimple())) {
+          statements.ignored.add(Ignored.EXTENSION.of("DROP EXTENSION", name.getSimple()));
+          names.remove(name);
+        }
+      }
+    }
     boolean cascade = kind == ObjectKind.DATABASE ? forced() : statements.cascade();
     return new Statement.Drop(kind, names, ifExists, cascade);
   }

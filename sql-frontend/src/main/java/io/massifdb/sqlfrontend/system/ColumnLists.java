@@ -11,7 +11,12 @@ import java.util.Map;
 final class ColumnLists {
   /// One table of the file.
   record Definition(
-      String schema, String name, int oid, boolean view, List<SystemColumn> columns) {}
+      String schema,
+      String name,
+      int oid,
+      boolean view,
+      boolean yields,
+      List<SystemColumn> columns) {}
 
   private static final Map<String, Definition> DEFINITIONS = read();
 
@@ -42,6 +47,7 @@ final class ColumnLists {
                 words.get(1),
                 Integer.parseInt(words.get(2)),
                 words.get(3).equals("view"),
+                words.getLast().equals("yields"),
                 List.of());
         definitions.put(next.schema() + "." + next.name(), next);
       }
@@ -51,7 +57,7 @@ final class ColumnLists {
 
   private static Definition with(Definition head, List<SystemColumn> columns) {
     return new Definition(
-        head.schema(), head.name(), head.oid(), head.view(), List.copyOf(columns));
+        head.schema(), head.name(), head.oid(), head.view(), head.yields(), List.copyOf(columns));
   }
 
   private static SystemColumn column(String word) {

@@ -177,7 +177,13 @@ public final class DatabaseView {
   }
 
   public Optional<TableIndex> index(long oid) {
-    return indexes().stream().filter(index -> index.index().oid() == oid).findFirst();
+    RelationView relation = relation(oid).orElse(null);
+    IndexDescriptor index = relation == null ? null : relation.index();
+    return relation != null
+            && index != null
+            && relation.descriptor() instanceof TableDescriptor table
+        ? Optional.of(new TableIndex(table, index))
+        : Optional.empty();
   }
 
   public Optional<TableDescriptor> table(long oid) {
@@ -246,13 +252,16 @@ public final class DatabaseView {
 
   /// The relation that this name means without a schema, by the search path.
   public Optional<RelationView> visible(String name) {
+    Optional<RelationView> yielding = Optional.empty();
     for (String schema : searchPath()) {
       Optional<RelationView> found = relation(schema, name);
-      if (found.isPresent()) {
+      if (SystemTables.standard().find(schema, name).filter(SystemTable::yields).isPresent()) {
+        yielding = found;
+      } else if (found.isPresent()) {
         return found;
       }
     }
-    return Optional.empty();
+    return yielding;
   }
 
   /// The user's type that this name means without a schema.

@@ -10,6 +10,7 @@ final class EmptyTable extends ListedTable {
       Set.of(
           "pg_largeobject",
           "pg_shdepend",
+          "pg_stat_progress_analyze",
           "pg_available_extensions",
           "domain_constraints",
           "user_defined_types");

@@ -39,6 +39,11 @@ public abstract class ListedTable implements SystemTable {
   }
 
   @Override
+  public final boolean yields() {
+    return definition.yields();
+  }
+
+  @Override
   public final List<SystemColumn> columns() {
     return definition.columns();
   }

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.system.SystemState.NodeStatus;
+import java.util.Map;
 
 /// `massif_internal.massif_nodes`: the members of the cluster.
 final class MassifNodes extends ListedTable {
@@ -12,6 +13,8 @@ final class MassifNodes extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
+    Map<Long, Long> sessions =
+        rows.isWanted("connections") ? database.state().statistics().sessionsByNode() : Map.of();
     for (NodeStatus node : database.state().nodes()) {
       rows.add()
           .set("node_id", node.nodeId())
@@ -21,7 +24,7 @@ final class MassifNodes extends ListedTable {
           .set("locality", node.locality())
           .set("version", node.version())
           .set("status", node.status())
-          .set("connections", node.connections())
+          .set("connections", sessions.get(node.nodeId()))
           .set("is_current", node.current());
     }
   }

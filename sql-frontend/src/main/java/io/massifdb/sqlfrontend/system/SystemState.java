@@ -131,7 +131,7 @@ public interface SystemState {
   /// One row of `massif_internal.massif_nodes`.
   ///
   /// @param status `up`, `down`, `draining` or `decommissioning`
-  /// @param connections client sessions of the node, -1 if unknown
+
   record NodeStatus(
       long nodeId,
       String sqlAddress,
@@ -140,7 +140,6 @@ public interface SystemState {
       String locality,
       String version,
       String status,
-      int connections,
       boolean current) {}
 
   /// One row of `massif_internal.massif_ranges`.

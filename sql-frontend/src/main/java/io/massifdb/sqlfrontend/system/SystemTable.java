@@ -24,6 +24,12 @@ public interface SystemTable {
     return rows(context);
   }
 
+  /// Whether a name without schema means a user's relation on the search path rather than this one.
+  /// So it is for those that releases add to `pg_catalog`, which must not hide existing tables.
+  default boolean yields() {
+    return false;
+  }
+
   /// Whether PostgreSQL shows it as a view rather than a table.
   default boolean isView() {
     return false;

@@ -111,6 +111,12 @@ class SystemTablesTest {
     }
   }
 
+  /// Only those of the first releases come before the tables of users.
+  @Test
+  void addedTablesYield() {
+    assertThat(tables().filter(it -> it.schema().equals("pg_catalog") && !it.yields())).hasSize(89);
+  }
+
   @Test
   void oidsAreUnique() {
     assertThat(SystemTables.standard().all().stream().map(SystemTable::oid))

@@ -51,9 +51,10 @@ public final class Comparisons {
       return rows(symbol, requireNonNull(left.fields()), requireNonNull(right.fields()), position);
     }
     List<Value> values = List.of(left, right);
-    ResolvedFunction resolved = resolve(symbol, Value.types(values), position);
+    String name = symbol.equals("-") && LogPositions.are(left, right) ? "pg_wal_lsn_diff" : symbol;
+    ResolvedFunction resolved = resolve(name, Value.types(values), position);
     List<RexNode> operands = new Coercion(binding).implicit(values, resolved.arguments());
-    SqlOperator known = Operators.binary(symbol);
+    SqlOperator known = Operators.binary(name);
     return known == null
         ? binding.call(resolved.result(), true, new ResolvedOperator(resolved.function()), operands)
         : binding.call(resolved.result(), known, operands);

@@ -9,6 +9,8 @@ import io.massifdb.sqlfrontend.system.statistics.StatisticsFunctions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The functions that name the columns of their results, as OUT parameters do in PostgreSQL.
@@ -25,6 +27,13 @@ public final class ResultColumns {
               "range_id int8, start_key text, end_key text, leaseholder int8, replicas int8[],"
                   + " size_bytes int8, reads_per_second float8, writes_per_second float8,"
                   + " state text"),
+          entry("pg_ls_waldir", "name text, size int8, modification timestamptz"),
+          entry("pg_ls_archive_statusdir", "name text, size int8, modification timestamptz"),
+          entry(
+              "pg_stat_get_progress_info",
+              IntStream.rangeClosed(1, 20)
+                  .mapToObj(i -> "param" + i + " int8")
+                  .collect(Collectors.joining(", ", "pid int4, datid oid, relid oid, ", ""))),
           entry("pg_partition_ancestors", "relid regclass"),
           entry("aclexplode", "grantor oid, grantee oid, privilege_type text, is_grantable bool"),
           entry("json_each", "key text, value json"),

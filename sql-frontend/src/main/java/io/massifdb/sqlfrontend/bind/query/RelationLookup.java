@@ -43,12 +43,16 @@ public final class RelationLookup {
             position, () -> CatalogNames.withoutDatabase(name, catalog, context.databaseId()));
     List<String> schemas =
         parts.size() == 1 ? CatalogNames.withImplicit(context.searchPath()) : parts.subList(0, 1);
+    Found yielding = null;
     for (String given : schemas) {
       String schema = CatalogNames.schema(given, context.searchPath());
       if (SystemSchemas.isSystem(schema)) {
         Optional<SystemTable> system = context.systemTables().find(schema, parts.getLast());
         if (system.isPresent()) {
-          return new Found(schema, null, system.get());
+          yielding = new Found(schema, null, system.get());
+          if (!system.get().yields()) {
+            return yielding;
+          }
         }
         continue;
       }
@@ -63,6 +67,9 @@ public final class RelationLookup {
         scope.access().uses(relation.schemaId());
         return new Found(schema, relation, null);
       }
+    }
+    if (yielding != null) {
+      return yielding;
     }
     throw Errors.at(
         position,

@@ -32,13 +32,15 @@ public interface Activity {
   /// @param changedMicros when its state changed; null if its node does not tell
   /// @param xid null unless its transaction has locked or written
   /// @param encryption null if its node does not tell
+  /// @param queryId likewise, and before its first statement
   record SessionStatus(
       SessionActivity activity,
       @Nullable Long changedMicros,
       @Nullable Long xid,
       @Nullable String waitType,
       @Nullable String waitEvent,
-      @Nullable Encryption encryption) {}
+      @Nullable Encryption encryption,
+      @Nullable Long queryId) {}
 
   /// Of a client's connection; all null without TLS.
   record Encryption(@Nullable String version, @Nullable String cipher) {

@@ -1,16 +1,18 @@
 package io.massifdb.sqlfrontend.system.activity;
 
+import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
 import org.jspecify.annotations.Nullable;
 
-/// A role sees the statements of the roles whose privileges it has, as in PostgreSQL.
+/// A role sees the statements of the roles whose privileges it has, and with `pg_read_all_stats`
+/// all, as in PostgreSQL.
 public final class ShownStatements {
   public static final String HIDDEN = "<insufficient privilege>";
 
   private ShownStatements() {}
 
   public static boolean areVisible(String user, Rights rights) {
-    return rights.isUnrestricted()
+    return rights.has(PredefinedRole.READ_ALL_STATS)
         || rights.catalog().role(user).filter(role -> rights.has(role.id())).isPresent();
   }
 

@@ -52,6 +52,11 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
     this.sizes = new SizeFunctions(database, privileges);
   }
 
+  /// Whether it answers for the same catalog, user and search path.
+  public boolean isFor(SystemContext context) {
+    return database.context().equals(context);
+  }
+
   @Override
   public @Nullable Long lookUp(TypeKind kind, String name) {
     return names.lookUp(kind, name);

@@ -118,7 +118,7 @@ final class PrivilegeFunctions {
   private boolean hasRole(Rights rights, @Nullable Object nameOrOid, Asked asked) {
     Optional<RoleDescriptor> wanted;
     if (nameOrOid instanceof String name) {
-      // PostgreSQL's predefined roles do not exist here; a superuser has their rights all the same.
+      // Some of PostgreSQL's predefined roles are missing; a superuser has their rights anyway.
       if (name.startsWith("pg_") && database.catalog().role(name).isEmpty()) {
         return rights.isUnrestricted();
       }

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.system.function;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.system.DatabaseView;
@@ -55,7 +56,8 @@ final class SizeFunctions {
     return table == null ? relation(oid) : Long.valueOf(bytes(table, table.allIndexes()));
   }
 
-  /// Everything lies in `pg_default`. Like `pg_database_size`, this needs CONNECT.
+  /// Everything lies in `pg_default`. Like `pg_database_size`, this needs CONNECT or
+  /// `pg_read_all_stats`.
   @Nullable Long tablespace(long oid) {
     return oid == PgDatabase.DEFAULT_TABLESPACE
         ? (Long) database.catalog().databases().stream().mapToLong(it -> database(it.id())).sum()
@@ -79,7 +81,8 @@ final class SizeFunctions {
   private long bytes(Optional<DatabaseDescriptor> found, SqlState ifAbsent, String message) {
     DatabaseDescriptor measured = found.orElseThrow(() -> new SqlException(ifAbsent, message));
     List<@Nullable Object> connect = List.of(measured.id(), "CONNECT");
-    if (!Boolean.TRUE.equals(privileges.call("has_database_privilege", connect))) {
+    if (!database.context().rights().has(PredefinedRole.READ_ALL_STATS)
+        && !Boolean.TRUE.equals(privileges.call("has_database_privilege", connect))) {
       throw new SqlException(
           SqlState.INSUFFICIENT_PRIVILEGE, "permission denied for database " + measured.name());
     }

@@ -17,7 +17,7 @@ public final class InformationEnabledRoles extends ListedTable {
   public void fill(RowSet rows, DatabaseView database) {
 
     RoleDescriptor user = database.catalog().role(database.context().currentUser()).orElse(null);
-    for (RoleDescriptor role : database.catalog().roles()) {
+    for (RoleDescriptor role : database.catalog().allRoles()) {
       if (user != null
           && (user.superuser()
               || user.id() == role.id()

@@ -19,7 +19,7 @@ public final class InformationRoles extends ListedTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (RoleDescriptor member : database.catalog().roles()) {
+    for (RoleDescriptor member : database.catalog().allRoles()) {
       for (Membership membership : member.memberOf()) {
         boolean shown =
             database.context().rights().has(member.id()) && (membership.admin() || !administrable);

@@ -15,7 +15,7 @@ public final class PgAuthMembers extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
-    for (RoleDescriptor member : database.catalog().roles()) {
+    for (RoleDescriptor member : database.catalog().allRoles()) {
       for (Membership role : member.memberOf()) {
         rows.add()
             .set("roleid", role.roleId())

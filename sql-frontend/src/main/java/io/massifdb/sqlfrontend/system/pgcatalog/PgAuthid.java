@@ -28,7 +28,7 @@ public final class PgAuthid extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     requireSuperuser(name(), database);
-    for (RoleDescriptor role : database.catalog().roles()) {
+    for (RoleDescriptor role : database.catalog().allRoles()) {
       rows.add()
           .set("oid", role.id())
           .set("rolname", role.name())

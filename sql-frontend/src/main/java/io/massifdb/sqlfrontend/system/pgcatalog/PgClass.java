@@ -1,7 +1,6 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
 import io.massifdb.catalog.CatalogNames;
-import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
@@ -115,10 +114,7 @@ public final class PgClass extends ListedTable {
     if (!table.foreignKeys().isEmpty()) {
       return true;
     }
-    return database.tables().stream()
-        .flatMap(other -> other.foreignKeys().stream())
-        .mapToLong(ForeignKey::referencedTableId)
-        .anyMatch(id -> id == table.id());
+    return !database.catalog().referencing(table.id()).isEmpty();
   }
 
   private static double rowCount(RelationView relation, DatabaseView database) {

@@ -17,10 +17,10 @@ public final class PgGroup extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
-    for (RoleDescriptor role : database.catalog().roles()) {
+    for (RoleDescriptor role : database.catalog().allRoles()) {
       if (!role.login()) {
         List<Long> members =
-            database.catalog().roles().stream()
+            database.catalog().allRoles().stream()
                 .filter(member -> member.isDirectMemberOf(role.id()))
                 .map(RoleDescriptor::id)
                 .toList();

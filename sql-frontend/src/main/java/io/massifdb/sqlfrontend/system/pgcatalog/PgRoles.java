@@ -14,7 +14,7 @@ public final class PgRoles extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
-    for (RoleDescriptor role : database.catalog().roles()) {
+    for (RoleDescriptor role : database.catalog().allRoles()) {
       rows.add()
           .set("rolname", role.name())
           .set("rolsuper", role.superuser())

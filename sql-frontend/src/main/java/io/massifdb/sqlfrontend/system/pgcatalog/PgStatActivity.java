@@ -9,8 +9,8 @@ import io.massifdb.sqlfrontend.system.activity.Activity;
 import io.massifdb.sqlfrontend.system.activity.ShownStatements;
 import org.jspecify.annotations.Nullable;
 
-/// `pg_catalog.pg_stat_activity`: the sessions of all nodes. Addresses are text. Of those of other
-/// roles only superusers see what they do.
+/// `pg_catalog.pg_stat_activity`: the sessions of all nodes. Addresses are text. What a session
+/// does is shown only to those whom [ShownStatements] allows.
 public final class PgStatActivity extends ListedTable {
   private static final long UNIX_TO_2000_MICROS = 946_684_800_000_000L;
 
@@ -41,6 +41,7 @@ public final class PgStatActivity extends ListedTable {
           .set("wait_event_type", status.waitType())
           .set("wait_event", status.waitEvent())
           .set("state", session.state())
+          .set("query_id", status.queryId())
           .set("query", session.query());
     }
   }

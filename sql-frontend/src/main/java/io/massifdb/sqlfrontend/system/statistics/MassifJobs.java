@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.system.statistics;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
@@ -10,6 +11,7 @@ import io.massifdb.sqlfrontend.system.Progress;
 import io.massifdb.sqlfrontend.system.Progress.IndexPhase;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import io.massifdb.sqlfrontend.system.activity.ShownStatements;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgStatActivity;
 import io.massifdb.sqlfrontend.system.statistics.StatisticsPort.Job;
 import java.util.ArrayList;
@@ -38,10 +40,14 @@ final class MassifJobs extends ListedTable {
     reporting.removeIf(it -> it.progress() == null);
     for (Job job : database.state().statistics().jobs()) {
       TableDescriptor table = database.catalog().table(job.tableId()).orElse(null);
-      if (!rights.isUnrestricted() && (table == null || !rights.owns(table.owner()))) {
+      boolean owns = rights.isUnrestricted() || (table != null && rights.owns(table.owner()));
+      if (!owns && !rights.has(PredefinedRole.READ_ALL_STATS)) {
         continue;
       }
-      RowSet.Row row = addJob(rows, job);
+      // An error can hold values of the table.
+      RowSet.Row row =
+          addJob(rows, job)
+              .set("error", owns || job.error() == null ? job.error() : ShownStatements.HIDDEN);
       setTable(row, job.tableId(), database);
       SessionActivity session =
           reporting.stream().filter(it -> runs(it, job, table)).findFirst().orElse(null);
@@ -69,8 +75,7 @@ final class MassifJobs extends ListedTable {
         .set("fraction", job.status().equals("succeeded") ? (Object) 1.0 : null)
         .set("node_id", job.nodeId())
         .set("started", job.startedMicros())
-        .set("finished", job.finishedMicros())
-        .set("error", job.error());
+        .set("finished", job.finishedMicros());
   }
 
   private static boolean runs(SessionActivity session, Job job, @Nullable TableDescriptor table) {

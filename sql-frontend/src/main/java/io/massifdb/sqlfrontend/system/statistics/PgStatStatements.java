@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.statistics;
 
+import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
@@ -47,7 +48,7 @@ final class PgStatStatements extends ListedTable {
 
   /// As in PostgreSQL, it is not enough to be a member of the role.
   static boolean isVisible(StatementCost cost, Rights rights) {
-    return rights.isUnrestricted() || rights.id() == cost.key().userId();
+    return rights.has(PredefinedRole.READ_ALL_STATS) || rights.id() == cost.key().userId();
   }
 
   private static void setTimes(RowSet.Row row, String phase, Timing timing) {

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.system.statistics;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The statistics of the cluster, for one session. A port; the server implements it. Who may see or
@@ -24,6 +25,11 @@ public interface StatisticsPort {
 
   default Counts databases(String view) {
     return new Counts();
+  }
+
+  /// The number of sessions by node id, without the nodes that do not tell.
+  default Map<Long, Long> sessionsByNode() {
+    return Map.of();
   }
 
   default Statements statements(String view, Detail detail) {

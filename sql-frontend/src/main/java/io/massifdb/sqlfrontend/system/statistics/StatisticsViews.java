@@ -18,7 +18,12 @@ public final class StatisticsViews {
       views.add(new PgStatio(scope, "indexes", Scope::indexes));
       views.add(new PgStatio(scope, "sequences", Scope::sequences));
     }
+    for (String about : List.of("archiver", "bgwriter", "recovery_prefetch", "wal")) {
+      views.add(new NullRowView("pg_stat_" + about));
+    }
     views.add(new PgStatDatabase());
+    views.add(new PgStatDatabaseConflicts());
+    views.add(new PgStatGssapi());
     views.add(new PgStatStatements());
     views.add(new PgStatStatementsInfo());
     views.add(new PgStats());
