@@ -63,12 +63,10 @@ public final class SqlAnswers {
   private static final String TABLES =
       """
       SELECT current_database() AS database_name, schemaname AS schema_name,
-             c.relname AS table_name, relid AS table_id,
-             CASE WHEN reltuples >= 0 THEN reltuples::int8 END AS estimated_rows,
-             seq_scan, idx_scan,
+             relname AS table_name, relid AS table_id, seq_scan, idx_scan,
              seq_tup_read + coalesce(idx_tup_fetch, 0) AS rows_read,
              n_tup_ins + n_tup_upd + n_tup_del AS rows_written
-      FROM pg_stat_user_tables AS massif_console JOIN pg_class AS c ON c.oid = relid
+      FROM pg_stat_user_tables AS massif_console
       ORDER BY 2, 3\
       """;
 

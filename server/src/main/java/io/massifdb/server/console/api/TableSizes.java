@@ -70,6 +70,7 @@ public final class TableSizes {
     List<Listed> open = new ArrayList<>();
     for (Map<String, @Nullable Object> row : rows) {
       Place place = row.get("table_id") instanceof Long id ? places.get(id) : null;
+      row.put("estimated_rows", null);
       row.put("table_bytes", null);
       row.put("index_bytes", null);
       row.put("ranges", place == null ? null : place.ranges);
@@ -106,9 +107,7 @@ public final class TableSizes {
     }
     listed.row().put("table_bytes", found.tableBytes());
     listed.row().put("index_bytes", found.indexBytes());
-    if (found.rows() != null) {
-      listed.row().put("estimated_rows", found.rows());
-    }
+    listed.row().put("estimated_rows", found.rows());
     return true;
   }
 }
