@@ -19,7 +19,6 @@ ranges=27
 # Statements a second at each node, low enough for nine nodes to share two cores.
 declare -A pace=([read]=120 [update]=40)
 export MASSIF_MEMORY=2GiB
-# Compiler threads that ended would take their time into the process's.
 export MASSIF_JAVA_OPTS="${MASSIF_JAVA_OPTS:-} -XX:-UseDynamicNumberOfCompilerThreads"
 if [ -n "${FULL:-}" ]; then
   warm_up=${WARM_UP:-45}
@@ -33,15 +32,6 @@ fi
 
 say() { echo "$SECONDS s: $*" >&2; }
 sql() { psql -XqAt -v ON_ERROR_STOP=1 "postgresql://massif@${hosts%%,*}/massif" "$@"; }
-
-# Of all nodes so far, without their compiler threads.
-processor_micros() {
-  local pid
-  for pid in "${nodes[@]}"; do
-    sed 's/.*) /+ /' "/proc/$pid/stat"
-    { grep -hs 'CompilerThre' "/proc/$pid"/task/*/stat || true; } | sed 's/.*) /- /'
-  done | awk -v hz="$(getconf CLK_TCK)" '{ticks += ($1 "1") * ($13 + $14)} END {printf "%.0f", ticks * 1e6 / hz}'
-}
 
 start() { # NODES
   say "starting $1 nodes"
@@ -103,9 +93,9 @@ run() { # SCRIPT CONNECTIONS SECONDS-BEFORE SECONDS [RATE-AT-EACH-NODE]
   done
   kill -CONT "${clients[@]}"
   sleep "$3"
-  used=$(processor_micros) from=$(date +%s%6N)
+  used=$(processor_micros "${nodes[@]}") from=$(date +%s%6N)
   sleep "$4"
-  used=$(($(processor_micros) - used)) to=$(date +%s%6N)
+  used=$(($(processor_micros "${nodes[@]}") - used)) to=$(date +%s%6N)
   kill -ALRM "${clients[@]}" # as at the end of -T
   for i in "${clients[@]}"; do wait "$i"; done
   pids=("${nodes[@]}")
@@ -126,9 +116,9 @@ measure() { # TABLE ROWS
   say "waiting for the leases to spread"
   await_placement "$1"
   say "measuring"
-  used=$(processor_micros)
+  used=$(processor_micros "${nodes[@]}")
   sleep 3
-  idle=$((($(processor_micros) - used) / 3000 / ${#nodes[@]}))
+  idle=$((($(processor_micros "${nodes[@]}") - used) / 3000 / ${#nodes[@]}))
   for level in paced few many; do
     connections=$many_connections
     [ $level = many ] || connections=$((8 * ${#nodes[@]}))

@@ -125,7 +125,7 @@ massif_launch() {
   for i in "${!node_options[@]}"; do
     : >"$work/massif$i.log"
     # shellcheck disable=SC2086  # a list of options
-    "$massif" start --data "$work/massif$i" ${node_options[i]} --insecure >>"$work/massif$i.log" 2>&1 &
+    "$massif" start --data "$work/massif$i" ${node_options[i]} ${start_options:-} --insecure >>"$work/massif$i.log" 2>&1 &
     pids+=($!)
   done
 }
@@ -144,6 +144,15 @@ massif_stop() {
   for pid in "${pids[@]}"; do kill -TERM "$pid" 2>/dev/null || true; done
   wait "${pids[@]}" 2>/dev/null || true
   pids=()
+}
+
+# So far, without the JVMs' compiler threads. With -XX:-UseDynamicNumberOfCompilerThreads none of those ends unseen.
+processor_micros() { # PID...
+  local pid
+  for pid; do
+    sed 's/.*) /+ /' "/proc/$pid/stat"
+    { grep -hs 'CompilerThre' "/proc/$pid"/task/*/stat || true; } | sed 's/.*) /- /'
+  done | awk -v hz="$(getconf CLK_TCK)" '{ticks += ($1 "1") * ($13 + $14)} END {printf "%.0f", ticks * 1e6 / hz}'
 }
 
 massif_version() {
