@@ -335,7 +335,6 @@ final class TransactionState {
   }
 
   void noteLocked(KeySpan span) {
-
     locked.merge(span.start(), span, (old, now) -> old.end().compareTo(now.end()) >= 0 ? old : now);
     if (locked.size() > LOCKED_MAX) {
       coarsenLocked();

@@ -62,7 +62,7 @@ public final class CountingTransport implements Transport {
     List<LongConsumer> times =
         metrics.timers(
             "massif_rpc_call_seconds",
-            "Time until the answer, of one call in 16; wall_clock is the ping, so the network"
+            "Time until the answer, of one call in 17; wall_clock is the ping, so the network"
                 + " alone",
             "channel",
             timed.stream().map(CountingTransport::label).toList());
