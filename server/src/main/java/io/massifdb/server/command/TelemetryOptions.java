@@ -50,7 +50,7 @@ final class TelemetryOptions {
       names = "--trace-sample-ratio",
       paramLabel = "RATIO",
       description =
-          "trace this share, 0 to 1, of the statements without a traceparent (default: 10 a"
+          "trace this share, 0 to 1, of the statements without a traceparent (default: one a"
               + " second)")
   private @Nullable String ratio;
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * queue, so a collector that is slow or gone loses spans and delays no statement.
  */
 final class OtlpTracer implements Tracer {
-  private static final int TRACES_PER_SECOND = 10;
+  private static final int TRACES_PER_SECOND = 1;
   private static final int TRACES_BURST = 100;
   private static final long CLOSE_SECONDS = 2;
 

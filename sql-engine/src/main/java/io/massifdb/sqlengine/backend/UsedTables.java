@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The tables of a session's transaction. They are remembered beyond its end until the next one uses
- * a table, and the entries are used again, so that a short statement allocates nothing here.
+ * a table, and the entries are used again, so that a repeated statement costs nothing here.
  * Thread-safe.
  */
 final class UsedTables {
@@ -24,6 +24,9 @@ final class UsedTables {
   private int count;
   private volatile boolean ended;
 
+  /** What made the entries, while nothing else has added to them. Of the session's thread. */
+  private @Nullable Addition only;
+
   private static final class Use {
     /** With the first statement of each. */
     final Map<TableMode, String> modes = new EnumMap<>(TableMode.class);
@@ -33,9 +36,24 @@ final class UsedTables {
     String statement = "";
   }
 
+  /** The arguments of {@link #add}. */
+  private record Addition(
+      Set<Long> tables, TableMode.ByTable modes, long catalogVersion, String statement) {}
+
+  @SuppressWarnings("ReferenceEquality") // a prepared statement brings the same objects again
   void add(Set<Long> tables, TableMode.ByTable modes, long catalogVersion, String statement) {
+    Addition same = only;
+    if (same != null
+        && same.tables == tables
+        && same.modes == modes
+        && same.catalogVersion == catalogVersion
+        && same.statement == statement) {
+      ended = false;
+      return;
+    }
     lock.lock();
     try {
+      only = ended ? new Addition(tables, modes, catalogVersion, statement) : null;
       if (ended) {
         forget();
       }

@@ -78,7 +78,7 @@ final class SessionWiring {
     var watch =
         new StatementWatch(
             session.statement(),
-            StatementListeners.of(services, opening, resources, processId),
+            new StatementListeners(services, opening, resources, processId),
             writer,
             services.clock());
     attempts.onRetry(watch::retried);

@@ -72,7 +72,7 @@ public final class StatementLifecycle {
     }
   }
 
-  /** See {@link StatementListener#textArrives}. */
+  /** See {@link StatementListeners#textArrives}. */
   public void textArrives(String text) {
     watch.textArrives(text);
   }

@@ -2,24 +2,56 @@ package io.massifdb.sqlengine.session;
 
 import io.massifdb.sqlengine.telemetry.SlowStatements;
 import io.massifdb.sqlengine.telemetry.StatementTrace;
-import java.util.ArrayList;
-import java.util.List;
+import io.massifdb.sqlengine.usage.SessionStatistics;
+import io.massifdb.sqlengine.usage.SessionUsage;
+import org.jspecify.annotations.Nullable;
 
-/** Who hears of the statements of a session. The first to hear a beginning hears the end last. */
+/**
+ * Who hears of the statements of a session, on its thread. None of them may throw. They have no
+ * common interface, because calls through one cost a read by key half a percent.
+ */
 final class StatementListeners {
-  private StatementListeners() {}
+  private final @Nullable StatementTrace trace;
+  private final SlowStatements slow;
+  private final StatementMetrics metrics;
+  private final SessionUsage usage;
+  private final SessionStatistics statistics;
 
-  static List<StatementListener> of(
+  StatementListeners(
       SqlServices services, SessionOpening opening, SessionResources resources, int processId) {
-    List<StatementListener> listeners = new ArrayList<>();
-    if (services.telemetry().tracer().isOn()) {
-      listeners.add(
-          new StatementTrace(services, opening.context(), opening.transaction(), processId));
+    trace =
+        services.telemetry().tracer().isOn()
+            ? new StatementTrace(services, opening.context(), opening.transaction(), processId)
+            : null;
+    slow = new SlowStatements(services, opening.context(), processId);
+    metrics = new StatementMetrics(services.metrics(), opening.transaction());
+    usage = opening.context().usage();
+    statistics = resources.statistics();
+  }
+
+  /** The next statements are parts of this text, which has the comments around them too. */
+  void textArrives(String text) {
+    if (trace != null) {
+      trace.textArrives(text);
     }
-    listeners.add(new SlowStatements(services, opening.context(), processId));
-    listeners.add(new StatementMetrics(services.metrics(), opening.transaction()));
-    listeners.add(opening.context().usage());
-    listeners.add(resources.statistics());
-    return listeners;
+  }
+
+  /** Before any work. */
+  void begins(RunningStatement statement) {
+    if (trace != null) {
+      trace.begins(statement);
+    }
+    usage.begins(statement);
+  }
+
+  /** After the commit of a statement that is its whole transaction; once for all its attempts. */
+  void ends(RunningStatement statement) {
+    statistics.ends(statement);
+    usage.ends(statement);
+    metrics.ends(statement);
+    slow.ends(statement);
+    if (trace != null) {
+      trace.ends(statement);
+    }
   }
 }

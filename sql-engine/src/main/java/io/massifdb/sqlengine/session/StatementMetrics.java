@@ -7,7 +7,7 @@ import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 
 /** Counts the statements and transactions of a session in the node's metrics. */
-final class StatementMetrics implements StatementListener {
+final class StatementMetrics {
   private static final long NONE = -1;
 
   private final Metrics metrics;
@@ -27,8 +27,7 @@ final class StatementMetrics implements StatementListener {
     transaction.onEnd(metrics::transactionEnded);
   }
 
-  @Override
-  public void ends(RunningStatement statement) {
+  void ends(RunningStatement statement) {
     Throwable failure = statement.failure();
     count(statement, failure != null);
     if (failure != null) {

@@ -2,25 +2,21 @@ package io.massifdb.sqlengine.session;
 
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.MessageWriter;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Measures the statements of a session and tells the listeners. Confined to its thread. */
 final class StatementWatch {
   private final RunningStatement statement;
-  private final List<StatementListener> listeners;
+  private final StatementListeners listeners;
   private final MessageWriter writer;
   private final Clock clock;
   private boolean running;
   private long rowsBefore;
 
   StatementWatch(
-      RunningStatement statement,
-      List<StatementListener> listeners,
-      MessageWriter writer,
-      Clock clock) {
+      RunningStatement statement, StatementListeners listeners, MessageWriter writer, Clock clock) {
     this.statement = statement;
-    this.listeners = List.copyOf(listeners);
+    this.listeners = listeners;
     this.writer = writer;
     this.clock = clock;
   }
@@ -34,9 +30,7 @@ final class StatementWatch {
   }
 
   void textArrives(String text) {
-    for (int i = 0; i < listeners.size(); i++) {
-      listeners.get(i).textArrives(text);
-    }
+    listeners.textArrives(text);
   }
 
   void begin(String sql, boolean remainder, long startedNanos) {
@@ -45,9 +39,7 @@ final class StatementWatch {
     rowsBefore = writer.rows();
     var _ = writer.takeTag();
     running = true;
-    for (int i = 0; i < listeners.size(); i++) {
-      listeners.get(i).begins(statement);
-    }
+    listeners.begins(statement);
   }
 
   void retried(RuntimeException conflict) {
@@ -63,9 +55,7 @@ final class StatementWatch {
     }
     running = false;
     statement.end(clock.monotonicNanos(), failure == null ? rows() : 0, failure);
-    for (int i = listeners.size() - 1; i >= 0; i--) {
-      listeners.get(i).ends(statement);
-    }
+    listeners.ends(statement);
     statement.release();
   }
 

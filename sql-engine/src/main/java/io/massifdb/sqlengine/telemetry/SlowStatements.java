@@ -3,7 +3,6 @@ package io.massifdb.sqlengine.telemetry;
 import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
-import io.massifdb.sqlengine.session.StatementListener;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.SettingDefinition;
 import java.math.BigDecimal;
@@ -11,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs the statements of a session that reach its {@code log_min_duration_statement}. */
-public final class SlowStatements implements StatementListener {
+public final class SlowStatements {
   private static final Logger LOG = LoggerFactory.getLogger(SlowStatements.class);
   private static final String FIELDS =
       "duration_ms={} lock_ms={} consensus_ms={} oracle_ms={} retries={} rows={} sqlstate={} pid={}"
@@ -29,7 +28,6 @@ public final class SlowStatements implements StatementListener {
     this.settings = session.settings();
   }
 
-  @Override
   public void ends(RunningStatement statement) {
     if (settingsVersion != settings.version()) {
       settingsVersion = settings.version();

@@ -6,7 +6,6 @@ import io.massifdb.kvapi.trace.Tracer;
 import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
-import io.massifdb.sqlengine.session.StatementListener;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -17,7 +16,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the statements of a session their spans, below the client's if it names one. */
-public final class StatementTrace implements StatementListener {
+public final class StatementTrace {
   private static final String UNNAMED = "statement";
   private static final String REMAINDER = "end of statements";
   private static final Pattern FIRST_WORD = Pattern.compile("[(\\s]*+([a-zA-Z]{2,12})\\b");
@@ -47,12 +46,10 @@ public final class StatementTrace implements StatementListener {
     this.transaction = transaction;
   }
 
-  @Override
   public void textArrives(String text) {
     ofText = TraceComment.find(text);
   }
 
-  @Override
   public void begins(RunningStatement statement) {
     if (statement.isRemainder()) {
       span = Span.continuing(tracer, REMAINDER, last);
@@ -68,7 +65,6 @@ public final class StatementTrace implements StatementListener {
     }
   }
 
-  @Override
   public void ends(RunningStatement statement) {
     if (span.isRecording()) {
       try (Span ending = span) {

@@ -6,7 +6,6 @@ import io.massifdb.sqlengine.backend.NodeQuestions;
 import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
-import io.massifdb.sqlengine.session.StatementListener;
 import io.massifdb.sqlengine.statistics.ColumnSummaries;
 import io.massifdb.sqlfrontend.system.statistics.Counts;
 import io.massifdb.sqlfrontend.system.statistics.StatementCost;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * What the statistics views show one session: the counts of all nodes, added up. A statement asks
  * once, however often it reads them. Confined to the session's thread.
  */
-public final class SessionStatistics implements StatisticsPort, StatementListener {
+public final class SessionStatistics implements StatisticsPort {
   /** Thousands of statements with their plans take longer than the usual second. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -48,7 +47,6 @@ public final class SessionStatistics implements StatisticsPort, StatementListene
     this.warnings = warnings;
   }
 
-  @Override
   public void ends(RunningStatement statement) {
     if (asked) {
       forget();

@@ -12,7 +12,6 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlengine.session.SqlServices;
-import io.massifdb.sqlengine.session.StatementListener;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.system.statistics.Counter;
 import io.massifdb.sqlfrontend.system.statistics.Counts;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * write. Confined to the session's thread, except for what {@link NodeUsage} and {@link #killed}
  * do.
  */
-public final class SessionUsage implements StatementListener {
+public final class SessionUsage {
   private final NodeUsage node;
   private final CatalogStore catalog;
   private final Clock clock;
@@ -44,6 +43,10 @@ public final class SessionUsage implements StatementListener {
 
   private boolean idleInBlock;
   private long endedNanos;
+
+  // The last lookup in the node's registry.
+  private @Nullable StatementEntry found;
+  private String foundShape = "";
 
   // The last statement, of which a remainder may follow.
   private @Nullable StatementEntry last;
@@ -131,7 +134,6 @@ public final class SessionUsage implements StatementListener {
     entry(sql, sql).planned(nanos);
   }
 
-  @Override
   public void begins(RunningStatement statement) {
     spilledBytes = 0;
     if (idleInBlock) {
@@ -140,7 +142,6 @@ public final class SessionUsage implements StatementListener {
     }
   }
 
-  @Override
   public void ends(RunningStatement statement) {
     idleInBlock = transaction.inBlock();
     endedNanos = statement.startedNanos() + statement.nanos();
@@ -196,14 +197,22 @@ public final class SessionUsage implements StatementListener {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // a prepared statement brings the same object again
   private StatementEntry entry(String shape, String sql) {
     String name = user.current();
+    StatementEntry entry = found;
+    if (entry != null && shape == foundShape && name.equals(userName) && !entry.isDropped()) {
+      return entry;
+    }
     if (!name.equals(userName)) {
       CatalogSnapshot roles =
           transaction.hasOwnSchemaChanges() ? transaction.catalog() : catalog.latest();
       userId = roles.role(name).map(RoleDescriptor::id).orElse(RoleDescriptor.BOOTSTRAP_ID);
       userName = name;
     }
-    return node.statements.entry(shape, sql, userId, userName, database.oid);
+    entry = node.statements.entry(shape, sql, userId, userName, database.oid);
+    found = entry;
+    foundShape = shape;
+    return entry;
   }
 }
