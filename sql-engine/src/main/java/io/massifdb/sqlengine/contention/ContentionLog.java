@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class ContentionLog {
   private static final String TOPIC = "contention";
   private static final int KEPT = 256;
-  private static final Duration SEARCH_DELAY = Duration.ofMillis(250);
+  private static final Duration SEARCH_DELAY = Duration.ofSeconds(1);
 
   private final NodeQuestions questions;
   private final Clock clock;

@@ -19,14 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks all members for their ranges and metrics, which needs no quorum: every second while somebody
- * looks, else every ten. Thread-safe.
+ * Asks all members for their ranges and metrics, which needs no quorum: every ten seconds, and as often
+ * as somebody looks, up to once a second. Thread-safe.
  */
 public final class ClusterWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterWatch.class);
   private static final long WATCHED_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long UNWATCHED_NANOS = Duration.ofSeconds(10).toNanos();
-  private static final long ATTENTION_NANOS = Duration.ofSeconds(30).toNanos();
 
   /** Longer than a sample takes when nodes do not answer. */
   private static final long FRESH_NANOS = Duration.ofMillis(2_500).toNanos();
@@ -37,7 +36,7 @@ public final class ClusterWatch implements AutoCloseable {
   private final Thread sampler = Thread.ofPlatform().daemon().name("console").unstarted(this::run);
   private @Nullable Sight latest;
   private long latestNanos;
-  private volatile long askedNanos = System.nanoTime() - ATTENTION_NANOS;
+  private volatile long askedNanos = System.nanoTime() - UNWATCHED_NANOS;
   private volatile boolean closed;
 
   /** The cluster at one time. A dead or older node has no figures. */
@@ -86,7 +85,9 @@ public final class ClusterWatch implements AutoCloseable {
     Sight last = null;
     while (!closed) {
       long now = System.nanoTime();
-      long due = began + (now - askedNanos < ATTENTION_NANOS ? WATCHED_NANOS : UNWATCHED_NANOS);
+      // The requests of one page come together, and share a sample.
+      boolean asked = askedNanos - began > WATCHED_NANOS / 2;
+      long due = began + (asked ? WATCHED_NANOS : UNWATCHED_NANOS);
       if (due - now > 0) {
         LockSupport.parkNanos(due - now);
         continue;
