@@ -2,6 +2,7 @@ package io.massifdb.server.diagnostics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.kvapi.Keys;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.server.NodeConfiguration;
@@ -162,7 +163,7 @@ public final class NodeDiagnostics {
     for (ReplicaStatus replica : node.store().replicas()) {
       text.append(
           ("range=%d begins=%s epoch=%d/%d replicas=%s leader=%s leaseholder=%s term=%d applied=%d"
-                  + " bytes=%d intents=%d batches=%d\n")
+                  + " bytes=%s intents=%d batches=%d\n")
               .formatted(
                   replica.descriptor().id().value(),
                   KeyArea.of(replica.descriptor().span().start()),
@@ -175,7 +176,10 @@ public final class NodeDiagnostics {
                   replica.isLeaseholder(),
                   replica.term(),
                   replica.appliedIndex(),
-                  replica.bytes(),
+                  // Nobody counts the unversioned entries of the system range and the directory.
+                  replica.descriptor().span().end().compareTo(Keys.CATALOG_START) <= 0
+                      ? "-"
+                      : replica.bytes(),
                   replica.intents(),
                   replica.batches()));
     }

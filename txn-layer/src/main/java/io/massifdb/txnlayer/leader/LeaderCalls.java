@@ -110,7 +110,8 @@ public final class LeaderCalls {
     try {
       bytes = future.join();
     } catch (CompletionException e) {
-      return new LeaderReply.Unavailable(node + ": " + e.getMessage());
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      return new LeaderReply.Unavailable(node + ": " + cause.getMessage());
     }
     try {
       return MessageCodec.leaderReply(bytes);
