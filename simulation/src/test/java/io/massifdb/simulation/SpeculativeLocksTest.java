@@ -55,9 +55,8 @@ class SpeculativeLocksTest {
             value(client, "SELECT tag FROM " + table + " WHERE id = 9");
             byKey.run(client, table, number);
           };
-      assertThat(failures("on", EACH, afterAnother))
-          .as("after another")
-          .isLessThanOrEqualTo(FAILURES_MAX);
+      // Under 5 %. The failures come at the start, and do not grow with the length.
+      assertThat(failures("on", 2 * EACH, afterAnother)).as("after another").isLessThan(8);
       Body besideBlindWrites =
           (client, table, number) -> {
             if (number % 3 == 0) {

@@ -2,8 +2,8 @@ package io.massifdb.server.diagnostics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.massifdb.kvapi.Keys;
 import io.massifdb.cluster.version.VersionRange;
+import io.massifdb.kvapi.Keys;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.log.ProcessLog;

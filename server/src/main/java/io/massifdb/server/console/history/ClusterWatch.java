@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks all members for their ranges and metrics, which needs no quorum: every ten seconds, and as often
- * as somebody looks, up to once a second. Thread-safe.
+ * Asks all members for their ranges and metrics, which needs no quorum: every ten seconds, and as
+ * often as somebody looks, up to once a second. Thread-safe.
  */
 public final class ClusterWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterWatch.class);
