@@ -41,7 +41,7 @@ final class Group {
   private final RaftNode node;
   private final RangeStateMachine machine;
   private final Applier applier;
-  private final ApplyWorker worker;
+  private final ApplyQueue worker;
   private final GroupLease lease;
   private final LeadershipChecks checks;
   private final HandOver handOver;
@@ -71,7 +71,7 @@ final class Group {
         new GroupLease(replicaId, loop.settings().lease().length(loop.settings().promise()));
     this.checks = new LeadershipChecks(node);
     this.handOver = new HandOver(node, lease);
-    this.worker = loop.workerOf(range);
+    this.worker = new ApplyQueue(loop, range);
     this.promiseForgotten = !isAlone(applied.configuration());
     this.handle =
         new GroupHandle(
@@ -254,7 +254,7 @@ final class Group {
       case Message.StorageApply apply -> {
         applying++;
         List<PendingProposals.Pending> proposals = pending.among(apply.entries());
-        worker.post(() -> apply(apply, proposals));
+        worker.postEntries(apply.entries(), () -> apply(apply, proposals));
       }
       case Message.InstallSnapshot install -> sendSnapshot(install);
       case Message.AppendEntries append -> {

@@ -13,7 +13,7 @@ import java.time.Duration;
  * @param sleepAfterTicks a group with nothing to do for this long sleeps; 0: never
  * @param promise how long a voter keeps silent after hearing a leader, or after starting
  * @param lease how much of the promise a leader counts on
- * @param applyWorkers threads that apply the ranges of tables; a group stays with one
+ * @param applyWorkers threads that apply the ranges of tables; as many more take bulk work
  * @param messageBytes entries in one append
  * @param inflightBytes appends sent to one follower ahead of its acknowledgements
  * @param uncommittedBytes proposals a leader takes on before some of them commit
@@ -62,6 +62,11 @@ public record LoopSettings(
           512 << 10,
           32L << 20,
           Duration.ofSeconds(10));
+
+  /** Entries of this size together are applied apart from short writes. */
+  int bulkApplyBytes() {
+    return snapshotChunkBytes / 4;
+  }
 
   /** For tests: other limits of log and snapshots. */
   public LoopSettings withLimits(long groupLog, long flushLog, Duration flushEvery, int chunk) {

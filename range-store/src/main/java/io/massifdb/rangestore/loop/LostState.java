@@ -70,7 +70,8 @@ final class LostState {
   }
 
   private void onWorker(StagedSnapshot staged, Runnable next) {
-    loop.workerOf(staged.begin().range())
+    loop.workers()
+        .usualFor(staged.begin().range())
         .post(() -> {
           install(staged);
           next.run();

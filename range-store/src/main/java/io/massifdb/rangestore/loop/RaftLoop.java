@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  *     dirty groups: what their cores want done
  *       |                 |                     |
  *   frames, one per    one submission to the   apply workers, a group
- *   node (channel      log: entries of all     always with the same;
+ *   node (channel      log: entries of all     with one at a time;
  *   RAFT)              groups, one sync;       proposers are told from here
  *                      answers leave from here
  * </pre>
@@ -80,12 +80,12 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private final NodeLinks links = new NodeLinks(this);
   private final AtomicBoolean failed = new AtomicBoolean();
   private final Set<Group> dirty = new LinkedHashSet<>();
-  private final List<ApplyWorker> workers = new ArrayList<>();
   private final OutgoingFrames frames;
   private final OutgoingFrames answers;
   private final Snapshots snapshots;
   private final LogKeeper keeper;
   private final StallDetector stalls;
+  private final ApplyWorkers workers;
   private final GroupOpening opening;
   private final Absorptions absorptions;
   private List<RaftLogStore.Append> appends = new ArrayList<>();
@@ -115,6 +115,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     this.failure = failure;
     long incarnation = 1 | seams.random().split("incarnation").nextLong();
     this.stalls = new StallDetector(settings, seams.scheduler(), log.steps());
+    this.workers = new ApplyWorkers(this, stalls);
     this.frames = new OutgoingFrames(seams.transport(), incarnation, stalls::isStalled);
     this.answers = new OutgoingFrames(seams.transport(), incarnation, stalls::isStalled);
     log.afterEachSync(answers::flush);
@@ -151,11 +152,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
 
   /** Starts the threads and opens all groups that the engine knows. */
   public void start() {
-    workers.add(ApplyWorker.slow(this, "raft-apply-system"));
-    for (int i = 0; i < settings.applyWorkers(); i++) {
-      workers.add(ApplyWorker.quick(this, "raft-apply-" + i));
-    }
-    workers.forEach(stalls::watch);
+    workers.start();
     flusher = ApplyWorker.slow(this, "raft-flush");
     stager = ApplyWorker.slow(this, "raft-snapshots");
     receiver = new SnapshotReceiver(this, seams.disk(), stager);
@@ -355,11 +352,8 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return replicas.open(group);
   }
 
-  /** A node may lag seconds behind a load, and the oracle cannot wait that long for its window. */
-  ApplyWorker workerOf(RangeId range) {
-    return range.isReserved()
-        ? workers.getFirst()
-        : workers.get(1 + (int) (range.value() % settings.applyWorkers()));
+  ApplyWorkers workers() {
+    return workers;
   }
 
   void onFlusher(Runnable work) {
@@ -492,9 +486,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
       if (task != null) {
         task.join();
       }
-      for (ApplyWorker worker : workers) {
-        worker.close();
-      }
+      workers.close();
       if (flusher != null) {
         flusher.close();
       }

@@ -1,0 +1,62 @@
+package io.massifdb.rangestore.loop;
+
+import io.massifdb.kvapi.RangeId;
+import io.massifdb.raft.Entry;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Runs the work on one group's state in order. A group that applies large entries moves to a bulk
+ * worker, so that the short writes of other ranges do not wait behind a load. It moves only while
+ * none of its work is under way.
+ */
+final class ApplyQueue {
+  /** A load has small entries between its large ones, and must not move back for each of them. */
+  private static final int SMALL_RUNS_TO_RETURN = 16;
+
+  private final RaftLoop loop;
+  private final RangeId range;
+  private final AtomicReference<Backlog> backlog;
+  private int smallRuns = SMALL_RUNS_TO_RETURN;
+
+  /** The group's tasks that are posted and not finished are all with one worker. */
+  private record Backlog(ApplyWorker worker, int tasks) {
+    Backlog plus(int more) {
+      return new Backlog(worker, tasks + more);
+    }
+  }
+
+  ApplyQueue(RaftLoop loop, RangeId range) {
+    this.loop = loop;
+    this.range = range;
+    this.backlog = new AtomicReference<>(new Backlog(loop.workers().usualFor(range), 0));
+  }
+
+  /** On the loop's thread: the work applies these entries. */
+  void postEntries(List<Entry> entries, Runnable work) {
+    long bytes = 0;
+    for (Entry entry : entries) {
+      bytes += entry.sizeBytes();
+    }
+    boolean large = bytes >= loop.settings().bulkApplyBytes();
+    smallRuns = large ? 0 : Math.min(smallRuns + 1, SMALL_RUNS_TO_RETURN);
+    ApplyWorkers workers = loop.workers();
+    ApplyWorker wanted =
+        smallRuns < SMALL_RUNS_TO_RETURN ? workers.bulkFor(range) : workers.usualFor(range);
+    post(new Backlog(wanted, 1), work);
+  }
+
+  /** From any thread. */
+  void post(Runnable work) {
+    post(new Backlog(backlog.get().worker(), 1), work);
+  }
+
+  private void post(Backlog ifIdle, Runnable work) {
+    Backlog next = backlog.updateAndGet(now -> now.tasks() == 0 ? ifIdle : now.plus(1));
+    next.worker()
+        .post(() -> {
+          work.run();
+          backlog.updateAndGet(now -> now.plus(-1));
+        });
+  }
+}
