@@ -125,6 +125,8 @@ public final class RocksEngine implements Engine {
         .setMaxBackgroundJobs(settings.backgroundJobs())
         .setWriteBufferManager(
             keep(natives, new WriteBufferManager(settings.writeBufferBytes(), cache)))
+        // A sync of the Raft log would otherwise wait behind a whole SST file's dirty pages.
+        .setBytesPerSync(512 << 10)
         .setKeepLogFileNum(4)
         .setMaxLogFileSize(4 << 20)
         .setStatsDumpPeriodSec(0)

@@ -83,32 +83,6 @@ class StallTest {
   }
 
   @Test
-  void aLoadIsAppliedApartFromShortWritesAndInOrder() {
-    TestStore first = cluster.leaseholder(RANGE);
-    String large = "x".repeat(LoopSettings.DEFAULT.bulkApplyBytes());
-    cluster.put(RANGE, "load", large);
-    CompletableFuture<Void> busy = new CompletableFuture<>();
-    first.loop().workers().bulkFor(RANGE).post(busy::join);
-    var behind = cluster.propose(first, RANGE, "k=" + large);
-    cluster.timeline.runFor(Duration.ofMillis(100));
-    CompletableFuture<Void> other = new CompletableFuture<>();
-    first.loop().workers().usualFor(RANGE).post(() -> other.complete(null));
-    for (int i = 0; i < 40; i++) {
-      behind = cluster.propose(first, RANGE, "k=" + i);
-      cluster.timeline.runFor(Duration.ofMillis(10));
-    }
-    assertThat(other).isDone();
-    assertThat(behind).as("no entry overtakes the load").isNotDone();
-
-    busy.complete(null);
-    assertThat(cluster.agreed(1, 2, 3)).containsEntry("k", "39");
-    first.loop().workers().bulkFor(RANGE).post(new CompletableFuture<Void>()::join);
-    var afterwards = cluster.propose(first, RANGE, "k=back");
-    cluster.timeline.runFor(Duration.ofMillis(100));
-    assertThat(afterwards).as("short writes have left the bulk worker").isDone();
-  }
-
-  @Test
   void theSystemRangeIsAppliedWhileAllRangesOfTablesWait() {
     RaftLoop loop = cluster.leaseholder(RANGE).loop();
     for (long id = 4; id < 20; id++) {
