@@ -28,8 +28,12 @@ step_queue() {
     expect 1 "INSERT INTO q SELECT g, 'job' FROM generate_series($i, $i + 4999) g; DELETE FROM q WHERE id BETWEEN $i AND $i + 4999" ''
   done
   expect 2 "$head" 2000000000
-  after=$(rate 1 "$head")
   share=$(sized 5 2) # two seconds measure too roughly for the bound of a half
+  # The compactions of three nodes can fill the first window. The cost of dead rows would stay.
+  for i in 1 2 3; do
+    after=$(rate 1 "$head")
+    [ $((after * share)) -lt "$before" ] || break
+  done
   [ $((after * share)) -ge "$before" ] || fail "the head is read $after times a second, $before when the table was new"
   passed "$before reads of the head a second, $after after $jobs jobs"
 }
