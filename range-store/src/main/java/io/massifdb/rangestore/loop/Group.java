@@ -41,7 +41,7 @@ final class Group {
   private final RaftNode node;
   private final RangeStateMachine machine;
   private final Applier applier;
-  private final ApplyQueue worker;
+  private final ApplyQueue applyQueue;
   private final GroupLease lease;
   private final LeadershipChecks checks;
   private final HandOver handOver;
@@ -71,7 +71,7 @@ final class Group {
         new GroupLease(replicaId, loop.settings().lease().length(loop.settings().promise()));
     this.checks = new LeadershipChecks(node);
     this.handOver = new HandOver(node, lease);
-    this.worker = new ApplyQueue(loop, range);
+    this.applyQueue = new ApplyQueue(loop, range);
     this.promiseForgotten = !isAlone(applied.configuration());
     this.handle =
         new GroupHandle(
@@ -254,7 +254,7 @@ final class Group {
       case Message.StorageApply apply -> {
         applying++;
         List<PendingProposals.Pending> proposals = pending.among(apply.entries());
-        worker.postEntries(apply.entries(), () -> apply(apply, proposals));
+        applyQueue.postEntries(apply.entries(), () -> apply(apply, proposals));
       }
       case Message.InstallSnapshot install -> sendSnapshot(install);
       case Message.AppendEntries append -> {
@@ -445,7 +445,7 @@ final class Group {
 
   /** Runs on the group's worker, between two applications. */
   void onWorker(Runnable work) {
-    worker.post(work);
+    applyQueue.post(work);
   }
 
   // Wishes, posted by the handle
@@ -522,12 +522,12 @@ final class Group {
     publication.end();
     loop.leaves(this);
     // Without deletion another range took the data over: that must be durable before the tombstone.
-    worker.post(() -> {
+    applyQueue.post(() -> {
       if (!deleteData) {
         loop.engine().flush();
       }
       loop.log()
-          .destroy(range, replicaId, () -> worker.post(() -> afterTombstone(deleteData, done)));
+          .destroy(range, replicaId, () -> applyQueue.post(() -> afterTombstone(deleteData, done)));
     });
   }
 
