@@ -323,7 +323,9 @@ final class BufferedTransaction implements Transaction {
 
   /** A full buffer goes to the ranges. */
   private void limitBuffer() {
-    if (state.buffer.bytes() > state.gateway.limits().bufferBytesMax()) {
+    TransactionLimits limits = state.gateway.limits();
+    long full = state.writeThrough.hasBegun() ? limits.laterFlushBytes() : limits.bufferBytesMax();
+    if (state.buffer.bytes() > full) {
       state.writeThrough.startFlush();
     }
   }

@@ -33,6 +33,15 @@ public record TransactionLimits(
           Duration.ofSeconds(1),
           Duration.ofSeconds(3));
 
+  /**
+   * What the buffer holds once the transaction has flushed. A large buffer then saves no round of
+   * the commit, and its many small objects lengthen the garbage collector's pauses on the gateway
+   * and the leaseholder.
+   */
+  long laterFlushBytes() {
+    return Math.min(bufferBytesMax, 1L << 20);
+  }
+
   public TransactionLimits withBudgets(Duration request, Duration recovery) {
     return new TransactionLimits(
         bufferBytesMax,

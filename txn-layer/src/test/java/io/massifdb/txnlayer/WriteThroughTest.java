@@ -57,6 +57,36 @@ class WriteThroughTest implements InWorld.Inhabited {
     return rows;
   }
 
+  @Property(tries = 3)
+  void laterFlushesAreSmallerThanTheFirst(@ForAll long seed) {
+    World own = new World(seed, TransactionLimits.DEFAULT);
+    own.scheduler.spawn(
+        "test",
+        () -> {
+          Transaction transaction = own.begin();
+          transaction.beginStatement();
+          for (int i = 0; i < 120; i++) {
+            transaction.put(key(String.format("k%03d", i)), new byte[100 << 10], null);
+          }
+          transaction.commit();
+        });
+    own.timeline.runUntil(() -> false, Duration.ofMinutes(1));
+    own.scheduler.rethrowFailure();
+    assertThat(own.ranges.store.committed(ALL)).hasSize(120);
+    List<Long> putsOfLaterRows =
+        own.ranges.log.stream()
+            .map(batch ->
+                batch.requests().stream()
+                    .filter(
+                        r -> r instanceof Request.Put put && put.key().compareTo(key("k082")) >= 0)
+                    .count())
+            .filter(puts -> puts > 0)
+            .toList();
+    assertThat(putsOfLaterRows)
+        .as("8 MiB hold 82 rows, 1 MiB 11")
+        .containsExactly(11L, 11L, 11L, 5L);
+  }
+
   @Test
   void aBufferBeyondItsLimitGoesOnAsIntentsAndCommitsInTwoRounds() {
     world.ranges.split(key("k050"));
