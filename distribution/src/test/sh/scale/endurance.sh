@@ -1,8 +1,8 @@
 # shellcheck shell=bash
 # Ten million rows: load, a crash under pgbench, dump and restore. ENDURANCE_SCALE is the smaller scale (10).
 
-# What the JVM and the allocator may take beside heap and cache.
-reserve_mib=512
+# What --memory reserves beside the heap and cache of --full (MemoryPlan).
+reserve_mib=597
 
 timed() { # NAME COMMAND...: sets took, in ms, and holds each node to its memory budget
   local name=$1 started i peak budget peaks=

@@ -65,8 +65,17 @@ public final class MemoryPlan {
 
   /** The heap to start the JVM with. Without {@code --memory}, a larger cache comes on top. */
   long heapBytes() {
-    long reserve = 128 * MIB + totalBytes / 16;
-    return Math.max(HEAP_MIN, totalBytes - reserve - (totalGiven ? cacheBytes : totalBytes / 4));
+    long cache = totalGiven ? cacheBytes : totalBytes / 4;
+    return Math.max(HEAP_MIN, totalBytes - reserveBytes() - cache);
+  }
+
+  /**
+   * Large loads need native memory beside the cache, for write batches, compactions and what the
+   * allocator keeps. A budget of 1 GiB or less cannot spare that from its heap.
+   */
+  private long reserveBytes() {
+    long forLoads = Math.clamp((totalBytes - 1024 * MIB) / 4, 0, 320 * MIB);
+    return 128 * MIB + totalBytes / 16 + forLoads;
   }
 
   /**

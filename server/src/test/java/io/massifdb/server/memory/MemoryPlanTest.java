@@ -44,15 +44,21 @@ class MemoryPlanTest {
   }
 
   @Test
+  void theReserveIsWhatTheEnduranceRunAllows() {
+    ProcessMemory node = launched(plan(16 * GIB, "2389m", "768m"));
+    assertThat(node.heapBytes() / MIB).isEqualTo(1023);
+  }
+
+  @Test
   void sizesAndPercentagesSetTheSameBudget() {
-    ProcessMemory expected = new ProcessMemory(2688 * MIB, GIB);
+    ProcessMemory expected = new ProcessMemory(2368 * MIB, GIB);
     for (String memory : new String[] {"4GiB", "4g", "4GB", "4096M", "4294967296", "25%"}) {
       assertThat(launched(plan(16 * GIB, memory, null))).as(memory).isEqualTo(expected);
     }
     assertThat(launched(plan(16 * GIB, "4g", "12.5%")))
-        .isEqualTo(new ProcessMemory(1664 * MIB, 2 * GIB));
+        .isEqualTo(new ProcessMemory(1344 * MIB, 2 * GIB));
     assertThat(launched(plan(16 * GIB, null, "8g")))
-        .isEqualTo(new ProcessMemory(2688 * MIB, 8 * GIB));
+        .isEqualTo(new ProcessMemory(2368 * MIB, 8 * GIB));
   }
 
   @Test
@@ -60,17 +66,17 @@ class MemoryPlanTest {
       throws IOException {
     String file = Files.writeString(folder.resolve("conf"), "memory = 4GiB\ncache = 2g").toString();
     Map<String, String> eight = Map.of("MASSIF_CONFIG", file, "MASSIF_MEMORY", "8g");
-    assertThat(HeapOption.of(64 * GIB, "start", "--config", file)).isEqualTo("-Xmx1664m");
-    assertThat(HeapOption.of(64 * GIB, eight, "start")).isEqualTo("-Xmx5504m");
-    assertThat(HeapOption.of(64 * GIB, eight, "start", "--memory=4g")).isEqualTo("-Xmx1664m");
+    assertThat(HeapOption.of(64 * GIB, "start", "--config", file)).isEqualTo("-Xmx1344m");
+    assertThat(HeapOption.of(64 * GIB, eight, "start")).isEqualTo("-Xmx5184m");
+    assertThat(HeapOption.of(64 * GIB, eight, "start", "--memory=4g")).isEqualTo("-Xmx1344m");
   }
 
   @Test
   void theLauncherGetsTheHeapOfThePlan() {
-    assertThat(HeapOption.of(16 * GIB, "start", "--insecure")).isEqualTo("-Xmx2688m");
+    assertThat(HeapOption.of(16 * GIB, "start", "--insecure")).isEqualTo("-Xmx2368m");
     assertThat(HeapOption.of(64 * GIB, "demo", "--cache=2g", "--memory", "4g"))
-        .isEqualTo("-Xmx1664m");
-    assertThat(HeapOption.of(16 * GIB, "start", "--memory", "much")).isEqualTo("-Xmx2688m");
+        .isEqualTo("-Xmx1344m");
+    assertThat(HeapOption.of(16 * GIB, "start", "--memory", "much")).isEqualTo("-Xmx2368m");
   }
 
   @Test
