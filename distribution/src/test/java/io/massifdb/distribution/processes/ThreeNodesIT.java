@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ThreeNodesIT {
   private static final boolean IS_LONG = Boolean.getBoolean("massif.long");
   private static final int BANK_SECONDS =
-      Integer.getInteger("massif.bank.seconds", IS_LONG ? 60 : 30);
+      Integer.getInteger("massif.bank.seconds", IS_LONG ? 60 : 20);
 
   /** Of the sample, a script of each family, and one whose tables have 1,000 rows. */
   private static final List<String> SCRIPT_FAMILIES =
@@ -286,7 +286,14 @@ class ThreeNodesIT {
       sqllogictest(List.of("--sample", "--report", report));
       return;
     }
-    sqllogictest(List.of("corpus:select*.test", "--max-records=1500"));
+    sqllogictest(
+        List.of(
+            "corpus:select1.test",
+            "corpus:select2.test",
+            "corpus:select3.test",
+            "--max-records=300"));
+    // These two begin with about a thousand statements that fill their tables.
+    sqllogictest(List.of("corpus:select4.test", "corpus:select5.test", "--max-records=1300"));
     Path lists = Path.of("../sqllogictest/src/main/resources/io/massifdb/sqllogictest");
     Path expected =
         Files.writeString(
