@@ -9,6 +9,7 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import io.massifdb.txnlayer.routing.RequestCost;
+import io.massifdb.txnlayer.snapshots.ExportedSnapshot;
 import io.massifdb.txnlayer.speculation.Speculation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,10 +92,22 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public void moveSnapshot() {
-    if (state.isolation == IsolationLevel.SERIALIZABLE
+    if ((state.isolation == IsolationLevel.SERIALIZABLE && !state.exported)
         || (state.isolation == IsolationLevel.REPEATABLE_READ && !state.hasRead)) {
       mover.move();
     }
+  }
+
+  @Override
+  public ExportedSnapshot exportSnapshot() {
+    Timestamp snapshot = state.snapshot();
+    // An export counts as a read that cannot be refreshed.
+    state.exported = true;
+    state.hasRead = true;
+    state.statementHasRead = true;
+    // Only this transaction can commit at S (R1), so just below it lies S without the own writes.
+    Timestamp shared = state.readOnly ? snapshot : new Timestamp(snapshot.value() - 1);
+    return new ExportedSnapshot(state.gateway.self(), state.id(), shared);
   }
 
   @Override

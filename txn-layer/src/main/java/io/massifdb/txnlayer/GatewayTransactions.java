@@ -10,12 +10,16 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.ingest.Ingester;
 import io.massifdb.txnlayer.routing.RangeSender;
+import io.massifdb.txnlayer.snapshots.ExportedSnapshot;
+import io.massifdb.txnlayer.snapshots.SnapshotHandover;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 
 /** The transactions of one node. Thread-safe. */
 public final class GatewayTransactions implements TransactionCoordinator {
   private final Gateway gateway;
+  private final SnapshotHandover handover;
 
   public GatewayTransactions(
       NodeId self,
@@ -24,7 +28,9 @@ public final class GatewayTransactions implements TransactionCoordinator {
       Clock clock,
       Scheduler scheduler,
       TransactionRegistry registry,
+      SnapshotHandover handover,
       TransactionLimits limits) {
+    this.handover = handover;
     this.gateway =
         new Gateway(
             self,
@@ -59,6 +65,26 @@ public final class GatewayTransactions implements TransactionCoordinator {
     }
     return new BufferedTransaction(
         new TransactionState(gateway, new TransactionId(present), chosen));
+  }
+
+  @Override
+  public Optional<Transaction> beginImported(ExportedSnapshot snapshot) {
+    Timestamp present = now();
+    Timestamp at = snapshot.timestamp();
+    if (!at.isBefore(present) || at.isBefore(endOf(0))) {
+      return Optional.empty();
+    }
+    Transaction importer =
+        new BufferedTransaction(new TransactionState(gateway, new TransactionId(present), at));
+    boolean taken = false;
+    try {
+      taken = handover.takeOver(snapshot, gateway.limits().requestBudget());
+      return taken ? Optional.of(importer) : Optional.empty();
+    } finally {
+      if (!taken) {
+        importer.rollback();
+      }
+    }
   }
 
   private static Timestamp endOf(long millis) {

@@ -34,6 +34,9 @@ final class SnapshotMover {
   void move(List<Key> locked, LockStrength lock) {
     switch (state.isolation) {
       case SERIALIZABLE -> {
+        if (state.exported) {
+          throw conflict();
+        }
         Timestamp fresh = state.draw();
         List<Key> wanted =
             state.writeThrough.hasBegun() || locked.size() > BROUGHT_MAX ? List.of() : locked;
@@ -65,7 +68,7 @@ final class SnapshotMover {
 
   /** For a plain read, which can do without: false when S has to stay. */
   boolean tryMove() {
-    if (state.isolation != IsolationLevel.SERIALIZABLE && state.hasRead) {
+    if (state.exported || (state.isolation != IsolationLevel.SERIALIZABLE && state.hasRead)) {
       return false;
     }
     Timestamp fresh = state.draw();

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.routing.RequestCost;
+import io.massifdb.txnlayer.snapshots.ExportedSnapshot;
 import io.massifdb.txnlayer.speculation.Speculation;
 import java.time.Duration;
 import java.util.List;
@@ -52,6 +53,12 @@ public interface Transaction {
    * valid there.
    */
   void moveSnapshot();
+
+  /**
+   * What reads see now, without the own writes, for {@link TransactionCoordinator#beginImported}.
+   * Except at READ COMMITTED, S then stays: what would have moved it is a conflict.
+   */
+  ExportedSnapshot exportSnapshot();
 
   /** From now on the cost of each request is told, on any thread; null ends that. */
   void observe(@Nullable Consumer<RequestCost> observer);

@@ -3,6 +3,8 @@ package io.massifdb.txnlayer;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.txnlayer.ingest.Ingester;
+import io.massifdb.txnlayer.snapshots.ExportedSnapshot;
+import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 
 /** Begins transactions at this gateway. Thread-safe. */
@@ -22,6 +24,12 @@ public interface TransactionCoordinator {
    * present, which is the identity of the transaction.
    */
   Transaction beginAsOf(LongUnaryOperator chosen);
+
+  /**
+   * A read-only transaction at the snapshot of another one, of any gateway. Empty when the exporter
+   * has ended, or when AS OF SYSTEM TIME would refuse the time: a client may have made it up.
+   */
+  Optional<Transaction> beginImported(ExportedSnapshot snapshot);
 
   /**
    * The fate of a transaction whose coordinator or connection was lost. Makes it definite: what has

@@ -88,6 +88,9 @@ final class TransactionState {
   /** Did the running statement read anything yet? */
   boolean statementHasRead;
 
+  /** Other transactions may read at S, and must see what this one sees. */
+  boolean exported;
+
   /** Nothing was read or written before the running statement. */
   boolean inFirstStatement;
 
@@ -104,7 +107,7 @@ final class TransactionState {
     this.reads = new ReadSpans(gateway.limits().readSpansMax());
   }
 
-  /** A fixed snapshot in the past (AS OF SYSTEM TIME), with a fresh identity. */
+  /** A fixed snapshot in the past (AS OF SYSTEM TIME, or imported), with a fresh identity. */
   TransactionState(Gateway gateway, TransactionId id, Timestamp snapshot) {
     this(gateway, IsolationLevel.SERIALIZABLE, true);
     this.id = id;
@@ -331,6 +334,7 @@ final class TransactionState {
     present.clear();
     found.clear();
     hasRead = false;
+    exported = false;
     snapshotStale = true;
   }
 

@@ -2,6 +2,7 @@ package io.massifdb.txnlayer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.kvapi.CoordinatorStanding;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Timestamp;
@@ -11,6 +12,7 @@ import io.massifdb.testkit.Timeline;
 import io.massifdb.testkit.VirtualClock;
 import io.massifdb.txnlayer.routing.RangeCache;
 import io.massifdb.txnlayer.routing.RangeSender;
+import io.massifdb.txnlayer.snapshots.SnapshotHandover;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,9 @@ final class World {
 
   /** Requests of the gateway itself to the oracle. */
   int askedOracle;
+
+  /** The oldest timestamp that the gateway last told the garbage collection to keep. */
+  Timestamp reported = Timestamp.MAX;
 
   private final AtomicLong issued = new AtomicLong(Timestamp.ofMillis(1_000).value());
 
@@ -60,6 +65,10 @@ final class World {
             clock,
             scheduler,
             registry,
+            new SnapshotHandover(
+                _ -> reported = registry.oldestNeeded().orElse(Timestamp.MAX),
+                (_, id) ->
+                    registry.isAlive(id) ? CoordinatorStanding.ALIVE : CoordinatorStanding.ENDED),
             limits.withBudgets(Duration.ofSeconds(2), Duration.ofSeconds(2)));
   }
 

@@ -188,4 +188,9 @@ public class ScopedEvaluation implements EvaluationContext {
   public long transactionId() {
     return session.transactionId();
   }
+
+  @Override
+  public String exportSnapshot() {
+    return session.exportSnapshot();
+  }
 }

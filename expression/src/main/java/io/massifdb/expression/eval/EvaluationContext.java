@@ -119,6 +119,11 @@ public interface EvaluationContext {
     throw gatewayOnly("txid_current");
   }
 
+  /// An identifier by which other sessions can read what the running statement reads.
+  default String exportSnapshot() {
+    throw gatewayOnly("pg_export_snapshot");
+  }
+
   default SequenceAccess sequences() {
     throw gatewayOnly("nextval");
   }

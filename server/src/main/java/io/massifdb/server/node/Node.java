@@ -70,6 +70,7 @@ import io.massifdb.txnlayer.oracle.VoterClocks;
 import io.massifdb.txnlayer.routing.RangeCache;
 import io.massifdb.txnlayer.routing.RangeSender;
 import io.massifdb.txnlayer.snapshots.SnapshotClient;
+import io.massifdb.txnlayer.snapshots.SnapshotHandover;
 import io.massifdb.txnlayer.snapshots.SnapshotServer;
 import java.io.IOException;
 import java.time.Duration;
@@ -183,6 +184,8 @@ public final class Node implements ClusterService, AutoCloseable {
             seams.clock(),
             seams.scheduler(),
             liveTransactions,
+            new SnapshotHandover(
+                snapshots, liveTransactions.statusSource(transport, seams.clock())),
             settings.transactions());
     this.catalog =
         new CatalogStore(

@@ -16,6 +16,7 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.settings.SearchPath;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.SnapshotSharing;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
 import io.massifdb.sqlfrontend.system.SystemContext;
 import io.massifdb.sqlfrontend.system.function.CatalogFunctionImplementations;
@@ -195,6 +196,11 @@ public final class SessionEvaluation implements EvaluationContext {
   @Override
   public long transactionId() {
     return transaction.open().id().begin().value();
+  }
+
+  @Override
+  public String exportSnapshot() {
+    return new SnapshotSharing(session.databaseId(), services, transaction).export();
   }
 
   @Override

@@ -27,6 +27,7 @@ import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.RetryUndo;
 import io.massifdb.sqlengine.transaction.SessionCommit;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.SnapshotSharing;
 import io.massifdb.sqlengine.transaction.Speculations;
 import io.massifdb.sqlengine.transaction.TableLocks;
 import io.massifdb.sqlengine.transaction.TransactionCommands;
@@ -148,7 +149,8 @@ final class SessionWiring {
                 portals,
                 cursors,
                 deferred,
-                new TableLocks(session, transaction, executor)),
+                new TableLocks(session, transaction, executor),
+                new SnapshotSharing(session.databaseId(), services, transaction)),
             new SettingCommands(
                 writer, rows, transaction, settings, session.user(), resources.tokens()),
             new PreparedCommands(

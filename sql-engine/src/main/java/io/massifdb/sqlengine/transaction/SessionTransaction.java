@@ -29,6 +29,7 @@ import io.massifdb.txnlayer.Savepoint;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionCoordinator;
 import io.massifdb.txnlayer.TransactionToken;
+import io.massifdb.txnlayer.snapshots.ExportedSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,6 +39,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,13 +83,14 @@ public final class SessionTransaction {
   private IsolationLevel isolation = IsolationLevel.SERIALIZABLE;
   private boolean readOnly;
   private boolean clientHasSeen;
+  private boolean exported;
   private long beganMicros;
   private final DeferredReferences deferredReferences = new DeferredReferences();
 
   private final NotificationRequests notifications = new NotificationRequests();
 
-  /** Makes the millisecond at which everything is read from the oracle's present; null: B. */
-  private @Nullable LongUnaryOperator past;
+  /** Begins the transaction below at a time in the past; null when it reads the present. */
+  private @Nullable Supplier<Transaction> past;
 
   private @Nullable AsOf pastClause;
   private @Nullable CatalogSnapshot pastCatalog;
@@ -287,18 +290,39 @@ public final class SessionTransaction {
           null,
           "Use BEGIN AS OF SYSTEM TIME.");
     }
-    past = chosen;
     pastClause = clause;
+    readPast(() -> coordinator.beginAsOf(chosen));
+  }
+
+  private void readPast(Supplier<Transaction> begin) {
+    past = begin;
     readOnly = true;
     settings.set("transaction_read_only", "on", true);
+  }
+
+  /** As AS OF SYSTEM TIME, at another transaction's snapshot. Only while {@link #isUntouched}. */
+  void readImported(Supplier<Transaction> begin) {
+    readPast(begin);
+    open();
+    seen(); // a silent new attempt might not find the exporter any more
+  }
+
+  /** Except at READ COMMITTED, rows and catalog stay from now on as they are. */
+  ExportedSnapshot exportSnapshot() {
+    exported = true;
+    return open().exportSnapshot();
+  }
+
+  long leasedCatalogVersion() {
+    return heldLease().snapshot().version();
   }
 
   /** The transaction below; begins it. */
   public Transaction open() {
     Transaction open = transaction;
-    LongUnaryOperator chosen = past;
-    if (open == null && chosen != null) {
-      open = coordinator.beginAsOf(chosen);
+    Supplier<Transaction> inPast = past;
+    if (open == null && inPast != null) {
+      open = inPast.get();
       open.watch(shown.watcher());
       transaction = open;
     }
@@ -436,7 +460,12 @@ public final class SessionTransaction {
    * statement looks up in {@link #catalog} is validated at the commit.
    */
   public void runDdl(Runnable statement) {
-    boolean mayMove = isolation != IsolationLevel.REPEATABLE_READ || transaction == null;
+    boolean mayMove =
+        switch (isolation) {
+          case READ_COMMITTED -> true;
+          case REPEATABLE_READ -> transaction == null;
+          case SERIALIZABLE -> !exported;
+        };
     boolean first = draft == null;
     CatalogSnapshot base = draft().base();
     if (mayMove && first) {
@@ -563,7 +592,7 @@ public final class SessionTransaction {
   }
 
   boolean canRestart() {
-    return !clientHasSeen && !isChanged();
+    return !clientHasSeen && !exported && !isChanged();
   }
 
   // ---- savepoints
@@ -732,6 +761,7 @@ public final class SessionTransaction {
     deferredReferences.clear();
     notifications.clear();
     clientHasSeen = false;
+    exported = false;
   }
 
   /** A statement of a block failed. */

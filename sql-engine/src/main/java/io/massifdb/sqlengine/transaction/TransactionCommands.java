@@ -24,6 +24,7 @@ public final class TransactionCommands {
   private final CursorCommands cursors;
   private final DeferredChecks deferredChecks;
   private final TableLocks tableLocks;
+  private final SnapshotSharing snapshots;
 
   public TransactionCommands(
       MessageWriter writer,
@@ -34,7 +35,8 @@ public final class TransactionCommands {
       Portals portals,
       CursorCommands cursors,
       DeferredChecks deferredChecks,
-      TableLocks tableLocks) {
+      TableLocks tableLocks,
+      SnapshotSharing snapshots) {
     this.writer = writer;
     this.transaction = transaction;
     this.settings = settings;
@@ -44,6 +46,7 @@ public final class TransactionCommands {
     this.cursors = cursors;
     this.deferredChecks = deferredChecks;
     this.tableLocks = tableLocks;
+    this.snapshots = snapshots;
   }
 
   public void begin(Statement.Begin statement, @Nullable AsOf asOf) {
@@ -126,6 +129,10 @@ public final class TransactionCommands {
       readPast(asOf);
     } else {
       writer.notice("WARNING", "25P01", "SET TRANSACTION can only be used in transaction blocks");
+    }
+    String snapshot = set.snapshot();
+    if (snapshot != null) {
+      snapshots.importSnapshot(snapshot);
     }
     writer.commandComplete("SET");
   }

@@ -244,13 +244,17 @@ final class SessionParser {
   }
 
   private Statement transactionModes(boolean session) {
-    if (in.accept("snapshot")) {
-      throw in.unsupported("SET TRANSACTION SNAPSHOT", in.peek(0));
+    if (!session && in.accept("snapshot")) {
+      if (statements.readsThePast) {
+        throw in.unsupported("SET TRANSACTION SNAPSHOT with AS OF SYSTEM TIME", in.peek(0));
+      }
+      return new Statement.SetTransaction(
+          false, new TransactionModes(null, null, null), statements.string());
     }
     if (in.at(EOF) && !statements.readsThePast) {
       throw in.syntaxError(in.peek(1));
     }
-    return new Statement.SetTransaction(session, modes());
+    return new Statement.SetTransaction(session, modes(), null);
   }
 
   private Statement timeZone(boolean local) throws ParseException {

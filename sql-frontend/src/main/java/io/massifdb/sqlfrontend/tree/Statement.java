@@ -539,7 +539,10 @@ public sealed interface Statement {
   record RollbackTo(String name) implements Statement {}
 
   /// SET TRANSACTION, or SET SESSION CHARACTERISTICS AS TRANSACTION.
-  record SetTransaction(boolean session, TransactionModes modes) implements Statement {}
+  ///
+  /// @param snapshot the identifier of SET TRANSACTION SNAPSHOT, which comes without modes
+  record SetTransaction(boolean session, TransactionModes modes, @Nullable String snapshot)
+      implements Statement {}
 
   /// SET CONSTRAINTS; no names mean ALL.
   record SetConstraints(List<SqlIdentifier> names, boolean deferred) implements Statement {}

@@ -139,6 +139,9 @@ public final class SessionFunctions {
             "massif_transaction_status(text) text",
             (a, site) -> site.context().transactionStatus(text(a, 0)))
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+    registry
+        .strict("pg_export_snapshot() text", (_, site) -> site.context().exportSnapshot())
+        .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
     for (String name : List.of("txid_current", "pg_current_xact_id")) {
       registry
           .strict(name + "() int8", (_, site) -> site.context().transactionId())

@@ -1,0 +1,82 @@
+package io.massifdb.sqlengine.transaction;
+
+import io.massifdb.ddl.lease.StaleCatalogException;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.snapshots.ExportedSnapshot;
+
+/**
+ * {@code pg_export_snapshot()} and SET TRANSACTION SNAPSHOT. An importer reads the past as under AS
+ * OF SYSTEM TIME, with today's privileges, so an identifier is no secret and needs no signature.
+ */
+public record SnapshotSharing(
+    long databaseId, SqlServices services, SessionTransaction transaction) {
+  /** The identifier of the running statement's snapshot. */
+  public String export() {
+    if (transaction.hasSavepoints()) {
+      throw new SqlException(
+          SqlState.ACTIVE_SQL_TRANSACTION, "cannot export a snapshot from a subtransaction");
+    }
+    ExportedSnapshot snapshot = transaction.exportSnapshot();
+    if (!transaction.readsPast()) {
+      requireSameCatalog(snapshot);
+    }
+    return new SnapshotIdentifier(databaseId, snapshot).text();
+  }
+
+  /**
+   * The exporter leased its catalog before it drew its snapshot, and importers read theirs at the
+   * snapshot. DDL that committed in between would show to them alone.
+   */
+  private void requireSameCatalog(ExportedSnapshot snapshot) {
+    // Not the exporter's own read: that would make it conflict with all later DDL.
+    Transaction reader =
+        services
+            .transactions()
+            .borrow(
+                new TransactionHeader(
+                    snapshot.exporter(), null, snapshot.gateway(), snapshot.timestamp()));
+    if (services.catalog().read(reader).version() != transaction.leasedCatalogVersion()) {
+      services.catalog().catchUp(transaction.open()); // for the next attempt
+      throw new StaleCatalogException("could not export a snapshot due to concurrent DDL");
+    }
+  }
+
+  /** The checks come in PostgreSQL's order. */
+  void importSnapshot(String text) {
+    transaction.ensure();
+    if (!transaction.isUntouched()) {
+      throw new SqlException(
+          SqlState.ACTIVE_SQL_TRANSACTION,
+          "SET TRANSACTION SNAPSHOT must be called before any query");
+    }
+    if (transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a snapshot-importing transaction must have isolation level SERIALIZABLE or REPEATABLE"
+              + " READ");
+    }
+    SnapshotIdentifier identifier = SnapshotIdentifier.parse(text).orElseThrow(() -> invalid(text));
+    if (identifier.databaseId() != databaseId) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "cannot import a snapshot from a different database");
+    }
+    transaction.readImported(() ->
+        services
+            .transactions()
+            .beginImported(identifier.snapshot())
+            .orElseThrow(() -> invalid(text)));
+  }
+
+  private static SqlException invalid(String text) {
+    return new SqlException(
+        SqlState.INVALID_PARAMETER_VALUE,
+        "invalid snapshot identifier: \"" + text + "\"",
+        null,
+        "An identifier from pg_export_snapshot() is valid until its transaction ends.");
+  }
+}
