@@ -38,7 +38,7 @@ SELECT pg_get_function_arguments('md5(text)'::regprocedure), pg_get_function_ide
 SELECT pg_get_indexdef('t_pkey'::regclass), pg_get_partition_constraintdef('t'::regclass), pg_get_partkeydef('t'::regclass), pg_get_ruledef(1), pg_get_statisticsobjdef_columns(1), pg_get_triggerdef(1);
 SELECT pg_index_column_has_property('t_pkey'::regclass, 1, 'asc'), pg_index_has_property('t_pkey'::regclass, 'index_scan'), pg_indexam_has_property(403, 'can_order');
 SELECT pg_relation_size('t'), pg_table_size('t') >= 0, pg_indexes_size('t') >= 0, pg_total_relation_size('t') >= 0, pg_database_size(current_database()) >= 0, pg_tablespace_size(1663) >= 0, pg_tablespace_location(1663);
-SELECT pg_relation_filenode('t') > 0, pg_relation_is_publishable('pg_class'), pg_sequence_last_value('t_id_seq'), pg_typeof(pg_stat_get_live_tuples('t'::regclass)), pg_typeof(pg_stat_get_numscans('t_pkey'::regclass)), pg_current_xact_id() IS NULL;
+SELECT pg_relation_filenode('t') > 0, pg_relation_is_publishable('pg_class'), pg_sequence_last_value('t_id_seq'), pg_typeof(pg_stat_get_live_tuples('t'::regclass)), pg_typeof(pg_stat_get_numscans('t_pkey'::regclass)), pg_current_xact_id() IS NULL, pg_export_snapshot() ~ '^[0-9A-F-]+$';
 SELECT pg_typeof(inet_client_addr()), pg_typeof(inet_client_port()), pg_typeof(inet_server_addr());
 SELECT lo_truncate64(d, 9), lo_lseek64(d, 0, 2) FROM lo_open(lo_creat(-1), 131072) d;
 SELECT cbrt(8), get_bit('\x02'::bytea, 1), pg_column_size(1), pg_encoding_to_char(6), pg_is_in_recovery(), txid_current() = txid_current(), to_regclass('t'), pg_size_pretty(123456789::bigint);
