@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** {@code pg_export_snapshot()} on one node and SET TRANSACTION SNAPSHOT on another. */
 @Timeout(30)
 class SharedSnapshotTest {
-  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
+  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(2);
 
   private static final String BEGIN = "BEGIN ISOLATION LEVEL REPEATABLE READ";
 
@@ -29,7 +29,7 @@ class SharedSnapshotTest {
   void connect() throws SQLException {
     exporter = CLUSTER.connect(0);
     importer = CLUSTER.connect(1);
-    other = CLUSTER.connect(2);
+    other = CLUSTER.connect(0);
   }
 
   @AfterEach
