@@ -127,6 +127,18 @@ class SharedSnapshotTest {
   }
 
   @Test
+  void aRevokedRoleCannotLockATableFromThePast() throws SQLException {
+    create("guarded");
+    run(other, "CREATE ROLE former LOGIN", "GRANT ALL ON guarded TO former");
+    run(exporter, BEGIN);
+    try (Connection former = CLUSTER.connect(1, "former", "massif")) {
+      run(former, BEGIN, set(export(exporter)));
+      run(other, "REVOKE ALL ON guarded FROM former");
+      assertRefused(former, "LOCK TABLE guarded", "42501");
+    }
+  }
+
+  @Test
   void misuseIsRefused() throws SQLException {
     create("refused");
     run(other, "CREATE DATABASE elsewhere");

@@ -24,6 +24,8 @@ public record TableLocks(
   void take(Statement.LockTable lock) {
     TableMode mode = mode(lock.mode());
     boolean excludes = mode == TableMode.ACCESS_EXCLUSIVE;
+    // Authorizer saw the grants of the past, and a fence holds up the sessions of today.
+    boolean checkAll = excludes && transaction.readsPast();
     Set<Long> tables = new TreeSet<>();
     for (SqlIdentifier name : lock.tables()) {
       // This query finds the tables below views. Authorizer has checked the named relation.
@@ -34,7 +36,7 @@ public record TableLocks(
               .of("SELECT 1 FROM " + table + (excludes ? " FOR UPDATE" : ""), List.of());
       executor.requireRights(
           read.accesses().stream()
-              .filter(it -> !(it instanceof Access.OnRelation on && on.owner() == null))
+              .filter(it -> checkAll || !(it instanceof Access.OnRelation on && on.owner() == null))
               .toList());
       tables.addAll(read.tables());
     }
