@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class DriverApiTest {
   /** The commit of the last release; a release moves it. */
-  private static final String RELEASE = "99cae5f15243486710b99fc1177232a6c8c04e53";
+  private static final String RELEASE = "5b81a29b02015f5a6d60e925087eeac5b8aedb05";
 
   @TempDir private static Path directory;
 

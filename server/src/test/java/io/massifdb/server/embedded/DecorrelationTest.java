@@ -31,7 +31,8 @@ class DecorrelationTest {
           "INSERT INTO u VALUES (1, 1), (2, 3), (3, 1), (4, 0)",
           "INSERT INTO v VALUES (1, 3), (1, 0), (2, 1), (NULL, NULL), (3, 3)");
       CorrelatedQueries queries = new CorrelatedQueries(1);
-      for (int left = Integer.getInteger("massif.correlated.queries", 2000); left > 0; left--) {
+      int count = Boolean.getBoolean("massif.long") ? 2000 : 600;
+      for (int left = Integer.getInteger("massif.correlated.queries", count); left > 0; left--) {
         String query = queries.next();
         assertThat(rows(joined, query))
             .as(query)
