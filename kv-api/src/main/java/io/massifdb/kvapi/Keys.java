@@ -43,7 +43,7 @@ public final class Keys {
   /** The cluster's active format version; 4 bytes big-endian. Absent: 1. */
   public static final Key ACTIVE_VERSION = Key.of(0x01, 0x41);
 
-  /** Prefix of the cluster settings: + UTF-8 name -> UTF-8 value. */
+  /** Prefix of the cluster settings: + UTF-8 name and a zero byte -> UTF-8 value. */
   public static final Key SETTINGS = Key.of(0x01, 0x50);
 
   /**
@@ -63,7 +63,7 @@ public final class Keys {
   }
 
   public static Key setting(String name) {
-    return append(SETTINGS, name.getBytes(StandardCharsets.UTF_8));
+    return append(SETTINGS, (name + "\0").getBytes(StandardCharsets.UTF_8));
   }
 
   /** Where the descriptor of the range that starts at {@code start} is listed. */

@@ -86,7 +86,8 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
             ports.statuses(),
             ports.programs(),
             new ClosingTarget(ports.timestamps(), configuration.mvcc().closedLag()),
-            new StoreIntents(configuration.mvcc().intents()));
+            new StoreIntents(configuration.mvcc().intents()),
+            configuration.settings());
     localRows = new LocalRows(ports.programs());
     splits = new SplitQueue(services, replicas::values, configuration);
     directory = new DirectoryPublisher(ports.sender(), seams.clock());

@@ -1,6 +1,7 @@
 package io.massifdb.rangestore;
 
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
@@ -16,6 +17,7 @@ import java.time.Duration;
  * @param splitCheckInterval how often sizes are looked at
  * @param mvcc how long old versions are kept and how far behind ranges close
  * @param rows how much of what scans read stays in memory
+ * @param settings the cluster settings and the active format version
  */
 public record StoreConfiguration(
     NodeId node,
@@ -27,7 +29,8 @@ public record StoreConfiguration(
     long mergeBytes,
     Duration splitCheckInterval,
     MvccSettings mvcc,
-    RowCacheSettings rows) {
+    RowCacheSettings rows,
+    ClusterSettings settings) {
   public static StoreConfiguration defaults(NodeId node) {
     return new StoreConfiguration(
         node,
@@ -39,6 +42,7 @@ public record StoreConfiguration(
         1L << 18,
         Duration.ofSeconds(10),
         MvccSettings.DEFAULT,
-        RowCacheSettings.DEFAULT);
+        RowCacheSettings.DEFAULT,
+        ClusterSettings.standalone());
   }
 }

@@ -20,6 +20,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.testkit.MemoryEngine;
 import io.massifdb.testkit.SeededRandom;
@@ -92,7 +93,8 @@ class StoreWorld {
               mergeBytes,
               Duration.ofSeconds(1),
               MvccSettings.DEFAULT,
-              defaults.rows());
+              defaults.rows(),
+              ClusterSettings.standalone());
       SeededRandom own = random.split("node " + id + " life " + lives++);
       try {
         Store opened =

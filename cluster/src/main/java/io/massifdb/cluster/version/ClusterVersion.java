@@ -1,6 +1,8 @@
 package io.massifdb.cluster.version;
 
 import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
@@ -78,6 +80,23 @@ public final class ClusterVersion {
       var _ = refresh();
     }
     return isActive(version);
+  }
+
+  /**
+   * Refuses a statement until the version is active. It looks again, and blocks, before it refuses.
+   *
+   * @param feature what the user asked for, as {@code BACKUP}
+   * @throws SqlException 55000
+   */
+  public void require(int version, String feature) {
+    if (!confirmActive(version)) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          feature + " is not available until the upgrade is finalized",
+          "It needs format version %d, and the cluster's active version is %d."
+              .formatted(version, active()),
+          "When all nodes run this build, finalize the upgrade with: massif node finalize");
+    }
   }
 
   /** For a cluster that is being initialised: it has no data of older versions, nor such nodes. */

@@ -10,6 +10,7 @@ import io.massifdb.kvapi.port.WaitsForSink;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.mvcc.RowCache;
 
 /** What all replicas of a store share. */
@@ -26,4 +27,5 @@ public record StoreServices(
     TransactionStatusSource statuses,
     ScanEvaluator programs,
     ClosingTarget closing,
-    StoreIntents intents) {}
+    StoreIntents intents,
+    ClusterSettings settings) {}

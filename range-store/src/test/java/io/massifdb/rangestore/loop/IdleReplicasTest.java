@@ -20,6 +20,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.NoPrograms;
 import io.massifdb.rangestore.Store;
 import io.massifdb.rangestore.StoreConfiguration;
@@ -133,7 +134,8 @@ class IdleReplicasTest {
             0,
             defaults.splitCheckInterval(),
             defaults.mvcc(),
-            defaults.rows());
+            defaults.rows(),
+            ClusterSettings.standalone());
     RealSeams seams = new RealSeams();
     beneath.add(engine);
     beneath.add(seams);

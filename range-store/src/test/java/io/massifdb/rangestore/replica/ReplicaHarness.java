@@ -26,6 +26,7 @@ import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.ThreadTask;
 import io.massifdb.rangestore.mvcc.IntentLimits;
 import io.massifdb.rangestore.mvcc.MvccWriter;
@@ -117,7 +118,8 @@ final class ReplicaHarness implements ReplicaHost {
                             : CoordinatorStanding.ALIVE,
             new TextPrograms(),
             closing,
-            new StoreIntents(limits));
+            new StoreIntents(limits),
+            ClusterSettings.standalone());
     bootstrap(2, new KeySpan(Key.MIN, key("m")));
     bootstrap(3, new KeySpan(key("m"), Key.MAX));
   }

@@ -16,6 +16,7 @@ import io.massifdb.cluster.membership.NodeDirectory;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.rangecall.RangeCallServer;
 import io.massifdb.cluster.rangecall.TransportRangeClient;
+import io.massifdb.cluster.settings.StoredSettings;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.ddl.job.DroppedData;
@@ -32,6 +33,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.admission.Admission;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.pgwire.auth.Passwords;
 import io.massifdb.rangestore.Store;
 import io.massifdb.rangestore.StoreConfiguration;
@@ -112,6 +114,8 @@ public final class Node implements ClusterService, AutoCloseable {
   private final ClusterStatus status;
   private final NodeDirectory directory;
   private final ClusterVersion version;
+  private final ClusterSettings clusterSettings = new ClusterSettings(KnownSettings.all());
+  private final StoredSettings storedSettings;
   private final SnapshotClient snapshots;
   private final DroppedData dropped;
   private final Store store;
@@ -144,6 +148,7 @@ public final class Node implements ClusterService, AutoCloseable {
     this.admission = new Admission(settings.admission(), given.clock(), given.scheduler());
     this.seams = given.under(admission, metrics);
     this.identity = identity;
+    settings.overrides().forEach(it -> it.applyTo(clusterSettings));
     List<RangeDescriptor> first = InitialRanges.of(identity.founders());
     this.ranges = new RangeCache(first.getFirst());
     this.localRanges = new LocalRanges(ranges);
@@ -260,6 +265,8 @@ public final class Node implements ClusterService, AutoCloseable {
             catalog.entries(),
             new RegisteredMembers(registry, identity.founders(), status),
             reason -> failure.failed(reason, new IllegalStateException(reason)));
+    clusterSettings.followVersion(version::active);
+    this.storedSettings = new StoredSettings(catalog.entries(), clusterSettings, version);
     this.moves = new RangeMoves(sender, status::gather);
     this.allocator =
         new Allocator(
@@ -342,7 +349,7 @@ public final class Node implements ClusterService, AutoCloseable {
     return leader == null || leader.equals(id()) ? null : leader;
   }
 
-  private static StoreConfiguration configuration(NodeId self, NodeSettings settings) {
+  private StoreConfiguration configuration(NodeId self, NodeSettings settings) {
     StoreConfiguration defaults = StoreConfiguration.defaults(self);
     return new StoreConfiguration(
         self,
@@ -354,7 +361,8 @@ public final class Node implements ClusterService, AutoCloseable {
         settings.mergeBytes(),
         settings.splitCheckInterval(),
         settings.mvcc(),
-        settings.rows());
+        settings.rows(),
+        clusterSettings);
   }
 
   private SqlServices services(Metrics metrics, NodeSettings settings, NodeAddresses addresses)
@@ -397,6 +405,9 @@ public final class Node implements ClusterService, AutoCloseable {
             seams.tracer()),
         admission,
         new Telemetry(seams.tracer(), settings.slowStatementMillis()),
+        version,
+        clusterSettings,
+        storedSettings,
         seams.clock(),
         seams.random().split("sql"));
   }
@@ -484,6 +495,14 @@ public final class Node implements ClusterService, AutoCloseable {
   @Override
   public ClusterReply.Versions versions() {
     return new ClusterReply.Versions(version.active(), version.published());
+  }
+
+  public ClusterSettings settings() {
+    return clusterSettings;
+  }
+
+  public StoredSettings storedSettings() {
+    return storedSettings;
   }
 
   public NodeDirectory directory() {

@@ -2,12 +2,16 @@ package io.massifdb.server.node;
 
 import io.massifdb.cluster.allocator.AllocatorSettings;
 import io.massifdb.kvapi.admission.AdmissionSettings;
+import io.massifdb.kvapi.settings.ClusterSetting;
+import io.massifdb.kvapi.settings.SettingOverride;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.txnlayer.TransactionLimits;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -30,6 +34,7 @@ import java.util.function.Consumer;
  *     garbage collection; the same on all nodes
  * @param admission how long statements share the processors
  * @param slowStatementMillis the default of {@code log_min_duration_statement}
+ * @param overrides this node's defaults of cluster settings
  */
 public record NodeSettings(
     long rangeSplitBytes,
@@ -48,7 +53,8 @@ public record NodeSettings(
     Duration catalogLease,
     Duration snapshotLease,
     AdmissionSettings admission,
-    long slowStatementMillis) {
+    long slowStatementMillis,
+    List<SettingOverride<?>> overrides) {
   private static final int MERGED_PART_OF_OWN = 4;
 
   public static final NodeSettings DEFAULT =
@@ -69,7 +75,8 @@ public record NodeSettings(
           Duration.ofSeconds(10),
           Duration.ofSeconds(10),
           AdmissionSettings.forProcessors(Runtime.getRuntime().availableProcessors()),
-          -1);
+          -1,
+          List.of());
 
   /** Also merges only what is far from being split again. */
   public NodeSettings withRangeSplitBytes(long bytes) {
@@ -145,6 +152,13 @@ public record NodeSettings(
     return with(it -> it.slowStatementMillis = millis);
   }
 
+  /** Another default of a cluster setting; a value that was set for the cluster still wins. */
+  public <T extends Comparable<T>> NodeSettings withDefault(ClusterSetting<T> setting, T value) {
+    List<SettingOverride<?>> more = new ArrayList<>(overrides);
+    more.add(new SettingOverride<>(setting, value));
+    return with(it -> it.overrides = List.copyOf(more));
+  }
+
   private NodeSettings with(Consumer<Draft> change) {
     Draft draft = new Draft(this);
     change.accept(draft);
@@ -170,6 +184,7 @@ public record NodeSettings(
     Duration snapshotLease;
     AdmissionSettings admission;
     long slowStatementMillis;
+    List<SettingOverride<?>> overrides;
 
     Draft(NodeSettings from) {
       rangeSplitBytes = from.rangeSplitBytes;
@@ -189,6 +204,7 @@ public record NodeSettings(
       snapshotLease = from.snapshotLease;
       admission = from.admission;
       slowStatementMillis = from.slowStatementMillis;
+      overrides = from.overrides;
     }
 
     NodeSettings settings() {
@@ -209,7 +225,8 @@ public record NodeSettings(
           catalogLease,
           snapshotLease,
           admission,
-          slowStatementMillis);
+          slowStatementMillis,
+          overrides);
     }
   }
 }

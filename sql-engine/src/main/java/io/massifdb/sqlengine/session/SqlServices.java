@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.session;
 
+import io.massifdb.cluster.settings.StoredSettings;
+import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.memory.MemoryPool;
@@ -8,6 +10,7 @@ import io.massifdb.execution.write.RowIdSource;
 import io.massifdb.kvapi.admission.Admission;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.sqlengine.backend.ClusterBackends;
 import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.notification.NotificationHub;
@@ -42,6 +45,9 @@ public record SqlServices(
     Flows flows,
     Admission admission,
     Telemetry telemetry,
+    ClusterVersion version,
+    ClusterSettings settings,
+    StoredSettings storedSettings,
     Clock clock,
     RandomSource random) {
   /** For sessions whose statements shall not count in the node's metrics. */
@@ -66,6 +72,9 @@ public record SqlServices(
         flows,
         admission,
         telemetry,
+        version,
+        settings,
+        storedSettings,
         clock,
         random);
   }

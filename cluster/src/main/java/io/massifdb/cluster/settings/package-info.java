@@ -1,0 +1,7 @@
+/**
+ * The cluster settings in the system range: {@link io.massifdb.cluster.settings.StoredSettings}.
+ */
+@NullMarked
+package io.massifdb.cluster.settings;
+
+import org.jspecify.annotations.NullMarked;
