@@ -6,6 +6,7 @@ import io.massifdb.catalog.LookupKey.Kind;
 import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.catalog.dependency.CatalogDependencies.Question;
 import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class CatalogSnapshot {
   private static final CatalogSnapshot EMPTY =
       new CatalogSnapshot(
-          0, new Contents(byId(), byId(), byId(), byId(), Lookups.EMPTY), null, null);
+          0, new Contents(byId(), byId(), byId(), byId(), byId(), Lookups.EMPTY), null, null);
 
   private final long version;
   private final Contents contents;
@@ -50,6 +52,7 @@ public final class CatalogSnapshot {
       PersistentMap<Long, SchemaDescriptor> schemas,
       PersistentMap<Long, Relation> relations,
       PersistentMap<Long, RoleDescriptor> roles,
+      PersistentMap<Long, ClusterDescriptor> cluster,
       Lookups lookups) {
 
     /// @param keep false removes the object
@@ -61,6 +64,7 @@ public final class CatalogSnapshot {
                 schemas,
                 relations,
                 roles,
+                cluster,
                 indexed(databases, it, keep));
         case SchemaDescriptor it ->
             new Contents(
@@ -68,6 +72,7 @@ public final class CatalogSnapshot {
                 changed(schemas, it, keep),
                 relations,
                 roles,
+                cluster,
                 indexed(schemas, it, keep));
         case Relation it ->
             new Contents(
@@ -75,10 +80,18 @@ public final class CatalogSnapshot {
                 schemas,
                 changed(relations, it, keep),
                 roles,
+                cluster,
                 indexed(relations, it, keep));
         case RoleDescriptor it ->
             new Contents(
-                databases, schemas, relations, changed(roles, it, keep), indexed(roles, it, keep));
+                databases,
+                schemas,
+                relations,
+                changed(roles, it, keep),
+                cluster,
+                indexed(roles, it, keep));
+        case ClusterDescriptor it ->
+            new Contents(databases, schemas, relations, roles, changed(cluster, it, keep), lookups);
       };
     }
 
@@ -264,6 +277,15 @@ public final class CatalogSnapshot {
 
   // ---- lookups
 
+  public ClusterDescriptor cluster() {
+    noteEverything();
+    if (reads != null) {
+      reads.addObject(ClusterDescriptor.ID);
+    }
+    return Objects.requireNonNullElse(
+        contents.cluster.get(ClusterDescriptor.ID), ClusterDescriptor.UNSET);
+  }
+
   public Optional<DatabaseDescriptor> database(String name) {
     Optional<DatabaseDescriptor> found = named(contents.databases, Kind.DATABASE_NAME, 0, name);
     return asked == null ? found : asked.note(new Question.DatabaseNamed(name), found);
@@ -392,13 +414,15 @@ public final class CatalogSnapshot {
 
   // ---- differences
 
-  /// The objects that differ: databases, schemas, relations, then roles, each in order of id.
+  /// The objects that differ: databases, schemas, relations, roles, each in order of id, then the
+  /// cluster.
   public List<DescriptorChange> changesSince(CatalogSnapshot before) {
     List<DescriptorChange> changes = new ArrayList<>();
     diff(before.contents.databases, contents.databases, changes);
     diff(before.contents.schemas, contents.schemas, changes);
     diff(before.contents.relations, contents.relations, changes);
     diff(before.contents.roles, contents.roles, changes);
+    diff(before.contents.cluster, contents.cluster, changes);
     return changes;
   }
 
@@ -429,6 +453,10 @@ public final class CatalogSnapshot {
 
   public CatalogSnapshot with(DatabaseDescriptor database) {
     return changed(database, true);
+  }
+
+  public CatalogSnapshot with(ClusterDescriptor cluster) {
+    return changed(cluster, true);
   }
 
   public CatalogSnapshot with(SchemaDescriptor schema) {
@@ -469,6 +497,10 @@ public final class CatalogSnapshot {
       }
     }
     return rest;
+  }
+
+  public CatalogSnapshot withoutCluster() {
+    return changed(ClusterDescriptor.UNSET, false);
   }
 
   public CatalogSnapshot withoutSchema(long id) {

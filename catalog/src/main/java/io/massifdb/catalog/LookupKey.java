@@ -2,6 +2,7 @@ package io.massifdb.catalog;
 
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
@@ -64,6 +65,7 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
     }
     switch (descriptor) {
       case null -> {}
+      case ClusterDescriptor _ -> {}
       case DatabaseDescriptor it -> keys.add(new LookupKey(Kind.DATABASE_NAME, 0, it.name()));
       case RoleDescriptor it -> keys.add(new LookupKey(Kind.ROLE_NAME, 0, it.name()));
       case SchemaDescriptor it ->

@@ -2,4 +2,19 @@ package io.massifdb.kvapi;
 
 /** A member of the cluster and the addresses ({@code host:port}) at which it can be reached. */
 public record NodeDescriptor(
-    NodeId id, String rpcAddress, String sqlAddress, String httpAddress, String version) {}
+    NodeId id,
+    String rpcAddress,
+    String sqlAddress,
+    String httpAddress,
+    String version,
+    Locality locality) {
+  /** A node that stands nowhere, or has not said yet where. */
+  public NodeDescriptor(
+      NodeId id, String rpcAddress, String sqlAddress, String httpAddress, String version) {
+    this(id, rpcAddress, sqlAddress, httpAddress, version, Locality.NONE);
+  }
+
+  public NodeDescriptor in(Locality place) {
+    return new NodeDescriptor(id, rpcAddress, sqlAddress, httpAddress, version, place);
+  }
+}

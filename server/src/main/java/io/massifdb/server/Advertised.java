@@ -1,26 +1,21 @@
 package io.massifdb.server;
 
+import io.massifdb.kvapi.Locality;
+
 /**
  * Where other nodes and clients are told to reach a node, each as {@code host:port}. Empty stands
  * for the listening address, and port 0 for the listening port.
  *
- * @param zone where the node stands, for clients that prefer their own; empty for none
+ * @param locality where the node stands
  */
-public record Advertised(String sql, String rpc, String http, String zone) {
+public record Advertised(String sql, String rpc, String http, Locality locality) {
   public static final Advertised AS_LISTENING = new Advertised("", "", "");
 
-  public Advertised {
-    if (!zone.matches("[A-Za-z0-9_.-]{0,63}")) {
-      throw new IllegalArgumentException(
-          "--zone takes up to 63 letters, digits, '-', '_' and '.', not \"" + zone + "\"");
-    }
-  }
-
   public Advertised(String sql, String rpc, String http) {
-    this(sql, rpc, http, "");
+    this(sql, rpc, http, Locality.NONE);
   }
 
-  public Advertised inZone(String name) {
-    return new Advertised(sql, rpc, http, name);
+  public Advertised in(Locality place) {
+    return new Advertised(sql, rpc, http, place);
   }
 }

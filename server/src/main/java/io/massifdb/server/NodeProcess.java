@@ -245,7 +245,7 @@ public final class NodeProcess implements AutoCloseable {
       member.start();
       membership.serve(member);
       member.awaitReady();
-      member.directory().serve(configuration.advertised().zone());
+      member.directory().serve(configuration.advertised().locality().zone());
       sql.serve(member.services(), member.directory());
       NodeDescriptor numbered = numbered(identity.self());
       console.show(new Console.View(numbered, member, Objects.requireNonNull(sql.logins()), audit));
@@ -347,7 +347,12 @@ public final class NodeProcess implements AutoCloseable {
 
   private NodeDescriptor numbered(NodeId number) {
     return new NodeDescriptor(
-        number, self.rpcAddress(), self.sqlAddress(), self.httpAddress(), self.version());
+        number,
+        self.rpcAddress(),
+        self.sqlAddress(),
+        self.httpAddress(),
+        self.version(),
+        configuration.advertised().locality());
   }
 
   private void fail(String message) {

@@ -22,7 +22,11 @@ final class AccessCodec {
   private AccessCodec() {}
 
   static Database encode(DatabaseDescriptor database) {
-    return Database.newBuilder()
+    Database.Builder message = Database.newBuilder();
+    if (!database.zone().isInherited()) {
+      message.setZone(ZoneCodec.encode(database.zone()));
+    }
+    return message
         .setOwner(database.owner())
         .addAllPrivileges(encodeGrants(database.privileges()))
         .addAllSettings(encodeSettings(database.settings()))
@@ -44,7 +48,8 @@ final class AccessCodec {
         decodeSettings(database.getSettingsList()),
         map(database.getDefaultPrivilegesList(), AccessCodec::decodeDefaults),
         new UserCasts(map(database.getCastsList(), AccessCodec::decodeCast)),
-        new DatabaseLimits(database.getAllowConnections(), database.getConnectionLimit()));
+        new DatabaseLimits(database.getAllowConnections(), database.getConnectionLimit()),
+        ZoneCodec.decode(database.getZone()));
   }
 
   private static Database.Defaults encodeDefaults(DefaultPrivileges defaults) {

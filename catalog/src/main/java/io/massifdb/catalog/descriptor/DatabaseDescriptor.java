@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.privilege.DefaultPrivileges;
 import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.zone.ZoneConfiguration;
 import io.massifdb.expression.type.UserCasts;
 import java.util.List;
 import java.util.function.Consumer;
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
 /// @param settings what its sessions begin with
 /// @param defaultPrivileges what is granted on new objects in it
 /// @param casts conversions that users defined in it
+/// @param zone where its tables should lie
 public record DatabaseDescriptor(
     long id,
     String name,
@@ -22,7 +24,8 @@ public record DatabaseDescriptor(
     List<DefaultSetting> settings,
     List<DefaultPrivileges> defaultPrivileges,
     UserCasts casts,
-    DatabaseLimits limits)
+    DatabaseLimits limits,
+    ZoneConfiguration zone)
     implements Descriptor {
   private static final UserCasts NO_CASTS = new UserCasts(List.of());
 
@@ -45,7 +48,8 @@ public record DatabaseDescriptor(
         List.of(),
         List.of(),
         NO_CASTS,
-        DatabaseLimits.NONE);
+        DatabaseLimits.NONE,
+        ZoneConfiguration.INHERITED);
   }
 
   public DatabaseDescriptor withOwner(String newOwner) {
@@ -97,6 +101,13 @@ public record DatabaseDescriptor(
     });
   }
 
+  public DatabaseDescriptor withZone(ZoneConfiguration newZone) {
+    return edit(copy -> {
+      copy.version = version + 1;
+      copy.zone = newZone;
+    });
+  }
+
   @Override
   public DatabaseDescriptor withVersion(long newVersion) {
     return edit(copy -> copy.version = newVersion);
@@ -118,6 +129,7 @@ public record DatabaseDescriptor(
     List<DefaultPrivileges> defaultPrivileges;
     UserCasts casts;
     DatabaseLimits limits;
+    ZoneConfiguration zone;
 
     Builder(DatabaseDescriptor from) {
       id = from.id;
@@ -129,11 +141,12 @@ public record DatabaseDescriptor(
       defaultPrivileges = from.defaultPrivileges;
       casts = from.casts;
       limits = from.limits;
+      zone = from.zone;
     }
 
     DatabaseDescriptor build() {
       return new DatabaseDescriptor(
-          id, name, owner, privileges, version, settings, defaultPrivileges, casts, limits);
+          id, name, owner, privileges, version, settings, defaultPrivileges, casts, limits, zone);
     }
   }
 }

@@ -2,7 +2,7 @@ package io.massifdb.catalog.descriptor;
 
 /// The definition of one catalog object: the unit that is stored and versioned. Immutable.
 public sealed interface Descriptor
-    permits DatabaseDescriptor, SchemaDescriptor, Relation, RoleDescriptor {
+    permits ClusterDescriptor, DatabaseDescriptor, SchemaDescriptor, Relation, RoleDescriptor {
   /// The object's oid. Unique in the cluster among all kinds of objects, and never reused.
   long id();
 

@@ -23,6 +23,8 @@ public final class DescriptorCodec {
     switch (descriptor) {
       case DatabaseDescriptor database -> stored.setDatabase(AccessCodec.encode(database));
       case SchemaDescriptor schema -> stored.setSchema(AccessCodec.encode(schema));
+      case ClusterDescriptor cluster ->
+          stored.getClusterBuilder().setZone(ZoneCodec.encode(cluster.zone()));
       case RoleDescriptor role -> stored.setRole(AccessCodec.encode(role));
       case TableDescriptor table -> stored.setTable(TableCodec.encode(table));
       case SequenceDescriptor sequence -> stored.setSequence(encodeSequence(sequence));
@@ -54,6 +56,9 @@ public final class DescriptorCodec {
         case TABLE -> TableCodec.decode(stored);
         case SEQUENCE -> decodeSequence(stored);
         case TYPE -> TypeCodec.decode(stored);
+        case CLUSTER ->
+            new ClusterDescriptor(
+                ZoneCodec.decode(stored.getCluster().getZone()), stored.getVersion());
         case KIND_NOT_SET -> throw new IOException("unknown kind of descriptor");
       };
     } catch (IOException | IllegalArgumentException e) {

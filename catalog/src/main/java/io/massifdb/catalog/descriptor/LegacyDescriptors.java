@@ -3,6 +3,7 @@ package io.massifdb.catalog.descriptor;
 import io.massifdb.catalog.privilege.DefaultPrivileges;
 import io.massifdb.catalog.privilege.Membership;
 import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.zone.ZoneConfiguration;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.UserCasts;
 import io.massifdb.expression.type.UserCasts.UserCast;
@@ -76,7 +77,8 @@ final class LegacyDescriptors {
         LegacyLoginAttributes.settings(stored),
         laterList(LegacyDescriptors::readDefaults, in),
         new UserCasts(laterList(LegacyDescriptors::readCast, in)),
-        LegacyLoginAttributes.limits(stored));
+        LegacyLoginAttributes.limits(stored),
+        ZoneConfiguration.INHERITED);
   }
 
   private static TableProperties readProperties(DataInputStream in) throws IOException {
@@ -92,7 +94,8 @@ final class LegacyDescriptors {
         // The last thing of a table, so that those from before this option have none.
         in.available() == 0
             ? TableProperties.CheckOption.NONE
-            : TableProperties.CheckOption.valueOf(requiredText(in)));
+            : TableProperties.CheckOption.valueOf(requiredText(in)),
+        ZoneConfiguration.INHERITED);
   }
 
   private static DefaultSetting readSetting(DataInputStream in) throws IOException {

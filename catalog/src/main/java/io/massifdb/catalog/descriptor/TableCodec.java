@@ -41,6 +41,9 @@ final class TableCodec {
           .setName(comment.name())
           .setText(comment.text());
     }
+    if (!properties.zone().isInherited()) {
+      message.setZone(ZoneCodec.encode(properties.zone()));
+    }
     Optional.ofNullable(table.viewSql()).ifPresent(message::setViewSql);
     return message.build();
   }
@@ -70,7 +73,8 @@ final class TableCodec {
                 table.getCommentsList(),
                 it -> new TableProperties.Comment(it.getOn(), it.getName(), it.getText())),
             AccessCodec.decodeGrants(table.getPrivilegesList()),
-            TableProperties.CheckOption.valueOf(table.getCheckOption().name())));
+            TableProperties.CheckOption.valueOf(table.getCheckOption().name()),
+            ZoneCodec.decode(table.getZone())));
   }
 
   private static Column encodeColumn(ColumnDescriptor column) {

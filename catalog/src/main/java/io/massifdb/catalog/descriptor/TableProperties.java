@@ -1,6 +1,7 @@
 package io.massifdb.catalog.descriptor;
 
 import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.zone.ZoneConfiguration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,14 +15,17 @@ import org.jspecify.annotations.Nullable;
 /// @param comments texts of COMMENT ON
 /// @param privileges what was granted
 /// @param checkOption of a view: what rows may be written through it
+/// @param zone where its rows should lie
 public record TableProperties(
     OnCommit onCommit,
     boolean populated,
     List<Comment> comments,
     List<Privilege> privileges,
-    CheckOption checkOption) {
+    CheckOption checkOption,
+    ZoneConfiguration zone) {
   public static final TableProperties NONE =
-      new TableProperties(OnCommit.KEEP, true, List.of(), List.of(), CheckOption.NONE);
+      new TableProperties(
+          OnCommit.KEEP, true, List.of(), List.of(), CheckOption.NONE, ZoneConfiguration.INHERITED);
 
   public TableProperties {
     comments = List.copyOf(comments);
@@ -66,7 +70,7 @@ public record TableProperties(
     if (text != null) {
       changed.add(new Comment(on, name, text));
     }
-    return new TableProperties(onCommit, populated, changed, privileges, checkOption);
+    return new TableProperties(onCommit, populated, changed, privileges, checkOption, zone);
   }
 
   public TableProperties withOnCommit(OnCommit newOnCommit) {
@@ -81,6 +85,10 @@ public record TableProperties(
     return edit(copy -> copy.privileges = newPrivileges);
   }
 
+  public TableProperties withZone(ZoneConfiguration newZone) {
+    return edit(copy -> copy.zone = newZone);
+  }
+
   private TableProperties edit(Consumer<Builder> change) {
     Builder copy = new Builder(this);
     change.accept(copy);
@@ -93,6 +101,7 @@ public record TableProperties(
     List<Comment> comments;
     List<Privilege> privileges;
     CheckOption checkOption;
+    ZoneConfiguration zone;
 
     Builder(TableProperties from) {
       onCommit = from.onCommit;
@@ -100,10 +109,11 @@ public record TableProperties(
       comments = from.comments;
       privileges = from.privileges;
       checkOption = from.checkOption;
+      zone = from.zone;
     }
 
     TableProperties build() {
-      return new TableProperties(onCommit, populated, comments, privileges, checkOption);
+      return new TableProperties(onCommit, populated, comments, privileges, checkOption, zone);
     }
   }
 }

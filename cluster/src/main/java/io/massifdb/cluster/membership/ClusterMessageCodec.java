@@ -29,10 +29,12 @@ import io.massifdb.cluster.proto.Versions;
 import io.massifdb.cluster.proto.VersionsReply;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.codec.DescriptorCodec;
+import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.rangestore.RangeLoad;
 import java.util.List;
 import java.util.Map;
@@ -257,6 +259,7 @@ public final class ClusterMessageCodec {
     StatusReply.Builder reply =
         StatusReply.newBuilder()
             .addAllMembers(report.members().stream().map(ClusterMessageCodec::member).toList());
+    report.nodes().forEach((node, said) -> reply.addNodes(node(node, said)));
     report.stalled().forEach(node -> reply.addStalled(node.value()));
     report.unreachable().forEach(node -> reply.addUnreachable(node.value()));
     report.standings().forEach((node, standing) -> reply.addStandings(standing(node, standing)));
@@ -318,12 +321,36 @@ public final class ClusterMessageCodec {
     for (SetStanding each : reply.getStandingsList()) {
       standings.put(new NodeId(each.getNode()), standing(each.getStanding()));
     }
+    Map<NodeId, NodeReport> nodes = new TreeMap<>();
+    reply.getNodesList().forEach(node -> nodes.put(new NodeId(node.getNode()), node(node)));
     return new ClusterReply.StatusReport(
         members(reply.getMembersList()),
         ranges,
         reply.getUnreachableList().stream().map(NodeId::new).toList(),
         standings,
-        reply.getStalledList().stream().map(NodeId::new).toList());
+        reply.getStalledList().stream().map(NodeId::new).toList(),
+        nodes);
+  }
+
+  private static StatusReply.Node node(NodeId node, NodeReport report) {
+    Disk.Space disk = report.disk();
+    return StatusReply.Node.newBuilder()
+        .setNode(node.value())
+        .setDraining(report.draining())
+        .setFull(report.full())
+        .setDamaged(report.damaged())
+        .setDiskCapacityBytes(disk == null ? 0 : disk.capacityBytes())
+        .setDiskAvailableBytes(disk == null ? 0 : disk.availableBytes())
+        .build();
+  }
+
+  private static NodeReport node(StatusReply.Node node) {
+    long capacity = node.getDiskCapacityBytes();
+    return new NodeReport(
+        node.getDraining(),
+        node.getFull(),
+        node.getDamaged(),
+        capacity == 0 ? null : new Disk.Space(capacity, node.getDiskAvailableBytes()));
   }
 
   private static Bootstrap bootstrap(String clusterId, List<NodeDescriptor> founders) {
@@ -340,6 +367,8 @@ public final class ClusterMessageCodec {
         .setSqlAddress(node.sqlAddress())
         .setHttpAddress(node.httpAddress())
         .setVersion(node.version())
+        .setRegion(node.locality().region())
+        .setZone(node.locality().zone())
         .build();
   }
 
@@ -351,7 +380,8 @@ public final class ClusterMessageCodec {
                 member.getRpcAddress(),
                 member.getSqlAddress(),
                 member.getHttpAddress(),
-                member.getVersion()))
+                member.getVersion(),
+                new Locality(member.getRegion(), member.getZone())))
         .toList();
   }
 

@@ -38,8 +38,19 @@ public sealed interface ClusterReply {
       List<RangeReport> ranges,
       List<NodeId> unreachable,
       Map<NodeId, NodeStanding> standings,
-      List<NodeId> stalled)
+      List<NodeId> stalled,
+      Map<NodeId, NodeReport> nodes)
       implements ClusterReply {
+    /** Of nodes that say nothing of themselves. */
+    public StatusReport(
+        List<NodeDescriptor> members,
+        List<RangeReport> ranges,
+        List<NodeId> unreachable,
+        Map<NodeId, NodeStanding> standings,
+        List<NodeId> stalled) {
+      this(members, ranges, unreachable, standings, stalled, Map.of());
+    }
+
     /** Replicas of a node, as the ranges name them. */
     public long replicasOn(NodeId node) {
       return ranges.stream().filter(range -> range.replicas().contains(node)).count();

@@ -3,6 +3,7 @@ package io.massifdb.ddl.store;
 import io.massifdb.catalog.CatalogReads;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
@@ -134,6 +135,7 @@ public final class CatalogDraft {
           case DatabaseDescriptor _ -> "database";
           case SchemaDescriptor _ -> "schema";
           case RoleDescriptor _ -> "role";
+          case ClusterDescriptor _ -> "zone configuration";
         };
     return new StaleCatalogException(
         "%s \"%s\" %s a concurrent transaction".formatted(kind, object.name(), what), object.id());

@@ -1,5 +1,6 @@
 package io.massifdb.ddl.store;
 
+import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
@@ -18,12 +19,12 @@ import java.nio.ByteBuffer;
 /**
  * Where the catalog lies. Versioned (area {@code Keys.CATALOG_START}): {@code 01} version, {@code
  * 02} + begin timestamp: only ever deleted, as a DDL transaction's first write, {@code 03} + slot:
- * {@link CatalogLog}, {@code 10..13} + id: databases, schemas, relations, roles, {@code 20} +
- * prefix: rows that were dropped but still take space ({@link DroppedData}). Unversioned (system
- * area): {@code 70} + node: descriptor leases, {@code 71} row id blocks, {@code 72} + sequence id:
- * last value of a sequence, {@code 74} + table id: fences ({@link FenceEntries}), {@code 75} blocks
- * of ids, {@code 76} + id: jobs ({@link SchemaJob}), {@code 7A} + table id + index id: {@link
- * PendingLoads}.
+ * {@link CatalogLog}, {@code 10..14} + id: databases, schemas, relations, roles, the cluster,
+ * {@code 20} + prefix: rows that were dropped but still take space ({@link DroppedData}).
+ * Unversioned (system area): {@code 70} + node: descriptor leases, {@code 71} row id blocks, {@code
+ * 72} + sequence id: last value of a sequence, {@code 74} + table id: fences ({@link
+ * FenceEntries}), {@code 75} blocks of ids, {@code 76} + id: jobs ({@link SchemaJob}), {@code 7A} +
+ * table id + index id: {@link PendingLoads}.
  */
 public final class CatalogKeys {
   static final Key VERSION = Key.of(0x03, 0x01);
@@ -33,7 +34,8 @@ public final class CatalogKeys {
   static final Key SCHEMAS = Key.of(0x03, 0x11);
   static final Key RELATIONS = Key.of(0x03, 0x12);
   static final Key ROLES = Key.of(0x03, 0x13);
-  static final KeySpan OBJECTS = new KeySpan(DATABASES, Key.of(0x03, 0x14));
+  static final Key CLUSTER = Key.of(0x03, 0x14);
+  static final KeySpan OBJECTS = new KeySpan(DATABASES, Key.of(0x03, 0x15));
   public static final Key DROPPED = Key.of(0x03, 0x20);
   public static final Key LEASES = Key.of(0x01, 0x70);
   public static final Key ROW_IDS = Key.of(0x01, 0x71);
@@ -56,6 +58,7 @@ public final class CatalogKeys {
           case SchemaDescriptor _ -> SCHEMAS;
           case Relation _ -> RELATIONS;
           case RoleDescriptor _ -> ROLES;
+          case ClusterDescriptor _ -> CLUSTER;
         };
     return object(kind, descriptor.id());
   }

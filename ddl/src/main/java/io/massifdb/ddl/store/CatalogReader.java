@@ -68,6 +68,9 @@ public final class CatalogReader {
     if (key.startsWith(CatalogKeys.DATABASES)) {
       return catalog.withoutDatabase(id);
     }
+    if (key.startsWith(CatalogKeys.CLUSTER)) {
+      return catalog.withoutCluster();
+    }
     if (key.startsWith(CatalogKeys.SCHEMAS)) {
       return catalog.withoutSchema(id);
     }

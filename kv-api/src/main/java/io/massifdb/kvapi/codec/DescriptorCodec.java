@@ -2,6 +2,7 @@ package io.massifdb.kvapi.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -35,6 +36,8 @@ public final class DescriptorCodec {
         .setSqlAddress(descriptor.sqlAddress())
         .setHttpAddress(descriptor.httpAddress())
         .setVersion(descriptor.version())
+        .setRegion(descriptor.locality().region())
+        .setZone(descriptor.locality().zone())
         .build()
         .toByteArray();
   }
@@ -47,7 +50,8 @@ public final class DescriptorCodec {
           node.getRpcAddress(),
           node.getSqlAddress(),
           node.getHttpAddress(),
-          node.getVersion());
+          node.getVersion(),
+          new Locality(node.getRegion(), node.getZone()));
     } catch (InvalidProtocolBufferException e) {
       throw new MalformedMessageException("not a node descriptor", e);
     }

@@ -61,11 +61,7 @@ public final class StartCommand implements Callable<Integer> {
 
   @Mixin private AddressOptions addresses = new AddressOptions();
 
-  @Option(
-      names = "--zone",
-      paramLabel = "NAME",
-      description = "where the node stands, for drivers that prefer a zone; replicas ignore it")
-  private String zone = "";
+  @Mixin private LocalityOptions locality = new LocalityOptions();
 
   @Mixin private SecurityOptions security = new SecurityOptions();
 
@@ -249,7 +245,7 @@ public final class StartCommand implements Callable<Integer> {
             () ->
                 new AuditSettings(
                     auditDirectory == null ? null : auditDirectory.toAbsolutePath(), auditBytes)),
-        resolved.advertised().inZone(zone),
+        resolved.advertised().in(locality.resolve()),
         telemetry.resolve(environment(), this::warn));
   }
 

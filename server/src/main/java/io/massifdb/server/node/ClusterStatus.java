@@ -5,7 +5,9 @@ import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.membership.NodeDirectory;
+import io.massifdb.cluster.membership.NodeReport;
 import io.massifdb.cluster.membership.NodeStanding;
+import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -36,6 +38,8 @@ final class ClusterStatus {
   private final Supplier<List<ReplicaStatus>> replicas;
   private final Supplier<Map<NodeId, NodeStanding>> standings;
   private final BooleanSupplier isStalled;
+  private final NodeDescriptor self;
+  private final Supplier<NodeReport> condition;
 
   ClusterStatus(
       Transport transport,
@@ -43,7 +47,11 @@ final class ClusterStatus {
       NodeAddresses addresses,
       Supplier<List<ReplicaStatus>> replicas,
       Supplier<Map<NodeId, NodeStanding>> standings,
-      BooleanSupplier isStalled) {
+      BooleanSupplier isStalled,
+      NodeDescriptor self,
+      Supplier<NodeReport> condition) {
+    this.self = self;
+    this.condition = condition;
     this.transport = transport;
     this.clock = clock;
     this.addresses = addresses;
@@ -79,7 +87,8 @@ final class ClusterStatus {
               status.isLeaseholder() ? status.load() : null));
     }
     List<NodeId> stalled = isStalled.getAsBoolean() ? List.of(transport.self()) : List.of();
-    return new StatusReport(List.of(), ranges, List.of(), Map.of(), stalled);
+    return new StatusReport(
+        List.of(self), ranges, List.of(), Map.of(), stalled, Map.of(self.id(), condition.get()));
   }
 
   /** Asks all members; blocks for a second at most. */
@@ -96,21 +105,27 @@ final class ClusterStatus {
     List<NodeId> stalled = new ArrayList<>(own.stalled());
     own.ranges().forEach(range -> ranges.merge(range.id(), range, ClusterStatus::newer));
     List<NodeId> unreachable = new ArrayList<>();
+    Map<NodeId, NodeReport> nodes = new TreeMap<>(own.nodes());
+    // The registry may be seconds behind what a node says itself.
+    Map<NodeId, Locality> localities = new TreeMap<>(Map.of(self.id(), self.locality()));
     calls.forEach((node, call) -> {
       StatusReport report = answer(call);
       if (report == null) {
         unreachable.add(node);
       } else {
         stalled.addAll(report.stalled());
+        nodes.putAll(report.nodes());
+        report.members().forEach(it -> localities.put(it.id(), it.locality()));
         report.ranges().forEach(range -> ranges.merge(range.id(), range, ClusterStatus::newer));
       }
     });
     return new StatusReport(
-        members,
+        members.stream().map(it -> it.in(localities.getOrDefault(it.id(), it.locality()))).toList(),
         ranges.values().stream().sorted(Comparator.comparing(RangeReport::start)).toList(),
         unreachable,
         standings.get(),
-        stalled);
+        stalled,
+        nodes);
   }
 
   /** Of two replicas of one range the leaseholder knows best, then who has applied more. */

@@ -12,6 +12,7 @@ import io.massifdb.cluster.membership.InitialRanges;
 import io.massifdb.cluster.membership.KnownCluster;
 import io.massifdb.cluster.membership.KnownClusterFile;
 import io.massifdb.cluster.membership.NodeAddresses;
+import io.massifdb.cluster.membership.NodeCondition;
 import io.massifdb.cluster.membership.NodeDirectory;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.rangecall.RangeCallServer;
@@ -128,6 +129,7 @@ public final class Node implements ClusterService, AutoCloseable {
   private final HealthMonitor health;
   private final DiskWatch diskWatch;
   private final ClusterMetrics clusterMetrics;
+  private final NodeCondition condition = new NodeCondition();
   private volatile boolean closed;
 
   /**
@@ -242,6 +244,7 @@ public final class Node implements ClusterService, AutoCloseable {
             settings.mvcc().gcTtl(),
             settings.mvcc().gcInterval(),
             settings.catalogLease());
+    this.diskWatch = new DiskWatch(seams.disk(), given.clock());
     this.status =
         new ClusterStatus(
             transport,
@@ -249,7 +252,9 @@ public final class Node implements ClusterService, AutoCloseable {
             addresses,
             store::replicas,
             registry::standings,
-            () -> store.stall().isPresent());
+            () -> store.stall().isPresent(),
+            self,
+            () -> condition.report(diskWatch.space().orElse(null)));
     this.directory =
         new NodeDirectory(
             identity.clusterId(),
@@ -301,7 +306,6 @@ public final class Node implements ClusterService, AutoCloseable {
             settings.allocator().replicas());
     Supplier<@Nullable NodeId> systemLeader =
         () -> store.leaderOf(RangeId.SYSTEM).orElseGet(this::systemLeaderElsewhere);
-    this.diskWatch = new DiskWatch(seams.disk(), given.clock());
     this.clusterMetrics = new ClusterMetrics(backends.questions(), metrics);
     metrics.source(diskWatch);
     metrics.source(new AdmissionMetrics(admission));
@@ -519,6 +523,11 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public RelationSizes sizes() {
     return new RelationSizes(sender);
+  }
+
+  /** What the allocator is told of this node. */
+  public NodeCondition condition() {
+    return condition;
   }
 
   public DiskWatch diskWatch() {

@@ -141,7 +141,7 @@ class StartOptionsTest {
     assertThat(node.deadAfter()).hasMinutes(2);
     assertThat(node.logins().timeout()).hasHours(1);
     assertThat(node.acceptsClock()).isTrue();
-    assertThat(node.advertised().zone()).isEqualTo("a");
+    assertThat(node.advertised().locality().zone()).isEqualTo("a");
     assertThat(node.data()).isEqualTo(folder.resolve("store"));
   }
 

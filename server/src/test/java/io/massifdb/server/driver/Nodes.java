@@ -2,6 +2,7 @@ package io.massifdb.server.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.kvapi.Locality;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.Advertised;
 import io.massifdb.server.NodeConfiguration;
@@ -70,7 +71,7 @@ final class Nodes implements AutoCloseable {
                 ProcessMemory.ofThisProcess().sharedWithApplication(4),
                 LoginSettings.DEFAULT,
                 AuditSettings.DEFAULT,
-                new Advertised(advertised(node).address(), "", "", "z" + node),
+                new Advertised(advertised(node).address(), "", "", new Locality("", "z" + node)),
                 TelemetrySettings.OFF)));
   }
 

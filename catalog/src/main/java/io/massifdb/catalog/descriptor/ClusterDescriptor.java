@@ -1,0 +1,32 @@
+package io.massifdb.catalog.descriptor;
+
+import io.massifdb.catalog.zone.ZoneConfiguration;
+
+/// What the catalog says of the cluster as a whole. There is one at most, and it is stored only
+/// once something is set.
+///
+/// @param zone the default zone configuration
+public record ClusterDescriptor(ZoneConfiguration zone, long version) implements Descriptor {
+  public static final long ID = 3;
+  public static final ClusterDescriptor UNSET =
+      new ClusterDescriptor(ZoneConfiguration.INHERITED, 0);
+
+  @Override
+  public long id() {
+    return ID;
+  }
+
+  @Override
+  public String name() {
+    return "default";
+  }
+
+  public ClusterDescriptor withZone(ZoneConfiguration newZone) {
+    return new ClusterDescriptor(newZone, version + 1);
+  }
+
+  @Override
+  public ClusterDescriptor withVersion(long newVersion) {
+    return new ClusterDescriptor(zone, newVersion);
+  }
+}

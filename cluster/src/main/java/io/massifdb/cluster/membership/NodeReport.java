@@ -1,0 +1,18 @@
+package io.massifdb.cluster.membership;
+
+import io.massifdb.kvapi.seam.Disk;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node says of itself to the allocator.
+ *
+ * @param draining it is about to stop, and will come back
+ * @param full its disk is nearly full
+ * @param damaged it has found corrupt data
+ * @param disk null when it does not know
+ */
+public record NodeReport(
+    boolean draining, boolean full, boolean damaged, Disk.@Nullable Space disk) {
+  /** Also stands for a node of a release that does not say. */
+  public static final NodeReport WELL = new NodeReport(false, false, false, null);
+}

@@ -1,0 +1,72 @@
+package io.massifdb.kvapi.placement;
+
+import io.massifdb.kvapi.Locality;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What holds for a range, after all inheritance.
+ *
+ * @param replicas voters, where there are that many nodes
+ * @param constraints one for all replicas, or some with numbers; a replica counts for one of them
+ * @param leasePreferences the first that a voter meets says where the lease belongs
+ * @param gcTtl how long old versions stay readable; null for the cluster's setting
+ */
+public record Placement(
+    int replicas,
+    List<Requirement> constraints,
+    List<Requirement> leasePreferences,
+    @Nullable Duration gcTtl) {
+  public static final Placement DEFAULT = new Placement(3, List.of(), List.of(), null);
+
+  public Placement {
+    constraints = List.copyOf(constraints);
+    leasePreferences = List.copyOf(leasePreferences);
+  }
+
+  /** The place of the first lease preference that a node meets; behind the last if none. */
+  public int leaseRank(Locality locality) {
+    int rank = 0;
+    while (rank < leasePreferences.size() && !leasePreferences.get(rank).allows(locality)) {
+      rank++;
+    }
+    return rank;
+  }
+
+  /** How many of the constrained replicas cannot be had on these nodes, one on each. */
+  public int unmet(List<Locality> nodes) {
+    if (constraints.isEmpty()) {
+      return 0;
+    }
+    List<Requirement> places = new ArrayList<>();
+    for (Requirement each : constraints) {
+      int count = each.replicas() == Requirement.ALL ? replicas : each.replicas();
+      places.addAll(Collections.nCopies(count, each));
+    }
+    @Nullable Requirement[] taken = new @Nullable Requirement[nodes.size()];
+    int unmet = 0;
+    for (Requirement place : places) {
+      unmet += assign(place, nodes, taken, new boolean[nodes.size()]) ? 0 : 1;
+    }
+    return unmet;
+  }
+
+  /** Bipartite matching by augmenting paths: requirements may overlap, as a region and its zone. */
+  private static boolean assign(
+      Requirement place, List<Locality> nodes, @Nullable Requirement[] taken, boolean[] tried) {
+    for (int i = 0; i < nodes.size(); i++) {
+      if (!tried[i] && place.allows(nodes.get(i))) {
+        tried[i] = true;
+        Requirement before = taken[i];
+        if (before == null || assign(before, nodes, taken, tried)) {
+          taken[i] = place;
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+}
