@@ -35,6 +35,8 @@ import io.massifdb.server.node.NodeSettings;
 import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
 import io.massifdb.server.seam.VirtualThreadScheduler;
+import io.massifdb.server.seam.archive.DirectoryRules;
+import io.massifdb.server.seam.archive.NodeDestinations;
 import io.massifdb.server.seam.inline.InlineScheduler;
 import io.massifdb.server.security.PrivateDirectory;
 import io.massifdb.server.security.RpcAccess;
@@ -290,7 +292,8 @@ public final class NodeProcess implements AutoCloseable {
                 cable == null ? transport : cable.around(transport),
                 disk,
                 opened,
-                tracer),
+                tracer,
+                new NodeDestinations(DirectoryRules.ANYWHERE)),
             identity,
             numbered(identity.self()),
             addresses,

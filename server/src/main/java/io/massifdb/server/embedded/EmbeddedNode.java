@@ -20,6 +20,8 @@ import io.massifdb.server.node.NodeSettings;
 import io.massifdb.server.seam.DeepStackScheduler;
 import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
+import io.massifdb.server.seam.archive.DirectoryRules;
+import io.massifdb.server.seam.archive.NodeDestinations;
 import io.massifdb.sqlengine.audit.AuditLog;
 import io.massifdb.sqlengine.metrics.Metrics;
 import java.io.IOException;
@@ -87,7 +89,8 @@ final class EmbeddedNode {
       addresses.learn(List.of(self));
       node =
           new Node(
-              new NodeSeams(clock, random, scheduler, transport, storage.disk(), engine),
+              new NodeSeams(clock, random, scheduler, transport, storage.disk(), engine)
+                  .with(new NodeDestinations(DirectoryRules.ANYWHERE)),
               identity,
               self,
               addresses,

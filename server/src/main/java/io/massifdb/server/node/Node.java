@@ -32,6 +32,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.admission.Admission;
+import io.massifdb.kvapi.archive.Destinations;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.settings.ClusterSettings;
@@ -536,6 +537,10 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public ClusterMetrics clusterMetrics() {
     return clusterMetrics;
+  }
+
+  public Destinations destinations() {
+    return seams.destinations();
   }
 
   public Store store() {

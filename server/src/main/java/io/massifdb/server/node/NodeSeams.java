@@ -3,6 +3,7 @@ package io.massifdb.server.node;
 import io.massifdb.kvapi.admission.Admission;
 import io.massifdb.kvapi.admission.AdmittingClock;
 import io.massifdb.kvapi.admission.AdmittingScheduler;
+import io.massifdb.kvapi.archive.Destinations;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.kvapi.seam.Engine;
@@ -22,7 +23,20 @@ public record NodeSeams(
     Transport transport,
     Disk disk,
     Engine engine,
-    Tracer tracer) {
+    Tracer tracer,
+    Destinations destinations) {
+  /** Without storage for backups. */
+  public NodeSeams(
+      Clock clock,
+      RandomSource random,
+      Scheduler scheduler,
+      Transport transport,
+      Disk disk,
+      Engine engine,
+      Tracer tracer) {
+    this(clock, random, scheduler, transport, disk, engine, tracer, Destinations.NONE);
+  }
+
   /** Without traces. */
   public NodeSeams(
       Clock clock,
@@ -32,6 +46,10 @@ public record NodeSeams(
       Disk disk,
       Engine engine) {
     this(clock, random, scheduler, transport, disk, engine, Tracer.OFF);
+  }
+
+  public NodeSeams with(Destinations storage) {
+    return new NodeSeams(clock, random, scheduler, transport, disk, engine, tracer, storage);
   }
 
   /**
@@ -46,6 +64,7 @@ public record NodeSeams(
         new CountingTransport(transport, clock, metrics),
         new TimedDisk(disk, clock, metrics),
         engine,
-        tracer);
+        tracer,
+        destinations);
   }
 }
