@@ -1,4 +1,7 @@
-/** Schema changes that go on after their statement, and the removal of dropped data. */
+/**
+ * Work that outlives its statement: resumable {@link io.massifdb.ddl.job.Jobs}, schema changes, and
+ * the removal of dropped data.
+ */
 @NullMarked
 package io.massifdb.ddl.job;
 

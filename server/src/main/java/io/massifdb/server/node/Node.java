@@ -21,6 +21,7 @@ import io.massifdb.cluster.settings.StoredSettings;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.ddl.job.DroppedData;
+import io.massifdb.ddl.job.Jobs;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.store.FirstCatalog;
 import io.massifdb.execution.flow.Flows;
@@ -382,6 +383,7 @@ public final class Node implements ClusterService, AutoCloseable {
     return new SqlServices(
         transactions,
         catalog,
+        new Jobs(id(), transactions, localRanges, seams.clock(), seams.scheduler()),
         new StatementPlanner(SystemTables.standard(), statistics),
         plans,
         statistics,
@@ -433,6 +435,7 @@ public final class Node implements ClusterService, AutoCloseable {
     catalog.start();
     statistics.start(seams.scheduler());
     indexJobs.start(seams.scheduler());
+    services.jobs().startAdopting();
     allocator.start();
     health.start(seams.scheduler());
   }
@@ -470,6 +473,7 @@ public final class Node implements ClusterService, AutoCloseable {
     snapshots.close();
     statistics.close();
     indexJobs.close();
+    services.jobs().close();
     services.notifications().close();
     services.flows().close();
     allocator.close();

@@ -37,6 +37,8 @@ final class PrivilegeMatrixTest {
     Set<String> missing = new TreeSet<>();
     Stream.of(Statement.class, Statement.AlterAction.class, TypeChange.class)
         .flatMap(PrivilegeMatrixTest::kinds)
+        // PostgreSQL has none of these, and they need files or jobs. BackupTest has their rule.
+        .filter(kind -> !Statement.JobStatement.class.isAssignableFrom(kind))
         .forEach(kind -> missing.add(kind.getName()));
     Arrays.stream(Statement.ObjectKind.values()).forEach(kind -> missing.add("DROP " + kind));
     for (PrivilegeMatrix.Row row : PrivilegeMatrix.read().rows()) {

@@ -70,6 +70,7 @@ public final class SessionAudit {
       case Statement.AlterSettings alter when alter.kind() == ObjectKind.ROLE -> Kind.ROLE;
       case Statement.Alter alter when alter.actions().stream().anyMatch(SessionAudit::splits) ->
           Kind.ADMIN;
+      case Statement.JobStatement job -> job.isShow() ? null : Kind.ADMIN;
       case Statement.Grant _,
           Statement.GrantByDefault _,
           Statement.Owned _,

@@ -176,6 +176,8 @@ public final class Authorizer {
           upkeep.command().equals("CHECKPOINT")
               ? new Requires(role -> role.superuser("do CHECKPOINT"))
               : Fixed.ANY_ROLE; // the others do nothing
+      case Statement.JobStatement job ->
+          new Requires(role -> role.superuser("do " + job.command()));
       case Statement.LockTable lock -> new Requires(role -> role.lock(lock));
       case Statement.Truncate truncate -> new Requires(role -> role.truncate(truncate));
       case Statement.CreateTable create ->

@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.backend;
 
 import io.massifdb.sqlfrontend.fingerprint.NormalizedText;
+import io.massifdb.sqlfrontend.lexer.Redaction;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +81,8 @@ public final class ShownActivity {
   }
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // one thread writes
-  public void begins(String sql) {
+  public void begins(String text) {
+    String sql = Redaction.withoutSecrets(text);
     long now = nowMicros.getAsLong();
     Moment before = moment;
     changedMicros = now;

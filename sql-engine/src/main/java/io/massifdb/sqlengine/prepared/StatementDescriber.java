@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.prepared;
 
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.sqlengine.backup.JobCommands;
 import io.massifdb.sqlengine.constraint.CheckTableCommand;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.cursor.Portals;
@@ -69,6 +70,7 @@ public final class StatementDescriber {
     return switch (statement) {
       case Statement.Show(String name) when name.equals("jobs") -> ShowJobsCommand.columns();
       case Statement.Show(String name) -> SettingCommands.columns(name);
+      case Statement.JobStatement job -> JobCommands.columns(job);
       case Statement.CheckTable _ -> CheckTableCommand.columns();
       case Statement.Explain explain -> List.of(Explainer.column(explain));
       case Statement.Execute execute -> {

@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.FrontendMessage;
+import io.massifdb.sqlengine.backup.JobArguments;
 import io.massifdb.sqlengine.explain.ExplainText;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.plancache.SessionPlans;
@@ -94,6 +95,9 @@ public final class StatementPreparer {
   }
 
   private List<SqlType> parametersOfCommand(ParsedStatement parsed, List<@Nullable SqlType> given) {
+    if (parsed.statement() instanceof Statement.JobStatement) {
+      return JobArguments.parameterTypes(parsed, given);
+    }
     String query =
         switch (parsed.statement()) {
           case Statement.Explain explain when StatementKinds.isPlanned(explain.statement()) ->

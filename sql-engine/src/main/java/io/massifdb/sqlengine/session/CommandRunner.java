@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.session;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.backup.JobCommands;
 import io.massifdb.sqlengine.copy.CopyRunner;
 import io.massifdb.sqlengine.cursor.CursorCommands;
 import io.massifdb.sqlengine.explain.ExplainCommand;
@@ -35,6 +36,7 @@ final class CommandRunner {
   private final ExplainCommand explain;
   private final DiscardCommand discard;
   private final ShowJobsCommand showJobs;
+  private final JobCommands jobs;
   private final CopyRunner copyRunner;
 
   CommandRunner(
@@ -50,6 +52,7 @@ final class CommandRunner {
       ExplainCommand explain,
       DiscardCommand discard,
       ShowJobsCommand showJobs,
+      JobCommands jobs,
       CopyRunner copyRunner) {
     this.writer = writer;
     this.transaction = transaction;
@@ -63,6 +66,7 @@ final class CommandRunner {
     this.explain = explain;
     this.discard = discard;
     this.showJobs = showJobs;
+    this.jobs = jobs;
     this.copyRunner = copyRunner;
   }
 
@@ -104,6 +108,7 @@ final class CommandRunner {
       case Statement.CloseCursor(String name) -> cursors.close(name);
       case Statement.Analyze analyze -> maintenance.analyze(analyze, parsed);
       case Statement.CheckTable check -> maintenance.checkTable(check, describeRows);
+      case Statement.JobStatement job -> jobs.run(job, parsed, arguments, describeRows);
       case Statement.Upkeep upkeep -> maintenance.upkeep(upkeep);
       case Statement.AlterLargeObject(long oid, SqlIdentifier owner) -> {
         transaction.ensure();

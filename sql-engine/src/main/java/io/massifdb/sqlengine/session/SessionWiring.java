@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.session;
 
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.ErrorDetails;
+import io.massifdb.sqlengine.backup.JobCommands;
 import io.massifdb.sqlengine.constraint.DeferredChecks;
 import io.massifdb.sqlengine.copy.CopyRunner;
 import io.massifdb.sqlengine.copy.CopySubprotocol;
@@ -180,6 +181,7 @@ final class SessionWiring {
             new DiscardCommand(
                 session, writer, transaction, resources, statements, portals, commit, temporary),
             new ShowJobsCommand(services, writer, rows, session.user()),
+            new JobCommands(session, services, writer, transaction, executor),
             copyRunner);
 
     // The protocol.

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.session;
 
 import io.massifdb.cluster.settings.StoredSettings;
 import io.massifdb.cluster.version.ClusterVersion;
+import io.massifdb.ddl.job.Jobs;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.memory.MemoryPool;
@@ -28,6 +29,7 @@ import io.massifdb.txnlayer.TransactionCoordinator;
 public record SqlServices(
     TransactionCoordinator transactions,
     CatalogStore catalog,
+    Jobs jobs,
     StatementPlanner planner,
     PlanCache plans,
     StatisticsStore statistics,
@@ -55,6 +57,7 @@ public record SqlServices(
     return new SqlServices(
         transactions,
         catalog,
+        jobs,
         planner,
         plans,
         statistics,

@@ -12,7 +12,7 @@ final class ShownText {
   static final String WITHHELD = "(withheld: it may hold a password)";
 
   private static final Pattern SECRET =
-      Pattern.compile("passw|pwd|secret|crypt", Pattern.CASE_INSENSITIVE);
+      Pattern.compile("passw|pwd|secret|crypt|passphrase|s3://", Pattern.CASE_INSENSITIVE);
 
   /**
    * Success, and the classes of errors that only a well-formed statement meets. In a malformed one

@@ -14,7 +14,7 @@ import java.time.ZoneOffset;
  * The millisecond that {@code AS OF SYSTEM TIME} chooses, given the oracle's present: what an
  * interval counts from is a drawn timestamp, never this node's clock.
  */
-final class AsOfTimestamp {
+public final class AsOfTimestamp {
   /** Behind the closed timestamps of active ranges, with room for their way to the followers. */
   static final long FOLLOWER_READ_MILLIS = 4_800;
 
@@ -22,7 +22,7 @@ final class AsOfTimestamp {
 
   private AsOfTimestamp() {}
 
-  static long millis(AsOf asOf, long nowMillis, EvaluationContext context) {
+  public static long millis(AsOf asOf, long nowMillis, EvaluationContext context) {
     try {
       long chosen =
           switch (asOf.kind()) {

@@ -397,6 +397,15 @@ public final class SessionTransaction {
     return transaction == null && !isChanged();
   }
 
+  /** Before a long wait of a transaction that {@link #isUntouched}: it needs no catalog for now. */
+  public void releaseCatalog() {
+    CatalogLease held = lease;
+    if (held != null && isUntouched()) {
+      lease = null;
+      held.close();
+    }
+  }
+
   private CatalogLease heldLease() {
     CatalogLease held = lease;
     if (held == null) {

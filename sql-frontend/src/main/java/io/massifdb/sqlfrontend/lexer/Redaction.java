@@ -1,11 +1,20 @@
 package io.massifdb.sqlfrontend.lexer;
 
+import io.massifdb.expression.SqlException;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The text of a statement for a log: without comments and string constants, since any of them may
 /// hold a password.
 public final class Redaction {
+  private static final Pattern BACKUP_WORD =
+      Pattern.compile("\\b(backups?|restore|schedule)\\b", Pattern.CASE_INSENSITIVE);
+  private static final Pattern BACKUP_SECRET =
+      Pattern.compile("passphrase|secret_access|s3://", Pattern.CASE_INSENSITIVE);
+  private static final String NEAR = " at or near \"";
+
   private Redaction() {}
 
   /// Empty when the text cannot be split into tokens.
@@ -26,6 +35,36 @@ public final class Redaction {
       return Optional.empty();
     }
     return Optional.of(text.toString());
+  }
+
+  /// The text of one statement, [#redact]ed if it names the storage of backups, whose URI and
+  /// options may hold secrets. Any other text costs a look at its first word.
+  public static String withoutSecrets(String statement) {
+    if (starts(statement, "backup") || starts(statement, "restore")) {
+      return redact(statement).orElse("");
+    }
+    boolean maybe =
+        starts(statement, "show") || starts(statement, "create") || starts(statement, "alter");
+    if (!maybe || !BACKUP_WORD.matcher(statement).find()) {
+      return statement;
+    }
+    String redacted = redact(statement).orElse("");
+    Matcher word = BACKUP_WORD.matcher(redacted);
+    boolean second = word.find() && word.start() == redacted.indexOf(' ') + 1;
+    return second || redacted.isEmpty() ? redacted : statement;
+  }
+
+  /// A syntax error without the token that it quotes, if that may be a secret of a backup.
+  public static SqlException withoutSecrets(SqlException error, String sql) {
+    int near = error.message().indexOf(NEAR);
+    return near >= 0 && BACKUP_SECRET.matcher(sql).find()
+        ? new SqlException(error.state(), error.message().substring(0, near))
+            .withPosition(error.position())
+        : error;
+  }
+
+  private static boolean starts(String text, String word) {
+    return text.regionMatches(true, 0, word, 0, word.length());
   }
 
   private static boolean isString(SqlToken token) {

@@ -64,7 +64,7 @@ final class AsOfClause {
       if (token.kind == SEMICOLON) {
         first = kept.size() + 1;
       }
-      if (startsAt(tokens, i)) {
+      if (startsAt(tokens, i) && !startsJob(first)) {
         requirePlace(first, depth, token);
         i = clause(i + 4, first);
         continue;
@@ -75,6 +75,11 @@ final class AsOfClause {
     }
     renumber();
     return new Result(kept, found);
+  }
+
+  /// [BackupParser] reads the clause of these statements.
+  private boolean startsJob(int first) {
+    return first < kept.size() && (kept.get(first).is("backup") || kept.get(first).is("restore"));
   }
 
   private void requirePlace(int first, int depth, SqlToken at) {

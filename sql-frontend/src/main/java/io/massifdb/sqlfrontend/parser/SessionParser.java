@@ -135,6 +135,9 @@ final class SessionParser {
         yield new Statement.Reset(variable());
       }
       case "show" -> {
+        if (BackupParser.isShown(in)) {
+          yield new BackupParser(statements).show();
+        }
         if (in.accept(ALL)) {
           yield new Statement.Show("all");
         }

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.parser;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.lexer.Lexer;
+import io.massifdb.sqlfrontend.lexer.Redaction;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
@@ -37,6 +38,8 @@ public final class SqlParser {
         }
       }
       return statements;
+    } catch (SqlException e) {
+      throw Redaction.withoutSecrets(e, sql);
     } catch (StackOverflowError e) {
       throw Lexer.tooDeep();
     }

@@ -99,6 +99,9 @@ final class StatementParser {
       case "begin", "start", "commit", "end", "rollback", "abort", "savepoint", "release" ->
           new SessionParser(this).transaction(first.value);
       case "set", "reset", "show", "discard" -> new SessionParser(this).session(first.value);
+      case "backup" -> new BackupParser(this).backup();
+      case "restore" -> new BackupParser(this).restore();
+      case "pause", "resume", "cancel" -> new BackupParser(this).controlJob();
       case "check" -> new RepairParser(this).checkTable();
       case "reindex" -> new RepairParser(this).reindex();
       case "refresh" -> refresh();

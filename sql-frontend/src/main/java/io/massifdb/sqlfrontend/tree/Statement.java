@@ -593,6 +593,77 @@ public sealed interface Statement {
   /// CLOSE; null for ALL.
   record CloseCursor(@Nullable String name) implements Statement {}
 
+  // ---- backups and jobs
+
+  /// A statement that starts, inspects or controls a resumable job. Options have lower-case names.
+  sealed interface JobStatement extends Statement {
+    /// Its first words, for messages.
+    String command();
+
+    default boolean isShow() {
+      return command().startsWith("SHOW");
+    }
+  }
+
+  /// @param incremental INTO LATEST IN
+  record Backup(
+      BackupTargets targets,
+      boolean incremental,
+      TextArgument uri,
+      @Nullable TextArgument asOf,
+      Map<String, TextArgument> options)
+      implements JobStatement {
+    @Override
+    public String command() {
+      return "BACKUP";
+    }
+  }
+
+  /// @param chain null for LATEST
+  record Restore(
+      BackupTargets targets,
+      @Nullable TextArgument chain,
+      TextArgument uri,
+      @Nullable TextArgument asOf,
+      Map<String, TextArgument> options)
+      implements JobStatement {
+    @Override
+    public String command() {
+      return "RESTORE";
+    }
+  }
+
+  record ShowBackups(TextArgument uri) implements JobStatement {
+    @Override
+    public String command() {
+      return "SHOW BACKUPS";
+    }
+  }
+
+  /// @param chain null for LATEST
+  record ShowBackup(
+      @Nullable TextArgument chain, TextArgument uri, Map<String, TextArgument> options)
+      implements JobStatement {
+    @Override
+    public String command() {
+      return "SHOW BACKUP";
+    }
+  }
+
+  record ControlJob(Action action, TextArgument job) implements JobStatement {
+    /// The word before JOB.
+    public enum Action {
+      PAUSE,
+      RESUME,
+      CANCEL
+    }
+
+    @Override
+    public String command() {
+      return action + " JOB";
+    }
+  }
+
   // ---- upkeep and messages
 
   /// ANALYZE; no table means all.

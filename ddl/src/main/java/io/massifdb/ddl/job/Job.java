@@ -1,0 +1,169 @@
+package io.massifdb.ddl.job;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import java.util.Objects;
+
+/**
+ * The record of a resumable job. Times are the oracle's.
+ *
+ * @param committed it has passed its point of no return, see {@link JobRun#commitTo()}
+ */
+public record Job(
+    long id,
+    JobKind kind,
+    String description,
+    String owner,
+    long startedMillis,
+    JobStatus status,
+    Claim claim,
+    JobProgress progress,
+    boolean committed,
+    Outcome outcome) {
+  private static final int TEXT_MAX = 4096;
+
+  /**
+   * Who runs the job.
+   *
+   * @param node 0 before any node has taken it
+   * @param epoch grows whenever a node takes the job, which fences the previous one
+   * @param untilMillis from then on another node may take it
+   */
+  public record Claim(int node, long epoch, long untilMillis) {
+    static final Claim NONE = new Claim(0, 0, 0);
+
+    Claim until(long millis) {
+      return new Claim(node, epoch, millis);
+    }
+  }
+
+  /**
+   * How the job ends. The error is known from the moment when it begins to revert.
+   *
+   * @param finishedMillis 0 until it has ended
+   * @param errorState empty unless it failed
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  public record Outcome(
+      long finishedMillis, String errorState, String error, String hint, byte[] result) {
+    static final Outcome NONE = new Outcome(0, "", "", "", new byte[0]);
+
+    static Outcome success(byte[] result) {
+      return new Outcome(0, "", "", "", result);
+    }
+
+    static Outcome failure(SqlException error) {
+      String hint = Objects.requireNonNullElse(error.hint(), "");
+      return new Outcome(0, error.state().code(), cut(error.message()), cut(hint), new byte[0]);
+    }
+
+    Outcome at(long millis) {
+      return new Outcome(millis, errorState, error, hint, result);
+    }
+  }
+
+  static Job of(JobDefinition definition, long nowMillis) {
+    return new Job(
+        definition.id(),
+        definition.kind(),
+        cut(definition.description()),
+        definition.owner(),
+        nowMillis,
+        JobStatus.RUNNING,
+        Claim.NONE,
+        JobProgress.NONE,
+        false,
+        Outcome.NONE);
+  }
+
+  private static String cut(String text) {
+    return text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX);
+  }
+
+  public int node() {
+    return claim.node();
+  }
+
+  public long finishedMillis() {
+    return outcome.finishedMillis();
+  }
+
+  public String errorState() {
+    return outcome.errorState();
+  }
+
+  public String error() {
+    return outcome.error();
+  }
+
+  /** What its runner returned. */
+  public byte[] result() {
+    return outcome.result();
+  }
+
+  /** Throws the job's error, or 57014 if somebody has paused or cancelled it. */
+  public void requireSuccess() {
+    if (status == JobStatus.FAILED) {
+      String hint = outcome.hint().isEmpty() ? null : outcome.hint();
+      throw new SqlException(new SqlState(errorState()), error(), "Job " + id + " failed.", hint);
+    }
+    if (status != JobStatus.SUCCEEDED) {
+      String hint = status == JobStatus.PAUSED ? "RESUME JOB " + id + " continues it." : null;
+      throw new SqlException(
+          SqlState.QUERY_CANCELED, "job " + id + " was " + status.text(), null, hint);
+    }
+  }
+
+  /** Whether a node should take it. */
+  boolean isAbandoned(long nowMillis) {
+    return (status == JobStatus.RUNNING || status == JobStatus.REVERTING)
+        && claim.untilMillis() <= nowMillis;
+  }
+
+  Job with(JobStatus newStatus, Outcome newOutcome) {
+    return new Job(
+        id,
+        kind,
+        description,
+        owner,
+        startedMillis,
+        newStatus,
+        claim,
+        progress,
+        committed,
+        newOutcome);
+  }
+
+  Job with(Claim newClaim) {
+    return new Job(
+        id,
+        kind,
+        description,
+        owner,
+        startedMillis,
+        status,
+        newClaim,
+        progress,
+        committed,
+        outcome);
+  }
+
+  Job with(JobProgress newProgress) {
+    return new Job(
+        id,
+        kind,
+        description,
+        owner,
+        startedMillis,
+        status,
+        claim,
+        newProgress,
+        committed,
+        outcome);
+  }
+
+  Job asCommitted() {
+    return new Job(
+        id, kind, description, owner, startedMillis, status, claim, progress, true, outcome);
+  }
+}

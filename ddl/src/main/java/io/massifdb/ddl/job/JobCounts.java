@@ -1,0 +1,36 @@
+package io.massifdb.ddl.job;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** What a node knows of finished jobs, for its metrics. Thread-safe. */
+public final class JobCounts {
+  private record Ending(JobKind kind, JobStatus status) {}
+
+  private final Map<Ending, Long> endings = new ConcurrentHashMap<>();
+  private final Map<JobKind, Long> successMillis = new ConcurrentHashMap<>();
+
+  JobCounts() {}
+
+  void finished(Job job) {
+    endings.merge(new Ending(job.kind(), job.status()), 1L, Long::sum);
+    if (job.status() == JobStatus.SUCCEEDED) {
+      succeededAt(job.kind(), job.finishedMillis());
+    }
+  }
+
+  void succeededAt(JobKind kind, long millis) {
+    successMillis.merge(kind, millis, Math::max);
+  }
+
+  /** How many jobs have ended so on this node since it started. */
+  public long ended(JobKind kind, JobStatus status) {
+    return endings.getOrDefault(new Ending(kind, status), 0L);
+  }
+
+  /** Null if this node knows of none. The node that leads the system range knows the latest. */
+  public @Nullable Long lastSuccessMillis(JobKind kind) {
+    return successMillis.get(kind);
+  }
+}

@@ -1,0 +1,28 @@
+package io.massifdb.ddl.job;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+
+/**
+ * What a new job is to do.
+ *
+ * @param id from the catalog's counter
+ * @param description is shown to users, so it holds no secret
+ * @param owner the role that started it
+ * @param details for its {@link JobRunner} alone. They may hold secrets: nothing shows them, and
+ *     they are deleted when the job ends
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record JobDefinition(
+    long id, JobKind kind, String description, String owner, byte[] details) {
+  private static final int DETAILS_BYTES_MAX = 4 << 20;
+
+  public JobDefinition {
+    if (details.length > DETAILS_BYTES_MAX) {
+      throw new SqlException(
+          SqlState.PROGRAM_LIMIT_EXCEEDED,
+          "the job is too large: size %d, maximum size %d"
+              .formatted(details.length, DETAILS_BYTES_MAX));
+    }
+  }
+}

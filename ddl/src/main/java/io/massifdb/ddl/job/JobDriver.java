@@ -1,0 +1,221 @@
+package io.massifdb.ddl.job;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a job that this node has claimed to its end: runs it, tries again after transient errors,
+ * cleans up after the others, and renews the claim meanwhile.
+ */
+final class JobDriver {
+  private static final Logger LOG = LoggerFactory.getLogger(JobDriver.class);
+
+  /** How long a dead node holds a job up. */
+  static final Duration CLAIM = Duration.ofSeconds(10);
+
+  private static final Duration RENEWAL = Duration.ofSeconds(2);
+  private static final Duration PAUSE_MIN = Duration.ofMillis(100);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
+
+  /** Runs in a row without a checkpoint. The pauses between them add up to over two minutes. */
+  private static final int ATTEMPTS = 20;
+
+  private final JobStore store;
+  private final JobRunner runner;
+  private final Clock clock;
+  private final Consumer<Job> finished;
+  private final long id;
+  private final long epoch;
+  private final AtomicLong checkpoints = new AtomicLong();
+  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+  private volatile @Nullable JobRun current;
+  private int failures;
+
+  JobDriver(Job claimed, JobStore store, JobRunner runner, Clock clock, Consumer<Job> finished) {
+    this.store = store;
+    this.runner = runner;
+    this.clock = clock;
+    this.finished = finished;
+    this.id = claimed.id();
+    this.epoch = claimed.claim().epoch();
+  }
+
+  void start(Scheduler scheduler) {
+    scheduler.spawn("job-claim", this::keepClaim);
+    scheduler.spawnBackground("job", this::drive);
+  }
+
+  /** Completes when the job no longer runs here. */
+  CompletableFuture<Boolean> ended() {
+    return ended;
+  }
+
+  /** Leaves the job to whoever takes it when the claim has run out. */
+  void abandon() {
+    ended.complete(true);
+    JobRun run = current;
+    if (run != null) {
+      run.stop();
+    }
+  }
+
+  /** Stops the run if the job's record no longer asks for it. */
+  void notice(Job job) {
+    JobRun run = current;
+    if (run != null && run.status() != job.status()) {
+      run.stop();
+    }
+  }
+
+  private void keepClaim() {
+    while (!Thread.currentThread().isInterrupted()) {
+      try {
+        if (Pauses.await(clock, ended, RENEWAL)) {
+          return;
+        }
+        renew(/* idle= */ false)
+            .ifPresentOrElse(
+                this::notice,
+                () -> {
+                  JobRun run = current;
+                  if (run != null) {
+                    run.stop();
+                  }
+                });
+      } catch (RuntimeException e) {
+        LOG.debug("claim not renewed: id={}", id, e);
+      }
+    }
+  }
+
+  /**
+   * Empty if the job has ended or is another's.
+   *
+   * @param idle nothing runs, so a paused job is given up
+   */
+  private Optional<Job> renew(boolean idle) {
+    long until = store.nowMillis() + CLAIM.toMillis();
+    try {
+      return store.update(
+          id,
+          job -> {
+            if (job.claim().epoch() != epoch) {
+              throw new JobStoppedException(id);
+            }
+            return job.with(
+                idle && job.status() == JobStatus.PAUSED
+                    ? new Job.Claim(job.node(), epoch + 1, 0)
+                    : job.claim().until(until));
+          });
+    } catch (JobStoppedException _) {
+      return Optional.empty();
+    }
+  }
+
+  private void drive() {
+    try {
+      while (!ended.isDone() && !Thread.currentThread().isInterrupted()) {
+        try {
+          // The write also fails whatever an earlier run still has on its way to the record.
+          Job job = renew(/* idle= */ true).orElse(null);
+          if (job == null || job.status() == JobStatus.PAUSED || step(job)) {
+            return;
+          }
+        } catch (JobStoppedException _) {
+          // The record says what comes next.
+        } catch (RuntimeException e) {
+          LOG.info("job will try again: id={}, reason={}", id, JobErrors.toSql(e).message());
+          Duration pause = PAUSE_MIN.multipliedBy(1L << Math.min(failures++, 10));
+          var _ = Pauses.await(clock, ended, pause.compareTo(PAUSE_MAX) < 0 ? pause : PAUSE_MAX);
+        }
+      }
+    } finally {
+      ended.complete(true);
+    }
+  }
+
+  /** True when the job has ended. */
+  private boolean step(Job job) {
+    JobRun run = new JobRun(store, job, checkpoints);
+    current = run;
+    if (ended.isDone()) {
+      return true;
+    }
+    if (job.status() == JobStatus.REVERTING) {
+      cleanUp(run);
+      boolean failed = !job.errorState().isEmpty();
+      finish(run, failed ? JobStatus.FAILED : JobStatus.CANCELED, job.outcome());
+      return true;
+    }
+    byte[] result;
+    try {
+      result = runner.run(run);
+    } catch (JobStoppedException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      fail(run, e);
+      return false;
+    } catch (AssertionError e) {
+      // Left to end the thread, it would end the same job on one node after another.
+      fail(run, new IllegalStateException(e));
+      return false;
+    }
+    finish(run, JobStatus.SUCCEEDED, Job.Outcome.success(result));
+    return true;
+  }
+
+  /** Throws the failure again if another attempt may get over it. */
+  private void fail(JobRun run, RuntimeException failure) {
+    run.check();
+    if (run.hasAdvanced()) {
+      failures = 0;
+    }
+    if (JobErrors.isTransient(failure) && failures < ATTEMPTS) {
+      throw failure;
+    }
+    SqlException error = JobErrors.toSql(failure);
+    LOG.warn("job failed: id={}, sqlstate={}", id, error.state(), failure);
+    var _ =
+        store.update(
+            id, job -> run.owned(job).with(JobStatus.REVERTING, Job.Outcome.failure(error)));
+    failures = 0;
+  }
+
+  private void cleanUp(JobRun run) {
+    try {
+      if (!run.isCommitted()) {
+        runner.cleanUp(run);
+      }
+    } catch (RuntimeException e) {
+      if (e instanceof JobStoppedException || JobErrors.isTransient(e)) {
+        throw e;
+      }
+      LOG.warn("job could not clean up: id={}", id, e);
+    }
+  }
+
+  private void finish(JobRun run, JobStatus status, Job.Outcome outcome) {
+    long now = store.nowMillis();
+    store
+        .update(
+            id,
+            stored -> {
+              Job job = run.owned(stored).with(status, outcome.at(now));
+              JobProgress progress = job.progress();
+              return status == JobStatus.SUCCEEDED
+                  ? job.with(new JobProgress(1, progress.rows(), progress.bytes()))
+                  : job;
+            })
+        .ifPresent(finished);
+    store.forgetOld(now);
+  }
+}

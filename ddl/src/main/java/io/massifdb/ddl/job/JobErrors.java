@@ -1,0 +1,52 @@
+package io.massifdb.ddl.job;
+
+import io.massifdb.cluster.archive.ArchiveErrors;
+import io.massifdb.ddl.lease.StaleCatalogException;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.archive.ArchiveException;
+import io.massifdb.kvapi.port.TimestampUnavailableException;
+import io.massifdb.txnlayer.LockNotAvailableException;
+import io.massifdb.txnlayer.TransactionException;
+import io.massifdb.txnlayer.TransactionUnavailableException;
+import io.massifdb.txnlayer.routing.RoutingUnavailableException;
+
+/** Says which errors a job gets over by trying again, and what users are told of the others. */
+public final class JobErrors {
+  private JobErrors() {}
+
+  public static boolean isTransient(RuntimeException failure) {
+    return switch (failure) {
+      case ArchiveException archive -> archive.isTransient();
+      case RoutingUnavailableException _,
+          TimestampUnavailableException _,
+          TransactionUnavailableException _,
+          LockNotAvailableException _,
+          StaleCatalogException _ ->
+          true;
+      case TransactionException transaction -> isTransient(transaction.sqlState());
+      case SqlException error -> isTransient(error.state().code());
+      default -> false;
+    };
+  }
+
+  private static boolean isTransient(String state) {
+    return state.startsWith("08")
+        || state.startsWith("40")
+        || state.equals(SqlState.CANNOT_CONNECT_NOW.code())
+        || state.equals(SqlState.ADMIN_SHUTDOWN.code());
+  }
+
+  public static SqlException toSql(RuntimeException failure) {
+    return switch (failure) {
+      case SqlException error -> error;
+      case ArchiveException archive -> ArchiveErrors.toSql(archive);
+      case TransactionException transaction ->
+          new SqlException(new SqlState(transaction.sqlState()), transaction.text());
+      default ->
+          isTransient(failure)
+              ? new SqlException(SqlState.CANNOT_CONNECT_NOW, String.valueOf(failure.getMessage()))
+              : new SqlException(SqlState.INTERNAL_ERROR, "internal error: " + failure);
+    };
+  }
+}

@@ -1,0 +1,7 @@
+package io.massifdb.ddl.job;
+
+/** What a resumable job does. Records hold the constant's name. */
+public enum JobKind {
+  BACKUP,
+  RESTORE
+}

@@ -1,0 +1,109 @@
+package io.massifdb.ddl.job;
+
+import io.massifdb.txnlayer.Transaction;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+
+/**
+ * One call of a {@link JobRunner}, and its access to the job's state. Each change checks in its
+ * transaction that this node still owns the job, and else throws {@link JobStoppedException}.
+ * Thread-safe.
+ */
+public final class JobRun {
+  private final JobStore store;
+  private final Job job;
+  private final AtomicLong numbers;
+  private volatile boolean stopped;
+  private volatile boolean advanced;
+
+  /**
+   * @param numbers counts the checkpoints of all runs under this claim
+   */
+  JobRun(JobStore store, Job job, AtomicLong numbers) {
+    this.store = store;
+    this.job = job;
+    this.numbers = numbers;
+  }
+
+  public long id() {
+    return job.id();
+  }
+
+  /** Those of the {@link JobDefinition}. */
+  public byte[] details() {
+    return store.details(id());
+  }
+
+  /** The checkpoints of all runs so far, in order. */
+  public List<byte[]> checkpoints() {
+    return store.checkpoints(id());
+  }
+
+  /** Adds a checkpoint durably. If it throws, the checkpoint may be stored all the same. */
+  public void checkpoint(byte[] entry, JobProgress progress) {
+    long number = numbers.incrementAndGet();
+    store.change(transaction -> {
+      update(transaction, stored -> stored.with(progress));
+      store.addCheckpoint(transaction, job, number, entry);
+    });
+    advanced = true;
+  }
+
+  /** Throws {@link JobStoppedException} if the run should end. It reads nothing. */
+  public void check() {
+    if (stopped) {
+      throw new JobStoppedException(id());
+    }
+  }
+
+  /** Lets the transaction commit only while this run owns the job. It locks the job's record. */
+  public void fence(Transaction transaction) {
+    update(transaction, UnaryOperator.identity());
+  }
+
+  /**
+   * Passes the point of no return: nobody can pause or cancel the job any more, and nothing cleans
+   * up after it.
+   */
+  public void commitTo() {
+    store.change(this::commitTo);
+  }
+
+  /** The same when the transaction commits. It takes the place of {@link #fence}. */
+  public void commitTo(Transaction transaction) {
+    update(transaction, Job::asCommitted);
+  }
+
+  /** Whether an earlier run has passed the point of no return. */
+  public boolean isCommitted() {
+    return job.committed();
+  }
+
+  private void update(Transaction transaction, UnaryOperator<Job> change) {
+    var _ =
+        store
+            .update(transaction, id(), stored -> change.apply(owned(stored)))
+            .orElseThrow(() -> new JobStoppedException(id()));
+  }
+
+  /** Returns the record if it still says what it said when this run began. */
+  Job owned(Job stored) {
+    if (stored.claim().epoch() != job.claim().epoch() || stored.status() != job.status()) {
+      throw new JobStoppedException(id());
+    }
+    return stored;
+  }
+
+  JobStatus status() {
+    return job.status();
+  }
+
+  void stop() {
+    stopped = true;
+  }
+
+  boolean hasAdvanced() {
+    return advanced;
+  }
+}

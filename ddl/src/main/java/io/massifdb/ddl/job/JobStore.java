@@ -1,0 +1,235 @@
+package io.massifdb.ddl.job;
+
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.txnlayer.CommitAmbiguousException;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.NewestValue;
+import io.massifdb.txnlayer.ScanChunk;
+import io.massifdb.txnlayer.ScanCursor;
+import io.massifdb.txnlayer.ScanSpec;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.TransactionException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The stored state of resumable jobs, in the catalog's area: {@code 40} + id: the record of an
+ * unfinished job, {@code 41} + kind: when one last succeeded, {@code 42} + id: details, followed by
+ * epoch and number: checkpoints, {@code 43} + id: the record of a finished job. Thread-safe.
+ */
+final class JobStore {
+  private static final Key ACTIVE = Key.of(0x03, 0x40);
+  private static final Key SUCCESSES = Key.of(0x03, 0x41);
+  private static final Key ENTRIES = Key.of(0x03, 0x42);
+  private static final Key FINISHED = Key.of(0x03, 0x43);
+  private static final int ATTEMPTS = 10;
+  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final Duration FINISHED_KEPT = Duration.ofDays(14);
+  private static final int FINISHED_MAX = 1000;
+
+  private final TransactionCoordinator transactions;
+  private final Clock clock;
+
+  /** The unfinished jobs, and when a job of each kind last succeeded. */
+  record Overview(List<Job> active, Map<JobKind, Long> successMillis) {}
+
+  JobStore(TransactionCoordinator transactions, Clock clock) {
+    this.transactions = transactions;
+    this.clock = clock;
+  }
+
+  long nowMillis() {
+    return transactions.now().millis();
+  }
+
+  /** Does nothing if the job exists or has existed. */
+  void create(Transaction transaction, JobDefinition definition) {
+    long id = definition.id();
+    if (find(transaction, id).isEmpty()) {
+      transaction.put(key(ACTIVE, id), JobCodec.encode(Job.of(definition, nowMillis())), null);
+      transaction.put(entry(id, 0, 0), definition.details(), null);
+    }
+  }
+
+  Optional<Job> find(long id) {
+    return read(reader -> find(reader, id));
+  }
+
+  private static Optional<Job> find(Transaction transaction, long id) {
+    return transaction.get(List.of(key(ACTIVE, id), key(FINISHED, id))).stream()
+        .filter(Objects::nonNull)
+        .findFirst()
+        .map(stored -> JobCodec.decode(Objects.requireNonNull(stored)));
+  }
+
+  List<Job> all() {
+    return read(reader ->
+        Stream.concat(jobs(reader, ACTIVE).stream(), jobs(reader, FINISHED).stream())
+            .sorted(Comparator.comparingLong(Job::id))
+            .toList());
+  }
+
+  Overview overview() {
+    Overview overview = new Overview(new ArrayList<>(), new EnumMap<>(JobKind.class));
+    for (KeyValue pair : read(reader -> scan(reader, new KeySpan(ACTIVE, ENTRIES)))) {
+      byte[] value = Objects.requireNonNull(pair.value());
+      if (pair.key().startsWith(ACTIVE)) {
+        overview.active().add(JobCodec.decode(value));
+      }
+      for (JobKind kind : JobKind.values()) {
+        if (pair.key().equals(success(kind))) {
+          overview.successMillis().put(kind, CatalogKeys.longValue(value));
+        }
+      }
+    }
+    return overview;
+  }
+
+  byte[] details(long id) {
+    return read(reader -> Optional.ofNullable(reader.get(entry(id, 0, 0))))
+        .orElseThrow(() -> new JobStoppedException(id));
+  }
+
+  List<byte[]> checkpoints(long id) {
+    KeySpan span = new KeySpan(entry(id, 1, 0), key(ENTRIES, id).prefixEnd());
+    return read(reader -> scan(reader, span)).stream()
+        .map(pair -> Objects.requireNonNull(pair.value()))
+        .toList();
+  }
+
+  void addCheckpoint(Transaction transaction, Job job, long number, byte[] content) {
+    transaction.put(entry(job.id(), job.claim().epoch(), number), content, null);
+  }
+
+  /** Changes an unfinished job in a transaction of its own; empty if there is none. */
+  Optional<Job> update(long id, UnaryOperator<Job> change) {
+    return write(transaction -> update(transaction, id, change));
+  }
+
+  /** The transaction commits only if nobody else has changed the record meanwhile. */
+  Optional<Job> update(Transaction transaction, long id, UnaryOperator<Job> change) {
+    NewestValue stored = transaction.getNewest(key(ACTIVE, id), LockStrength.EXCLUSIVE);
+    if (stored.value() == null) {
+      return Optional.empty();
+    }
+    Job job = change.apply(JobCodec.decode(stored.value()));
+    if (!job.status().isFinished()) {
+      transaction.put(key(ACTIVE, id), JobCodec.encode(job), stored.readAt());
+      return Optional.of(job);
+    }
+    transaction.delete(key(ACTIVE, id), stored.readAt());
+    transaction.put(key(FINISHED, id), JobCodec.encode(job), null);
+    if (job.status() == JobStatus.SUCCEEDED) {
+      transaction.put(success(job.kind()), CatalogKeys.longBytes(job.finishedMillis()), null);
+    }
+    for (KeyValue entry : scan(transaction, KeySpan.prefix(key(ENTRIES, id)))) {
+      transaction.delete(entry.key(), null);
+    }
+    return Optional.of(job);
+  }
+
+  /** Deletes the records of jobs that ended long ago, and the oldest if there are too many. */
+  void forgetOld(long nowMillis) {
+    List<Job> finished = new ArrayList<>(read(reader -> jobs(reader, FINISHED)));
+    finished.sort(Comparator.comparingLong(Job::finishedMillis).reversed());
+    long oldestKept = nowMillis - FINISHED_KEPT.toMillis();
+    long kept =
+        finished.stream()
+            .limit(FINISHED_MAX)
+            .filter(job -> job.finishedMillis() >= oldestKept)
+            .count();
+    if (kept < finished.size()) {
+      change(transaction ->
+          finished.stream()
+              .skip(kept)
+              .forEach(job -> transaction.delete(key(FINISHED, job.id()), null)));
+    }
+  }
+
+  /** The work may run several times, also after it has committed. */
+  void change(Consumer<Transaction> work) {
+    var _ =
+        write(transaction -> {
+          work.accept(transaction);
+          return true;
+        });
+  }
+
+  private <T> T write(Function<Transaction, T> work) {
+    return transact(/* readOnly= */ false, work);
+  }
+
+  private <T> T read(Function<Transaction, T> work) {
+    return transact(/* readOnly= */ true, work);
+  }
+
+  private <T> T transact(boolean readOnly, Function<Transaction, T> work) {
+    for (int attempt = 1; ; attempt++) {
+      Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, readOnly);
+      try {
+        transaction.beginStatement();
+        T result = work.apply(transaction);
+        if (!readOnly) {
+          transaction.commit();
+        }
+        return result;
+      } catch (TransactionException e) {
+        boolean again = e instanceof CommitAmbiguousException || e.sqlState().startsWith("40");
+        if (!again || attempt == ATTEMPTS) {
+          throw e;
+        }
+      } finally {
+        transaction.rollback();
+      }
+      Pauses.sleep(clock, PAUSE.multipliedBy(attempt));
+    }
+  }
+
+  private static List<Job> jobs(Transaction reader, Key prefix) {
+    return scan(reader, KeySpan.prefix(prefix)).stream()
+        .map(pair -> JobCodec.decode(Objects.requireNonNull(pair.value())))
+        .toList();
+  }
+
+  private static List<KeyValue> scan(Transaction transaction, KeySpan span) {
+    List<KeyValue> found = new ArrayList<>();
+    try (ScanCursor cursor = transaction.scan(ScanSpec.all(span))) {
+      for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
+        if (chunk instanceof ScanChunk.Pairs(var pairs)) {
+          found.addAll(pairs);
+        }
+      }
+    }
+    return found;
+  }
+
+  private static Key key(Key prefix, long id) {
+    return Keys.append(prefix, CatalogKeys.longBytes(id));
+  }
+
+  private static Key entry(long id, long epoch, long number) {
+    return key(key(key(ENTRIES, id), epoch), number);
+  }
+
+  private static Key success(JobKind kind) {
+    return Keys.append(SUCCESSES, (kind.name() + '\0').getBytes(StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,215 @@
+package io.massifdb.ddl.job;
+
+import io.massifdb.cluster.meta.LeaderTask;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.port.LeaseView;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionCoordinator;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The cluster's resumable jobs, as one node sees them.
+ *
+ * <p>A node runs a job under a claim that it renews. The node that leads the system range takes
+ * over jobs whose claim has run out, and raises the claim's epoch. Records are versioned keys, and
+ * every checkpoint compares the epoch in its transaction, so the previous owner can change nothing
+ * however long it was paused. A {@link SchemaJob} needs no such fence, since its steps look at the
+ * catalog.
+ *
+ * <p>Thread-safe.
+ */
+public final class Jobs implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Jobs.class);
+  private static final Duration ADOPTION = Duration.ofSeconds(5);
+  private static final Duration LOOK = Duration.ofMillis(200);
+
+  private final NodeId self;
+  private final JobStore store;
+  private final Clock clock;
+  private final Scheduler scheduler;
+  private final LeaderTask rounds;
+  private final JobCounts counts = new JobCounts();
+  private final Map<JobKind, JobRunner> runners = new ConcurrentHashMap<>();
+  private final Map<Long, JobDriver> drivers = new ConcurrentSkipListMap<>();
+
+  public Jobs(
+      NodeId self,
+      TransactionCoordinator transactions,
+      LeaseView lease,
+      Clock clock,
+      Scheduler scheduler) {
+    this.self = self;
+    this.store = new JobStore(transactions, clock);
+    this.clock = clock;
+    this.scheduler = scheduler;
+    this.rounds = new LeaderTask("job-adoption", clock, lease, ADOPTION, this::adoptAbandoned);
+  }
+
+  public void register(JobKind kind, JobRunner runner) {
+    runners.put(kind, runner);
+  }
+
+  /** Begins to look for abandoned jobs. */
+  public void startAdopting() {
+    rounds.start(scheduler);
+  }
+
+  @Override
+  public void close() {
+    rounds.close();
+    drivers.values().forEach(JobDriver::abandon);
+  }
+
+  public JobCounts counts() {
+    return counts;
+  }
+
+  /** Stores the job unless one of its id exists, and runs it on this node. */
+  public Job start(JobDefinition definition) {
+    store.change(transaction -> create(transaction, definition));
+    adopt(definition.id());
+    return require(definition.id());
+  }
+
+  /** Stores the job with the transaction's commit, after which the caller should {@link #adopt}. */
+  public void create(Transaction transaction, JobDefinition definition) {
+    store.create(transaction, definition);
+  }
+
+  /** Runs the job here if no node runs it. If that fails, the next round of adoption finds it. */
+  public void adopt(long id) {
+    try {
+      long now = store.nowMillis();
+      store.update(id, job -> claimed(job, now)).ifPresent(this::drive);
+    } catch (RuntimeException e) {
+      LOG.debug("job not adopted: id={}", id, e);
+    }
+  }
+
+  private Job claimed(Job job, long nowMillis) {
+    if (!job.isAbandoned(nowMillis) || !runners.containsKey(job.kind()) || rounds.isClosed()) {
+      throw new JobStoppedException(job.id());
+    }
+    long until = nowMillis + JobDriver.CLAIM.toMillis();
+    return job.with(new Job.Claim(self.value(), job.claim().epoch() + 1, until));
+  }
+
+  private void drive(Job job) {
+    JobRunner runner = Objects.requireNonNull(runners.get(job.kind()));
+    JobDriver driver = new JobDriver(job, store, runner, clock, counts::finished);
+    drivers.put(job.id(), driver);
+    var _ = driver.ended().whenComplete((_, _) -> drivers.remove(job.id(), driver));
+    if (rounds.isClosed()) {
+      driver.abandon();
+    }
+    driver.start(scheduler);
+  }
+
+  private void adoptAbandoned() {
+    JobStore.Overview overview = store.overview();
+    overview.successMillis().forEach(counts::succeededAt);
+    for (Job job : overview.active()) {
+      if (job.isAbandoned(store.nowMillis())) {
+        LOG.info("taking a job over: id={}, node={}", job.id(), job.node());
+        adopt(job.id());
+      }
+    }
+  }
+
+  public Optional<Job> find(long id) {
+    return store.find(id);
+  }
+
+  /** By id, the finished ones included. */
+  public List<Job> all() {
+    return store.all();
+  }
+
+  /**
+   * Returns the job when it has ended or is paused.
+   *
+   * @param cancelled asked again and again; throws to give up waiting, while the job goes on
+   */
+  public Job await(long id, Runnable cancelled) {
+    while (true) {
+      JobDriver driver = drivers.get(id);
+      try {
+        Job job = require(id);
+        if (job.status().isFinished() || job.status() == JobStatus.PAUSED) {
+          return job;
+        }
+      } catch (RuntimeException e) {
+        if (!JobErrors.isTransient(e) || rounds.isClosed()) {
+          throw e;
+        }
+      }
+      cancelled.run();
+      var _ =
+          Pauses.await(clock, driver == null ? new CompletableFuture<>() : driver.ended(), LOOK);
+    }
+  }
+
+  /** The job stops within a few seconds, and keeps its checkpoints. */
+  public void pause(long id) {
+    move(id, "pause", JobStatus.PAUSED, Set.of(JobStatus.RUNNING));
+  }
+
+  public void resume(long id) {
+    move(id, "resume", JobStatus.RUNNING, Set.of(JobStatus.PAUSED));
+  }
+
+  /** The job stops within a few seconds, and then removes what it has made. */
+  public void cancel(long id) {
+    move(id, "cancel", JobStatus.REVERTING, Set.of(JobStatus.RUNNING, JobStatus.PAUSED));
+  }
+
+  private void move(long id, String verb, JobStatus to, Set<JobStatus> from) {
+    Job moved =
+        store
+            .update(
+                id,
+                job -> {
+                  if (job.status() != to && (!from.contains(job.status()) || job.committed())) {
+                    throw refusal(job, verb);
+                  }
+                  return job.with(to, job.outcome());
+                })
+            .orElseThrow(() -> refusal(require(id), verb));
+    JobDriver driver = drivers.get(id);
+    if (driver != null) {
+      driver.notice(moved);
+    }
+    adopt(id);
+  }
+
+  private static SqlException refusal(Job job, String verb) {
+    boolean finishing = job.committed() && job.status() == JobStatus.RUNNING;
+    return new SqlException(
+        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+        "cannot %s job %d: %s"
+            .formatted(
+                verb,
+                job.id(),
+                finishing ? "it is about to finish" : "its status is " + job.status().text()));
+  }
+
+  private Job require(long id) {
+    return find(id)
+        .orElseThrow(
+            () -> new SqlException(SqlState.UNDEFINED_OBJECT, "job " + id + " does not exist"));
+  }
+}

@@ -1,0 +1,34 @@
+package io.massifdb.ddl.job;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.seam.Clock;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** The waits of jobs. An interrupt means that the node stops, and ends them with 57P01. */
+public final class Pauses {
+  private Pauses() {}
+
+  public static void sleep(Clock clock, Duration duration) {
+    try {
+      clock.sleep(duration);
+    } catch (InterruptedException _) {
+      throw interrupted();
+    }
+  }
+
+  /** True if the future is done before the time has passed. */
+  public static boolean await(Clock clock, CompletableFuture<?> future, Duration duration) {
+    try {
+      return clock.await(future, duration);
+    } catch (InterruptedException _) {
+      throw interrupted();
+    }
+  }
+
+  private static SqlException interrupted() {
+    Thread.currentThread().interrupt();
+    return new SqlException(SqlState.ADMIN_SHUTDOWN, "the node is stopping");
+  }
+}
