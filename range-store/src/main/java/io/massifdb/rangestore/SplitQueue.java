@@ -57,8 +57,6 @@ final class SplitQueue {
 
   private final StoreServices services;
   private final Supplier<Collection<Replica>> replicas;
-  private final SplitDecider decider;
-  private final long splitBytes;
   private final long ownRangeBytes;
   private final Duration interval;
   private final Map<RangeId, Check> checks = new ConcurrentHashMap<>();
@@ -66,6 +64,7 @@ final class SplitQueue {
   private final Deque<Replica> waiting = new ArrayDeque<>();
   private final Set<RangeId> waitingOrRunning = new HashSet<>();
   private int workers;
+  private volatile long checkedForBytes;
   private volatile boolean closed;
   private volatile Clock.@Nullable Timer timer;
 
@@ -75,10 +74,9 @@ final class SplitQueue {
       StoreConfiguration configuration) {
     this.services = services;
     this.replicas = replicas;
-    splitBytes = configuration.splitBytes();
-    ownRangeBytes = Math.min(configuration.ownRangeBytes(), splitBytes);
+    checkedForBytes = configuration.splitBytes();
+    ownRangeBytes = Math.min(configuration.ownRangeBytes(), checkedForBytes);
     interval = configuration.splitCheckInterval();
-    decider = new SplitDecider(services.engine(), services.clock(), splitBytes, ownRangeBytes);
   }
 
   void start() {
@@ -95,7 +93,15 @@ final class SplitQueue {
     }
   }
 
+  private long splitBytes() {
+    return services.settings().get(StoreSettings.SPLIT_SIZE);
+  }
+
   private void sweep() {
+    if (checkedForBytes != splitBytes()) {
+      checkedForBytes = splitBytes();
+      checks.clear();
+    }
     Set<RangeId> led = new HashSet<>();
     for (Replica replica : replicas.get()) {
       if (replica.isLeaseholder()) {
@@ -118,7 +124,7 @@ final class SplitQueue {
 
   /** A quarter stays free for updates, so that the first one does not split the range again. */
   boolean isNearlyFull(Replica replica) {
-    return replica.size().statistics().totalBytes() > splitBytes - splitBytes / 4
+    return replica.size().statistics().totalBytes() > splitBytes() - splitBytes() / 4
         && replica.isLeaseholder()
         && replica.descriptor().filter(SplitQueue::isOfTables).isPresent();
   }
@@ -129,14 +135,14 @@ final class SplitQueue {
 
   /** Whether a range of tables is far above its limit, and a split can help. */
   boolean isOverdue(Replica replica) {
-    if (replica.size().statistics().totalBytes() / BACKPRESSURE_FACTOR <= splitBytes) {
+    if (replica.size().statistics().totalBytes() / BACKPRESSURE_FACTOR <= splitBytes()) {
       return false;
     }
     RangeDescriptor range = replica.descriptor().orElse(null);
     return range != null
         && isOfTables(range)
         && replica.isLeaseholder()
-        && !(lastCheck(range) instanceof Check.Passed passed && passed.bytes > splitBytes);
+        && !(lastCheck(range) instanceof Check.Passed passed && passed.bytes > splitBytes());
   }
 
   private @Nullable Check lastCheck(RangeDescriptor range) {
@@ -150,6 +156,9 @@ final class SplitQueue {
     if (bytes <= ownRangeBytes && !statistics.isEstimate()) {
       return false;
     }
+    if (bytes > splitBytes() && !services.settings().isLoaded()) {
+      return false; // The cluster's limit may be higher than this node's.
+    }
     RangeDescriptor range = replica.descriptor().orElse(null);
     return range != null
         && switch (lastCheck(range)) {
@@ -157,7 +166,7 @@ final class SplitQueue {
           case Check.Failed failed ->
               services.clock().monotonicNanos() - failed.atNanos >= RETRY_NANOS;
           case Check.Passed passed ->
-              (bytes > splitBytes && passed.bytes <= splitBytes)
+              (bytes > splitBytes() && passed.bytes <= splitBytes())
                   || (bytes > ownRangeBytes
                       && Math.abs(bytes - passed.bytes) > passed.bytes / RESCAN_PART);
         };
@@ -169,7 +178,7 @@ final class SplitQueue {
       if (closed || !waitingOrRunning.add(replica.range())) {
         return;
       }
-      if (replica.size().statistics().totalBytes() > splitBytes) {
+      if (replica.size().statistics().totalBytes() > splitBytes()) {
         waiting.addFirst(replica);
       } else {
         waiting.addLast(replica);
@@ -252,7 +261,9 @@ final class SplitQueue {
       return false;
     }
     long bytes = replica.size().statistics().totalBytes();
-    Key at = decider.splitKey(range.span(), bytes);
+    Key at =
+        new SplitDecider(services.engine(), services.clock(), splitBytes(), ownRangeBytes)
+            .splitKey(range.span(), bytes);
     if (at == null) {
       checks.put(range.id(), new Check.Passed(range.epoch().span(), bytes));
       return true;

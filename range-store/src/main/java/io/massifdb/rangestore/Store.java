@@ -71,6 +71,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
       RaftLogStore log,
       StoreFailure failure) {
     this.configuration = configuration;
+    StoreSettings.takeDefaults(configuration);
     this.log = log;
     services =
         new StoreServices(

@@ -94,10 +94,23 @@ final class StoreUpkeep {
           services
               .clock()
               .schedule(
-                  settings.gcInterval(),
+                  collectionInterval(),
                   () ->
                       services.scheduler().spawnBackground("garbage collection", this::collection));
     }
+  }
+
+  private Duration gcTtl() {
+    return services.settings().get(StoreSettings.GC_TTL);
+  }
+
+  private Duration collectionInterval() {
+    return services
+        .settings()
+        .stored(StoreSettings.GC_TTL)
+        .map(ttl -> ttl.dividedBy(STEPS_PER_TTL))
+        .filter(step -> step.compareTo(settings.gcInterval()) < 0)
+        .orElse(settings.gcInterval());
   }
 
   private void collection() {
@@ -122,7 +135,9 @@ final class StoreUpkeep {
         replicas.get().stream()
             .filter(replica -> !replica.range().equals(RangeId.SYSTEM) && replica.isLeaseholder())
             .toList();
-    Timestamp oldest = own.isEmpty() ? null : horizon.oldestNeeded(DRAW_BUDGET);
+    // A restarted node does not know yet whether the cluster keeps more than its flag says.
+    Timestamp oldest =
+        own.isEmpty() || !services.settings().isLoaded() ? null : horizon.oldestNeeded(DRAW_BUDGET);
     if (oldest == null) {
       return;
     }
@@ -132,10 +147,10 @@ final class StoreUpkeep {
     Timestamp unneeded = new Timestamp(oldest.value() - 1);
     GarbageWishes wishes =
         new GarbageWishes(
-            Timestamp.min(unneeded, now.minusMillis(settings.gcTtl().toMillis())),
+            Timestamp.min(unneeded, now.minusMillis(gcTtl().toMillis())),
             Timestamp.min(unneeded, now.minusMillis(settings.recordTtl().toMillis())),
             now.minusMillis(settings.abandonedAge().toMillis()),
-            settings.gcTtl().toMillis() / STEPS_PER_TTL);
+            gcTtl().toMillis() / STEPS_PER_TTL);
     for (Replica replica : own) {
       if (closed) {
         return;

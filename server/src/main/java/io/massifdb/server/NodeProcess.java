@@ -247,6 +247,7 @@ public final class NodeProcess implements AutoCloseable {
       member.start();
       membership.serve(member);
       member.awaitReady();
+      member.awaitSettings();
       member.directory().serve(configuration.advertised().locality().zone());
       sql.serve(member.services(), member.directory());
       NodeDescriptor numbered = numbered(identity.self());
@@ -274,7 +275,8 @@ public final class NodeProcess implements AutoCloseable {
     if (closed) {
       throw new IllegalStateException("closed while starting");
     }
-    format.stamp();
+    int found = format.check();
+    format.mark(StoreFormat.LEAST_WRITTEN);
     new IdentityFile(disk).upgrade();
     addresses.learn(identity.founders());
     addresses.learn(List.of(numbered(identity.self())));
@@ -303,7 +305,12 @@ public final class NodeProcess implements AutoCloseable {
               LOG.error("the store stops: {}", message, cause);
               fail(message);
             });
-    transport.followActiveVersion(member.version()::active);
+    member.version().keepIn(format);
+    // Without a mark the directory is new, or of a cluster that has no active version yet.
+    if (found > 1 && found < StoreFormat.LEAST_WRITTEN) {
+      member.version().finalizeByItself();
+    }
+    transport.followActiveVersion(member.version()::active, member.version()::learn);
     NodeGauges.register(metrics, member, sql::connections);
     reportLimits();
     member.diskWatch().quota(diskQuota);

@@ -32,8 +32,11 @@ public final class MetaEntries {
   }
 
   public List<KeyValue> scan(Key prefix) {
-    Answer answer =
-        sender.send(new Request.MetaScan(KeySpan.prefix(prefix), false, 100_000), BUDGET);
+    return scan(KeySpan.prefix(prefix));
+  }
+
+  public List<KeyValue> scan(KeySpan span) {
+    Answer answer = sender.send(new Request.MetaScan(span, false, 100_000), BUDGET);
     if (answer instanceof Answer.Pairs(var pairs, _)) {
       return pairs;
     }

@@ -3,6 +3,8 @@ package io.massifdb.cluster.rpc;
 import io.massifdb.cluster.version.VersionRange;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,6 +18,9 @@ import org.slf4j.LoggerFactory;
 final class Handshake {
   static final long GREETING_ID = 0;
 
+  /** From this active version on, a caller greets again on its open connections when it rises. */
+  static final int GREETS_AGAIN_FROM = 5;
+
   private static final Logger LOG = LoggerFactory.getLogger(Handshake.class);
   private static final int WARNINGS_REMEMBERED = 256;
 
@@ -25,6 +30,8 @@ final class Handshake {
   private final Set<String> warnings = ConcurrentHashMap.newKeySet();
   private volatile Member self = new Member("", 0);
   private volatile IntSupplier active;
+  private final AtomicInteger newestHeard = new AtomicInteger();
+  private volatile IntConsumer listener = _ -> {};
 
   Handshake(VersionRange spoken) {
     this.spoken = spoken;
@@ -37,6 +44,24 @@ final class Handshake {
 
   void followActiveVersion(IntSupplier version) {
     active = version;
+  }
+
+  void reportTo(IntConsumer heard) {
+    listener = heard;
+    heard.accept(newestHeard.get());
+  }
+
+  int activeVersion() {
+    return active.getAsInt();
+  }
+
+  /** Takes note of the active version of a caller that was accepted, if it is a member. */
+  void accepted(Frame.Greeting caller) {
+    if (caller.node() != 0
+        && !caller.clusterId().isEmpty()
+        && caller.clusterId().equals(self.clusterId())) {
+      listener.accept(newestHeard.accumulateAndGet(caller.activeVersion(), Math::max));
+    }
   }
 
   int node() {

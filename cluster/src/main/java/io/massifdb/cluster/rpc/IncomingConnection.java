@@ -35,7 +35,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   private @Nullable Caller peer;
   private @Nullable String refusal;
 
-  private record Caller(NodeId node, CallerPolicy.Granted access) {}
+  private record Caller(NodeId node, CallerPolicy.Granted access, int newestVersion) {}
 
   IncomingConnection(NettyTransport transport, FrameOutput output) {
     this.transport = transport;
@@ -56,6 +56,10 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
       greet(context, body);
       return;
     }
+    if (from.newestVersion() < transport.handshake().activeVersion()) {
+      context.close(); // It hears the reason when it connects again.
+      return;
+    }
     switch (FrameCodec.decode(body)) {
       case Frame.Call call -> dispatch(from, call, new ConnectionReply(call.id()));
       case Frame.Send(var channel, var payload) -> {
@@ -64,6 +68,8 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
           from.access().dispatch(channel, handler, from.node(), payload, NoReply.INSTANCE);
         }
       }
+      case Frame.Greeting again when transport.handshake().refusal(again) == null ->
+          transport.handshake().accepted(again);
       case Frame.Greeting _, Frame.Reply _, Frame.Failure _ -> context.close();
     }
   }
@@ -82,7 +88,8 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
       case CallerPolicy.Granted access -> {
         String reason = transport.handshake().refusal(greeting);
         if (reason == null) {
-          peer = new Caller(new NodeId(greeting.node()), access);
+          transport.handshake().accepted(greeting);
+          peer = new Caller(new NodeId(greeting.node()), access, greeting.versions().newest());
           PendingSockets.loggedIn(context.channel());
           reply.ok(new byte[0]);
         } else {

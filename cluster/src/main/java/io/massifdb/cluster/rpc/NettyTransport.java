@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -138,9 +139,14 @@ public final class NettyTransport implements Transport {
     peers.values().forEach(Peer::reconnect);
   }
 
-  /** Nodes that do not speak this version are refused when they connect. */
-  public void followActiveVersion(IntSupplier version) {
+  /**
+   * Nodes that do not speak the active version are refused.
+   *
+   * @param heard gets the active version of each member, before any message that was sent under it
+   */
+  public void followActiveVersion(IntSupplier version, IntConsumer heard) {
     handshake.followActiveVersion(version);
+    handshake.reportTo(heard);
   }
 
   @Override

@@ -67,8 +67,26 @@ final class Peer {
   /** What was wrong with the last attempt to connect, where that is known. */
   private @Nullable String diagnosis;
 
-  private record Connection(io.netty.channel.Channel channel, FrameOutput output) {
+  /**
+   * A node that is told of a new active version marks its directory before it reads on, and one of
+   * an older release closes the connection. So neither stores what it must not.
+   */
+  private record Connection(
+      io.netty.channel.Channel channel,
+      FrameOutput output,
+      Handshake handshake,
+      AtomicInteger toldVersion) {
+    void greet() {
+      Frame.Greeting greeting = handshake.greeting();
+      output.write(greeting);
+      toldVersion.accumulateAndGet(greeting.activeVersion(), Math::max);
+    }
+
     void write(Frame frame) {
+      int active = handshake.activeVersion();
+      if (active > toldVersion.get() && active >= Handshake.GREETS_AGAIN_FROM) {
+        greet();
+      }
       output.write(frame);
     }
   }
@@ -240,9 +258,14 @@ final class Peer {
       failAll(unreachable(), false);
       return;
     }
-    var opened = new Connection(done.channel(), new FrameOutput(done.channel()));
+    var opened =
+        new Connection(
+            done.channel(),
+            new FrameOutput(done.channel()),
+            transport.handshake(),
+            new AtomicInteger());
     unansweredGreetings++;
-    opened.write(transport.handshake().greeting());
+    opened.greet();
     for (Frame frame = waiting.poll(); frame != null; frame = waiting.poll()) {
       opened.write(frame);
     }

@@ -9,20 +9,32 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The cluster's active format version: the newest that nodes may use with each other. It is stored
- * in the system range and never falls. Each node publishes the versions that it speaks, and any
- * node raises the active version once all members speak a newer one.
+ * in the system range and never falls. Each node publishes the versions that it speaks, and the
+ * active version can rise once all members speak a newer one.
+ *
+ * <p>From version 4 on it rises only when the operator {@linkplain #finalizeUpgrade finalizes} the
+ * upgrade, since the previous release can take over until then. A node marks its directory before
+ * it counts a version as active, and the transport tells that version ahead of every later message.
+ * So the previous release refuses each directory that may hold something new.
  *
  * <p>A node may learn of a raise some seconds late. So it must understand every version that it
  * speaks at any time, and ask {@link #isActive} only before it sends or proposes something new.
@@ -32,6 +44,9 @@ public final class ClusterVersion {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterVersion.class);
   private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final Duration RETRY = Duration.ofSeconds(1);
+
+  /** Builds that speak no more than this leave no way back, so nobody has to finalize it. */
+  private static final int LAST_RAISED_UNASKED = 4;
 
   /** Who has a say in the active version. Both methods may block. */
   public interface Members {
@@ -50,6 +65,12 @@ public final class ClusterVersion {
   private final AtomicInteger active;
   private volatile Map<NodeId, VersionRange> published;
   private volatile boolean closed;
+  private final ReentrantLock marking = new ReentrantLock();
+  private final AtomicBoolean toldOfPending = new AtomicBoolean();
+  private volatile Supplier<byte @Nullable []> reader;
+  private volatile @Nullable StoreFormat directory;
+  private volatile boolean finalizesItself;
+  private volatile boolean pending;
 
   /**
    * @param unfit is told why, should this node turn out not to speak the active version
@@ -67,6 +88,93 @@ public final class ClusterVersion {
     this.unfit = unfit;
     this.active = new AtomicInteger(spoken.oldest());
     this.published = Map.of(self, spoken);
+    this.reader = () -> entries.get(Keys.ACTIVE_VERSION);
+  }
+
+  /** Reads the entry of the active version by a request that fetches other things too. */
+  public void readThrough(Supplier<byte @Nullable []> request) {
+    reader = request;
+  }
+
+  /** Marks the node's directory as the active version rises. Before {@link #start}. */
+  public void keepIn(StoreFormat format) throws IOException {
+    int marked = format.check();
+    if (marked > LAST_RAISED_UNASKED) {
+      active.accumulateAndGet(marked, Math::max);
+    }
+    directory = format;
+  }
+
+  /** For a cluster that has no operator, or no release to go back to. */
+  public void finalizeByItself() {
+    finalizesItself = true;
+  }
+
+  /** Whether the node speaks a newer version than the active one, and the operator must act. */
+  public boolean awaitsFinalizing() {
+    return pending && !isActive(spoken.newest());
+  }
+
+  /**
+   * Makes the newest version of this build the active one, for good. Blocks.
+   *
+   * @throws SqlException 55000 while a member, running or not, was last started with an older build
+   */
+  public void finalizeUpgrade() {
+    while (!confirmActive(spoken.newest())) {
+      if (closed) {
+        throw new SqlException(SqlState.ADMIN_SHUTDOWN, "the node is stopping");
+      }
+      byte[] stored = entries.get(Keys.ACTIVE_VERSION);
+      List<String> older = olderMembers(readPublished());
+      if (!older.isEmpty()) {
+        throw new SqlException(
+            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+            "the upgrade to format version %d cannot be finalized: %s"
+                .formatted(spoken.newest(), String.join(", ", older)),
+            null,
+            "Start each of these nodes with this build, or decommission it.");
+      }
+      if (decode(stored) < spoken.newest()) {
+        var _ = entries.compareAndSet(Keys.ACTIVE_VERSION, stored, encode(spoken.newest()));
+      }
+    }
+  }
+
+  private List<String> olderMembers(Map<NodeId, VersionRange> ranges) {
+    List<String> older = new ArrayList<>();
+    for (NodeId member : members.all()) {
+      VersionRange range = ranges.get(member);
+      if ((range == null || range.newest() < spoken.newest()) && !members.hasLeft(member)) {
+        older.add(
+            "node "
+                + member.value()
+                + (range == null ? " has not said what it speaks" : " speaks " + range));
+      }
+    }
+    return older;
+  }
+
+  /** The version is active, as the system range or a member says. May wait for the disk once. */
+  public void learn(int version) {
+    if (isActive(version) || !spoken.contains(version)) {
+      return;
+    }
+    marking.lock();
+    try {
+      StoreFormat format = directory;
+      if (format != null) {
+        format.mark(version);
+      }
+      if (active.getAndAccumulate(version, Math::max) < version && version > LAST_RAISED_UNASKED) {
+        LOG.info("format version {} is active", version);
+      }
+    } catch (IOException e) {
+      LOG.warn("the data directory cannot be marked with format version {}", version, e);
+      throw new UncheckedIOException(e);
+    } finally {
+      marking.unlock();
+    }
   }
 
   /** The gate of a feature that came with this version; one volatile read. */
@@ -102,7 +210,7 @@ public final class ClusterVersion {
   /** For a cluster that is being initialised: it has no data of older versions, nor such nodes. */
   public void activateNewest() {
     if (entries.compareAndSet(Keys.ACTIVE_VERSION, null, encode(spoken.newest()))) {
-      active.accumulateAndGet(spoken.newest(), Math::max);
+      learn(spoken.newest());
     }
   }
 
@@ -142,7 +250,7 @@ public final class ClusterVersion {
   }
 
   /** Publishes, reads and raises. Returns false while the first raise waits for members. */
-  boolean refresh() {
+  public boolean refresh() {
     Map<NodeId, VersionRange> ranges = readPublished();
     if (!spoken.equals(ranges.put(self, spoken))) {
       entries.put(
@@ -150,10 +258,15 @@ public final class ClusterVersion {
           ByteBuffer.allocate(8).putInt(spoken.oldest()).putInt(spoken.newest()).array());
     }
     published = Map.copyOf(ranges);
-    byte[] stored = entries.get(Keys.ACTIVE_VERSION);
-    int version = stored == null ? 1 : ByteBuffer.wrap(stored).getInt();
-    if (version < spoken.newest()) {
-      int common = newestInCommon(ranges);
+    byte[] stored = reader.get();
+    int version = decode(stored);
+    // Without an entry the cluster is new, or of version 1.
+    int limit =
+        finalizesItself || stored == null
+            ? spoken.newest()
+            : Math.min(spoken.newest(), Math.max(active(), LAST_RAISED_UNASKED));
+    if (version < limit) {
+      int common = Math.min(limit, newestInCommon(ranges));
       if (common > version) {
         if (!entries.compareAndSet(Keys.ACTIVE_VERSION, stored, encode(common))) {
           return false;
@@ -165,7 +278,8 @@ public final class ClusterVersion {
       }
     }
     if (spoken.contains(version)) {
-      active.accumulateAndGet(version, Math::max);
+      learn(version);
+      notePending(limit < spoken.newest());
     } else {
       closed = true;
       unfit.accept(
@@ -173,6 +287,17 @@ public final class ClusterVersion {
               .formatted(version, spoken));
     }
     return true;
+  }
+
+  private void notePending(boolean needsOperator) {
+    pending = needsOperator;
+    if (awaitsFinalizing() && !toldOfPending.getAndSet(true)) {
+      LOG.warn(
+          "the upgrade to format version {} is not finalized: its features are off, and the"
+              + " previous release can still take over. When all nodes run this build, run: massif"
+              + " node finalize",
+          spoken.newest());
+    }
   }
 
   private int newestInCommon(Map<NodeId, VersionRange> ranges) {
@@ -199,6 +324,10 @@ public final class ClusterVersion {
       }
     }
     return ranges;
+  }
+
+  private static int decode(byte @Nullable [] stored) {
+    return stored == null ? 1 : ByteBuffer.wrap(stored).getInt();
   }
 
   private static byte[] encode(int number) {

@@ -11,8 +11,11 @@ import java.nio.ByteBuffer;
  * has no such file.
  */
 public final class StoreFormat {
-  /** The version that this build writes; it reads all earlier ones. */
+  /** The newest version that this build writes; it reads all earlier ones. */
   public static final int CURRENT = VersionRange.THIS_BUILD.newest();
+
+  /** What this build writes until the cluster has a newer active version. */
+  public static final int LEAST_WRITTEN = 4;
 
   private static final String NAME = "format";
 
@@ -52,14 +55,14 @@ public final class StoreFormat {
     return version;
   }
 
-  /** Marks the directory as {@link #CURRENT}, durably. Must precede every write in that format. */
-  public void stamp() throws IOException {
-    if (check() == CURRENT) {
+  /** Raises the directory's version, durably. Must precede every write in that format. */
+  public void mark(int version) throws IOException {
+    if (check() >= version) {
       return;
     }
     String temporary = NAME + ".new";
     try (Disk.AppendFile file = disk.create(temporary, 0)) {
-      file.write(0, ByteBuffer.wrap((CURRENT + "\n").getBytes(US_ASCII)));
+      file.write(0, ByteBuffer.wrap((version + "\n").getBytes(US_ASCII)));
       file.sync();
     }
     disk.rename(temporary, NAME);

@@ -2,7 +2,7 @@ package io.massifdb.cluster.version;
 
 /** The format versions that a build speaks with other nodes; both ends are included. */
 public record VersionRange(int oldest, int newest) {
-  /** What this build speaks. It writes its data directory in the newest of them. */
+  /** What this build speaks. */
   public static final VersionRange THIS_BUILD = new VersionRange(2, 5);
 
   /** What a build speaks that tells no versions. */

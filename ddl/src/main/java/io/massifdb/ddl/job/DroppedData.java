@@ -14,6 +14,8 @@ import io.massifdb.kvapi.port.GarbageHorizon;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.settings.ClusterSetting;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
@@ -48,7 +50,8 @@ public final class DroppedData implements AutoCloseable {
   private final TransactionCoordinator transactions;
   private final RangeSender sender;
   private final GarbageHorizon horizon;
-  private final Duration ttl;
+  private final ClusterSettings settings;
+  private final ClusterSetting<Duration> ttl;
   private final Duration catalogLease;
   private final PendingLoads loads;
   private final LeaderTask rounds;
@@ -59,12 +62,14 @@ public final class DroppedData implements AutoCloseable {
       GarbageHorizon horizon,
       LeaseView lease,
       Clock clock,
-      Duration ttl,
+      ClusterSettings settings,
+      ClusterSetting<Duration> ttl,
       Duration interval,
       Duration catalogLease) {
     this.transactions = transactions;
     this.sender = sender;
     this.horizon = horizon;
+    this.settings = settings;
     this.ttl = ttl;
     this.catalogLease = catalogLease;
     this.loads = new PendingLoads(new MetaEntries(sender), transactions);
@@ -84,12 +89,12 @@ public final class DroppedData implements AutoCloseable {
     List<KeyValue> entries = entries();
     List<KeyValue> pending = loads.all();
     Timestamp oldest = entries.isEmpty() && pending.isEmpty() ? null : horizon.oldestNeeded(BUDGET);
-    if (oldest == null) {
+    if (oldest == null || !settings.isLoaded()) {
       return;
     }
     pending.forEach(load -> loads.sweep(load, oldest));
     Timestamp now = transactions.now();
-    Timestamp unseen = Timestamp.min(oldest, now.minusMillis(ttl.toMillis()));
+    Timestamp unseen = Timestamp.min(oldest, now.minusMillis(settings.get(ttl).toMillis()));
     for (KeyValue entry : entries) {
       byte[] value = entry.value();
       if (rounds.isClosed() || value == null) {

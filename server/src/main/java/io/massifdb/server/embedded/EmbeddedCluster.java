@@ -1,6 +1,8 @@
 package io.massifdb.server.embedded;
 
 import io.massifdb.cluster.rpc.HostAndPort;
+import io.massifdb.cluster.version.ClusterVersion;
+import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -89,6 +92,11 @@ public final class EmbeddedCluster implements AutoCloseable {
       }
       nodes.getFirst().initialise("");
       nodes.forEach(node -> node.ready().join());
+      for (NodeProcess node : nodes) {
+        ClusterVersion version = Objects.requireNonNull(node.node()).version();
+        version.finalizeByItself();
+        var _ = version.confirmActive(VersionRange.THIS_BUILD.newest());
+      }
       return new EmbeddedCluster(nodes, temporary);
     } catch (RuntimeException e) {
       new EmbeddedCluster(nodes, temporary).close();

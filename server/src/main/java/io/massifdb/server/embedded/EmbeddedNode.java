@@ -102,6 +102,7 @@ final class EmbeddedNode {
       opened.push(node::close);
       // One clock, and no operator: a folder that has rested for years still opens.
       node.acceptClock();
+      node.version().finalizeByItself();
       sql =
           new SqlServer(
               self.sqlAddress(), true, null, random, LoginSettings.DEFAULT, audit, scheduler, null);
@@ -170,6 +171,7 @@ final class EmbeddedNode {
 
   private void catchUp() {
     node.services().catalog().refresh();
+    node.readSettings();
     synchronized (this) {
       if (!ready) {
         node.health().markReady();

@@ -1,6 +1,8 @@
 package io.massifdb.server.node;
 
+import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.kvapi.settings.ClusterSetting;
+import io.massifdb.rangestore.StoreSettings;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,6 +12,8 @@ public final class KnownSettings {
 
   public static List<ClusterSetting<?>> all() {
     List<ClusterSetting<?>> all = new ArrayList<>();
+    all.addAll(StoreSettings.ALL);
+    all.addAll(MemberSettings.ALL);
     return all;
   }
 }

@@ -17,6 +17,7 @@ import io.massifdb.cluster.membership.NodeDirectory;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.rangecall.RangeCallServer;
 import io.massifdb.cluster.rangecall.TransportRangeClient;
+import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.cluster.settings.StoredSettings;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.cluster.version.VersionRange;
@@ -42,6 +43,7 @@ import io.massifdb.rangestore.Store;
 import io.massifdb.rangestore.StoreConfiguration;
 import io.massifdb.rangestore.StorePorts;
 import io.massifdb.rangestore.StoreSeams;
+import io.massifdb.rangestore.StoreSettings;
 import io.massifdb.rangestore.loop.StoreFailure;
 import io.massifdb.server.metrics.AdmissionMetrics;
 import io.massifdb.server.metrics.DiskWatch;
@@ -103,6 +105,7 @@ import org.slf4j.LoggerFactory;
 public final class Node implements ClusterService, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
   private static final Duration READY_PAUSE = Duration.ofMillis(50);
+  private static final String SETTINGS_CHANGED = "settings-changed";
 
   private final NodeSeams seams;
   private final Admission admission;
@@ -152,6 +155,7 @@ public final class Node implements ClusterService, AutoCloseable {
     this.admission = new Admission(settings.admission(), given.clock(), given.scheduler());
     this.seams = given.under(admission, metrics);
     this.identity = identity;
+    clusterSettings.override(MemberSettings.DEAD_AFTER, settings.allocator().deadAfter());
     settings.overrides().forEach(it -> it.applyTo(clusterSettings));
     List<RangeDescriptor> first = InitialRanges.of(identity.founders());
     this.ranges = new RangeCache(first.getFirst());
@@ -243,7 +247,8 @@ public final class Node implements ClusterService, AutoCloseable {
             snapshots,
             localRanges,
             seams.clock(),
-            settings.mvcc().gcTtl(),
+            clusterSettings,
+            StoreSettings.GC_TTL,
             settings.mvcc().gcInterval(),
             settings.catalogLease());
     this.diskWatch = new DiskWatch(seams.disk(), given.clock());
@@ -273,7 +278,9 @@ public final class Node implements ClusterService, AutoCloseable {
             new RegisteredMembers(registry, identity.founders(), status),
             reason -> failure.failed(reason, new IllegalStateException(reason)));
     clusterSettings.followVersion(version::active);
-    this.storedSettings = new StoredSettings(catalog.entries(), clusterSettings, version);
+    this.storedSettings =
+        new StoredSettings(catalog.entries(), clusterSettings, version, this::tellOfSettings);
+    version.readThrough(storedSettings::reload);
     this.moves = new RangeMoves(sender, status::gather);
     this.allocator =
         new Allocator(
@@ -293,6 +300,14 @@ public final class Node implements ClusterService, AutoCloseable {
             addresses,
             registry::standings,
             store::locks);
+    backends
+        .questions()
+        .answer(
+            SETTINGS_CHANGED,
+            _ -> {
+              var _ = storedSettings.reload();
+              return new byte[0];
+            });
     this.services = services(metrics, settings, addresses);
     this.statistics = new StatisticsCollection(services);
     this.indexJobs = new IndexJobs(services, localRanges);
@@ -461,6 +476,26 @@ public final class Node implements ClusterService, AutoCloseable {
     health.markReady();
   }
 
+  /** Reads the active version and the cluster settings, unless it has. Blocks, and may fail. */
+  public void readSettings() {
+    if (!clusterSettings.isLoaded() || !version.isActive(VersionRange.THIS_BUILD.newest())) {
+      var _ = version.refresh();
+    }
+  }
+
+  /** Blocks until {@link #readSettings} has worked. */
+  public void awaitSettings() throws InterruptedException {
+    while (!closed) {
+      try {
+        readSettings();
+        return;
+      } catch (RuntimeException e) {
+        LOG.debug("cluster settings not read yet", e);
+        seams.clock().sleep(READY_PAUSE);
+      }
+    }
+  }
+
   /** Stops serving; what is durable stays. */
   @Override
   public void close() {
@@ -627,6 +662,14 @@ public final class Node implements ClusterService, AutoCloseable {
 
   private CompletableFuture<byte[]> askCatalog(NodeId node, byte[] message, Duration timeout) {
     return seams.transport().call(node, Channel.CATALOG, message, timeout);
+  }
+
+  /** Waits a second at most; a node that misses it reads the values within five. */
+  private void tellOfSettings() {
+    var _ =
+        backends
+            .questions()
+            .askOthers(SETTINGS_CHANGED, new byte[0], Duration.ofSeconds(1), _ -> false);
   }
 
   /** Others look by themselves before long, should this be lost. */

@@ -55,7 +55,7 @@ class HandshakeTest {
     try (NettyTransport server = transport("127.0.0.1:0");
         NettyTransport client = transport("")) {
       server.becomeMember("cluster", new NodeId(1));
-      server.followActiveVersion(() -> 99);
+      server.followActiveVersion(() -> 99, _ -> {});
       assertFails(call(client, server.port()), "the cluster's active version is 99");
     }
   }

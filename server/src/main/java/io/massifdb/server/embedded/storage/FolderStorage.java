@@ -31,7 +31,7 @@ public final class FolderStorage implements NodeStorage {
     this.data = data;
     PrivateDirectory.prepare(data);
     this.disk = new FileDisk(data.toAbsolutePath());
-    new StoreFormat(disk, data.toString()).stamp();
+    new StoreFormat(disk, data.toString()).mark(StoreFormat.CURRENT);
     new IdentityFile(disk).upgrade();
     this.engine = RocksEngine.open(data.resolve("engine"), settings);
   }

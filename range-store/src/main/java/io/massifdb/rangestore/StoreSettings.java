@@ -1,0 +1,40 @@
+package io.massifdb.rangestore;
+
+import io.massifdb.kvapi.settings.ClusterSetting;
+import io.massifdb.kvapi.settings.SettingText;
+import java.time.Duration;
+import java.util.List;
+
+/** The cluster settings of stores. */
+public final class StoreSettings {
+  public static final ClusterSetting<Duration> GC_TTL =
+      ClusterSetting.duration(
+          "gc.ttl",
+          MvccSettings.DEFAULT.gcTtl(),
+          Duration.ofSeconds(1),
+          SettingText.DURATION_MAX,
+          "how long old versions can be read (flag --gc-ttl)");
+
+  /** From 1 MiB on, the halves of a range are too large to be merged again. */
+  public static final ClusterSetting<Long> SPLIT_SIZE =
+      ClusterSetting.bytes(
+          "range.split_size",
+          64L << 20,
+          1L << 20,
+          1L << 30,
+          "ranges above this size are split (flag --range-split-bytes)");
+
+  public static final List<ClusterSetting<?>> ALL = List.of(GC_TTL, SPLIT_SIZE);
+
+  private StoreSettings() {}
+
+  /** Makes what the store was configured with the node's defaults. */
+  static void takeDefaults(StoreConfiguration configuration) {
+    if (!configuration.mvcc().gcTtl().equals(GC_TTL.defaultValue())) {
+      configuration.settings().override(GC_TTL, configuration.mvcc().gcTtl());
+    }
+    if (configuration.splitBytes() != SPLIT_SIZE.defaultValue()) {
+      configuration.settings().override(SPLIT_SIZE, configuration.splitBytes());
+    }
+  }
+}
