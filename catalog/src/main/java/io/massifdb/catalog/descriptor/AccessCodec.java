@@ -34,6 +34,7 @@ final class AccessCodec {
         .addAllCasts(map(database.casts().casts(), AccessCodec::encodeCast))
         .setAllowConnections(database.limits().allowConnections())
         .setConnectionLimit(database.limits().connections())
+        .addAllPublications(map(database.publications(), ReplicationCodec::encode))
         .build();
   }
 
@@ -49,6 +50,7 @@ final class AccessCodec {
         map(database.getDefaultPrivilegesList(), AccessCodec::decodeDefaults),
         new UserCasts(map(database.getCastsList(), AccessCodec::decodeCast)),
         new DatabaseLimits(database.getAllowConnections(), database.getConnectionLimit()),
+        map(database.getPublicationsList(), ReplicationCodec::decode),
         ZoneCodec.decode(database.getZone()));
   }
 
@@ -115,6 +117,7 @@ final class AccessCodec {
             .setCreateDatabase(role.createDatabase())
             .setCreateRole(role.createRole())
             .setInherit(role.inherit())
+            .setReplication(role.replication())
             .setConnectionLimit(role.connectionLimit())
             .addAllSettings(encodeSettings(role.settings()));
     for (Membership membership : role.memberOf()) {
@@ -146,7 +149,8 @@ final class AccessCodec {
             it -> new Membership(it.getRoleId(), it.getAdmin(), it.getGrantorId())),
         stored.getVersion(),
         decodeSettings(role.getSettingsList()),
-        role.hasValidUntil() ? Long.valueOf(role.getValidUntil()) : null);
+        role.hasValidUntil() ? Long.valueOf(role.getValidUntil()) : null,
+        role.getReplication());
   }
 
   static List<Grant> encodeGrants(List<Privilege> privileges) {

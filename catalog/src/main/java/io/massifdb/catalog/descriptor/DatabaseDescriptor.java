@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 /// @param settings what its sessions begin with
 /// @param defaultPrivileges what is granted on new objects in it
 /// @param casts conversions that users defined in it
+/// @param publications in the order of their ids
 /// @param zone where its tables should lie
 public record DatabaseDescriptor(
     long id,
@@ -25,6 +26,7 @@ public record DatabaseDescriptor(
     List<DefaultPrivileges> defaultPrivileges,
     UserCasts casts,
     DatabaseLimits limits,
+    List<Publication> publications,
     ZoneConfiguration zone)
     implements Descriptor {
   private static final UserCasts NO_CASTS = new UserCasts(List.of());
@@ -35,6 +37,7 @@ public record DatabaseDescriptor(
     privileges = List.copyOf(privileges);
     settings = List.copyOf(settings);
     defaultPrivileges = List.copyOf(defaultPrivileges);
+    publications = List.copyOf(publications);
   }
 
   /// A database on which nothing was granted: everybody may connect and make temporary tables.
@@ -49,6 +52,7 @@ public record DatabaseDescriptor(
         List.of(),
         NO_CASTS,
         DatabaseLimits.NONE,
+        List.of(),
         ZoneConfiguration.INHERITED);
   }
 
@@ -108,6 +112,13 @@ public record DatabaseDescriptor(
     });
   }
 
+  public DatabaseDescriptor withPublications(List<Publication> newPublications) {
+    return edit(copy -> {
+      copy.version = version + 1;
+      copy.publications = newPublications;
+    });
+  }
+
   @Override
   public DatabaseDescriptor withVersion(long newVersion) {
     return edit(copy -> copy.version = newVersion);
@@ -129,6 +140,7 @@ public record DatabaseDescriptor(
     List<DefaultPrivileges> defaultPrivileges;
     UserCasts casts;
     DatabaseLimits limits;
+    List<Publication> publications;
     ZoneConfiguration zone;
 
     Builder(DatabaseDescriptor from) {
@@ -141,12 +153,23 @@ public record DatabaseDescriptor(
       defaultPrivileges = from.defaultPrivileges;
       casts = from.casts;
       limits = from.limits;
+      publications = from.publications;
       zone = from.zone;
     }
 
     DatabaseDescriptor build() {
       return new DatabaseDescriptor(
-          id, name, owner, privileges, version, settings, defaultPrivileges, casts, limits, zone);
+          id,
+          name,
+          owner,
+          privileges,
+          version,
+          settings,
+          defaultPrivileges,
+          casts,
+          limits,
+          publications,
+          zone);
     }
   }
 }

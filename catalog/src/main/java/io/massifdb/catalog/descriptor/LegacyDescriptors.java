@@ -78,6 +78,7 @@ final class LegacyDescriptors {
         laterList(LegacyDescriptors::readDefaults, in),
         new UserCasts(laterList(LegacyDescriptors::readCast, in)),
         LegacyLoginAttributes.limits(stored),
+        List.of(),
         ZoneConfiguration.INHERITED);
   }
 
@@ -95,6 +96,7 @@ final class LegacyDescriptors {
         in.available() == 0
             ? TableProperties.CheckOption.NONE
             : TableProperties.CheckOption.valueOf(requiredText(in)),
+        TableReplication.NONE,
         ZoneConfiguration.INHERITED);
   }
 
@@ -244,7 +246,8 @@ final class LegacyDescriptors {
         memberOf,
         version,
         LegacyLoginAttributes.settings(stored),
-        LegacyLoginAttributes.validUntil(stored));
+        LegacyLoginAttributes.validUntil(stored),
+        false);
   }
 
   static @Nullable String text(DataInputStream in) throws IOException {

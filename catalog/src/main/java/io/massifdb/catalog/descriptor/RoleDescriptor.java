@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param memberOf the roles whose rights this one has
 /// @param settings what its sessions begin with
 /// @param validUntil when its password expires, in microseconds since 1970; null if not set
+/// @param replication whether it was given the attribute REPLICATION
 public record RoleDescriptor(
     long id,
     String name,
@@ -30,7 +31,8 @@ public record RoleDescriptor(
     List<Membership> memberOf,
     long version,
     List<DefaultSetting> settings,
-    @Nullable Long validUntil)
+    @Nullable Long validUntil,
+    boolean replication)
     implements Descriptor {
 
   /// The role that owns the schema `public` of each database. Whoever owns the database has its
@@ -51,13 +53,13 @@ public record RoleDescriptor(
   /// The role that a new cluster starts with.
   public static RoleDescriptor superuser(long id, String name) {
     return new RoleDescriptor(
-        id, name, true, true, true, true, true, -1, null, List.of(), 1, List.of(), null);
+        id, name, true, true, true, true, true, -1, null, List.of(), 1, List.of(), null, false);
   }
 
   /// A role that has what nobody asked for anything gets.
   public static RoleDescriptor plain(long id, String name) {
     return new RoleDescriptor(
-        id, name, false, false, false, false, true, -1, null, List.of(), 1, List.of(), null);
+        id, name, false, false, false, false, true, -1, null, List.of(), 1, List.of(), null, false);
   }
 
   /// The role {@link #DATABASE_OWNER}, under PostgreSQL's number.
@@ -65,7 +67,12 @@ public record RoleDescriptor(
     return plain(DATABASE_OWNER_ID, DATABASE_OWNER);
   }
 
-  /// Only this role is shown with REPLICATION and BYPASSRLS, which are not stored.
+  /// As in PostgreSQL, the bootstrap role is shown with the attribute from the start.
+  public boolean showsReplication() {
+    return replication || isBootstrap();
+  }
+
+  /// Only this role is shown with BYPASSRLS, which is not stored.
   public boolean isBootstrap() {
     return id == BOOTSTRAP_ID;
   }
@@ -125,6 +132,7 @@ public record RoleDescriptor(
     long version;
     List<DefaultSetting> settings;
     @Nullable Long validUntil;
+    boolean replication;
 
     Builder(RoleDescriptor from) {
       id = from.id;
@@ -140,6 +148,7 @@ public record RoleDescriptor(
       version = from.version;
       settings = from.settings;
       validUntil = from.validUntil;
+      replication = from.replication;
     }
 
     RoleDescriptor build() {
@@ -156,7 +165,8 @@ public record RoleDescriptor(
           memberOf,
           version,
           settings,
-          validUntil);
+          validUntil,
+          replication);
     }
   }
 }

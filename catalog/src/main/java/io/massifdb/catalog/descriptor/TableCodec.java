@@ -44,6 +44,9 @@ final class TableCodec {
     if (!properties.zone().isInherited()) {
       message.setZone(ZoneCodec.encode(properties.zone()));
     }
+    if (!properties.replication().equals(TableReplication.NONE)) {
+      message.setReplication(ReplicationCodec.encode(properties.replication()));
+    }
     Optional.ofNullable(table.viewSql()).ifPresent(message::setViewSql);
     return message.build();
   }
@@ -74,6 +77,7 @@ final class TableCodec {
                 it -> new TableProperties.Comment(it.getOn(), it.getName(), it.getText())),
             AccessCodec.decodeGrants(table.getPrivilegesList()),
             TableProperties.CheckOption.valueOf(table.getCheckOption().name()),
+            ReplicationCodec.decode(table.getReplication()),
             ZoneCodec.decode(table.getZone())));
   }
 

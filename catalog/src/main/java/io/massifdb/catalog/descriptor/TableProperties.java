@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param comments texts of COMMENT ON
 /// @param privileges what was granted
 /// @param checkOption of a view: what rows may be written through it
+/// @param replication its replica identity, and the publications that list it
 /// @param zone where its rows should lie
 public record TableProperties(
     OnCommit onCommit,
@@ -22,10 +23,17 @@ public record TableProperties(
     List<Comment> comments,
     List<Privilege> privileges,
     CheckOption checkOption,
+    TableReplication replication,
     ZoneConfiguration zone) {
   public static final TableProperties NONE =
       new TableProperties(
-          OnCommit.KEEP, true, List.of(), List.of(), CheckOption.NONE, ZoneConfiguration.INHERITED);
+          OnCommit.KEEP,
+          true,
+          List.of(),
+          List.of(),
+          CheckOption.NONE,
+          TableReplication.NONE,
+          ZoneConfiguration.INHERITED);
 
   public TableProperties {
     comments = List.copyOf(comments);
@@ -70,7 +78,8 @@ public record TableProperties(
     if (text != null) {
       changed.add(new Comment(on, name, text));
     }
-    return new TableProperties(onCommit, populated, changed, privileges, checkOption, zone);
+    return new TableProperties(
+        onCommit, populated, changed, privileges, checkOption, replication, zone);
   }
 
   public TableProperties withOnCommit(OnCommit newOnCommit) {
@@ -89,6 +98,10 @@ public record TableProperties(
     return edit(copy -> copy.zone = newZone);
   }
 
+  public TableProperties withReplication(TableReplication newReplication) {
+    return edit(copy -> copy.replication = newReplication);
+  }
+
   private TableProperties edit(Consumer<Builder> change) {
     Builder copy = new Builder(this);
     change.accept(copy);
@@ -101,6 +114,7 @@ public record TableProperties(
     List<Comment> comments;
     List<Privilege> privileges;
     CheckOption checkOption;
+    TableReplication replication;
     ZoneConfiguration zone;
 
     Builder(TableProperties from) {
@@ -109,11 +123,13 @@ public record TableProperties(
       comments = from.comments;
       privileges = from.privileges;
       checkOption = from.checkOption;
+      replication = from.replication;
       zone = from.zone;
     }
 
     TableProperties build() {
-      return new TableProperties(onCommit, populated, comments, privileges, checkOption, zone);
+      return new TableProperties(
+          onCommit, populated, comments, privileges, checkOption, replication, zone);
     }
   }
 }

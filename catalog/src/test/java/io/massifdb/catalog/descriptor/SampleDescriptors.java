@@ -79,7 +79,8 @@ final class SampleDescriptors {
             List.of(new Membership(11, true, 0), new Membership(13, false, 10)),
             8,
             List.of(new DefaultSetting(0, "work_mem", "1024")),
-            -17L));
+            -17L,
+            false));
   }
 
   static TableDescriptor table() {

@@ -15,6 +15,7 @@ import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Drops;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.grant.DefaultGrants;
+import io.massifdb.ddl.publication.Publications;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -39,7 +40,8 @@ public final class Owners {
   }
 
   private static CatalogSnapshot dropped(RoleDescriptor role, boolean cascade, DdlContext context) {
-    CatalogSnapshot catalog = context.catalog();
+    CatalogSnapshot catalog =
+        Publications.withoutOwned(role.name(), context.databaseId(), context.catalog());
     for (Relation relation : context.catalog().relations()) {
       boolean own =
           relation.databaseId() == context.databaseId() && relation.owner().equals(role.name());
@@ -71,7 +73,7 @@ public final class Owners {
         result = result.with(withOwner(relation, newOwner));
       }
     }
-    return result;
+    return Publications.reassigned(oldOwner, newOwner, databaseId, result);
   }
 
   /** After a role was renamed. */
@@ -148,7 +150,8 @@ public final class Owners {
                 .anyMatch(it ->
                     it.owner().equals(name)
                         || mentions(it.privileges(), role)
-                        || DefaultGrants.mentions(it, role))
+                        || DefaultGrants.mentions(it, role)
+                        || it.publications().stream().anyMatch(each -> each.owner().equals(name)))
             || catalog.schemas().stream()
                 // A temporary schema belongs to its session, whichever role made it.
                 .filter(it -> !CatalogNames.isTemporary(it.name()))

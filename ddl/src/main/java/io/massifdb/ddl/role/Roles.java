@@ -240,7 +240,8 @@ public final class Roles {
         memberOf,
         role.version() + 1,
         role.settings(),
-        until == null ? role.validUntil() : Long.valueOf(LoginOptions.validUntil(until, context)));
+        until == null ? role.validUntil() : Long.valueOf(LoginOptions.validUntil(until, context)),
+        or(options.replication(), role.replication()));
   }
 
   private static boolean or(@Nullable Boolean given, boolean otherwise) {

@@ -20,6 +20,7 @@ import io.massifdb.ddl.Definitions;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.publication.ReplicatedTables;
 import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.role.Roles;
 import io.massifdb.ddl.sequence.IdentityChanges;
@@ -207,6 +208,7 @@ public final class TableAlterations {
           ConstraintChanges.add(table, constraint, notValid, context);
       case AlterAction.DropConstraint drop ->
           withoutBrokenViews(ConstraintChanges.drop(table, drop, context), table, drop, context);
+      case AlterAction.SetReplicaIdentity set -> ReplicatedTables.setIdentity(table, set, context);
       case AlterAction.ValidateConstraint(var constraint) ->
           ConstraintChanges.validate(table, last(constraint), context);
       case AlterAction.AlterConstraint(var constraint, var timing) ->

@@ -23,6 +23,7 @@ public final class AggregateFunctions {
           "date",
           "time",
           "timetz",
+          "pg_lsn",
           "timestamp",
           "timestamptz",
           "interval",

@@ -70,7 +70,7 @@ public final class BinaryFormat {
       case FLOAT4 -> out.writeInt(Float.floatToIntBits(((Double) value).floatValue()));
       case FLOAT8 -> out.writeLong(Double.doubleToLongBits((Double) value));
       case NUMERIC -> writeNumeric(out, (Numeric) value);
-      case BYTEA, MACADDR -> out.writeBytes((byte[]) value);
+      case BYTEA, MACADDR, PG_LSN -> out.writeBytes((byte[]) value);
       case INET, CIDR -> NetworkFormat.write(out, (byte[]) value, type);
       case DATE -> {
         long days = (Long) value;
@@ -157,6 +157,7 @@ public final class BinaryFormat {
       case NUMERIC -> Casts.applyModifiers(readNumeric(in), type, false);
       case BYTEA -> in.readBytes(in.remaining());
       case MACADDR -> in.readBytes(6);
+      case PG_LSN -> in.readBytes(8);
       case INET, CIDR -> NetworkFormat.read(in, type);
       case DATE -> readDate(in.readInt());
       case TIME -> readTime(in.readLong());

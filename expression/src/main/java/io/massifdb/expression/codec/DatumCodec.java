@@ -111,7 +111,7 @@ public final class DatumCodec {
       case DOUBLE -> Double.longBitsToDouble(in.readLong());
       case BYTES ->
           switch (type.kind()) {
-            case BYTEA, INET, CIDR, MACADDR -> in.readBytes(in.remaining());
+            case BYTEA, INET, CIDR, MACADDR, PG_LSN -> in.readBytes(in.remaining());
             case UUID -> new UUID(in.readLong(), in.readLong());
             default -> new String(in.readBytes(in.remaining()), StandardCharsets.UTF_8);
           };

@@ -68,7 +68,7 @@ final class ComparisonKernel extends CompiledExpression {
       case LONG, DOUBLE -> true;
       case BYTES ->
           switch (left.kind()) {
-            case TEXT, VARCHAR, NAME, CHAR, BYTEA, UUID, INET, CIDR, MACADDR -> true;
+            case TEXT, VARCHAR, NAME, CHAR, BYTEA, UUID, INET, CIDR, MACADDR, PG_LSN -> true;
             default -> false;
           };
       case OBJECT -> left.kind() == TypeKind.NUMERIC;

@@ -8,6 +8,7 @@ import io.massifdb.expression.function.system.CatalogFunctionPort;
 import io.massifdb.expression.function.system.LargeObjects;
 import io.massifdb.expression.function.system.Notifications;
 import io.massifdb.expression.function.system.SequenceAccess;
+import io.massifdb.expression.function.system.SlotAccess;
 import io.massifdb.expression.text.TextStyle;
 import io.massifdb.expression.zone.Zone;
 import io.massifdb.kvapi.admission.Work;
@@ -142,6 +143,10 @@ public interface EvaluationContext {
 
   default Notifications notifications() {
     throw gatewayOnly("pg_notify");
+  }
+
+  default SlotAccess slots() {
+    throw gatewayOnly("a replication slot");
   }
 
   default CatalogFunctionPort catalog() {

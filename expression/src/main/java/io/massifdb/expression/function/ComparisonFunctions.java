@@ -32,6 +32,7 @@ final class ComparisonFunctions {
           "uuid",
           "inet",
           "macaddr",
+          "pg_lsn",
           "oid",
           "oidvector",
           "jsonb",

@@ -6,6 +6,7 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
+import io.massifdb.expression.value.Lsns;
 import io.massifdb.expression.value.NetworkAddresses;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.expression.value.ZonedTimes;
@@ -35,6 +36,7 @@ public final class TextFormat {
       case BYTEA -> formatBytes((byte[]) value, context.textStyle().escapedBytes());
       case INET -> NetworkAddresses.format((byte[]) value, false);
       case CIDR -> NetworkAddresses.format((byte[]) value, true);
+      case PG_LSN -> Lsns.format(Lsns.number((byte[]) value));
       case MACADDR -> HexFormat.ofDelimiter(":").formatHex((byte[]) value);
       case DATE -> formatDate((Long) value, context.textStyle().dates());
       case TIME -> formatTime((Long) value);

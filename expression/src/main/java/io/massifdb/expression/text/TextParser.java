@@ -11,6 +11,7 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.DateTimes;
+import io.massifdb.expression.value.Lsns;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.ZonedTimes;
 import java.math.BigDecimal;
@@ -60,6 +61,7 @@ public final class TextParser {
       case BYTEA -> parseBytes(text);
       case UUID -> parseUuid(text);
       case INET, CIDR -> NetworkParser.parse(text, type);
+      case PG_LSN -> Lsns.datum(Lsns.parse(text));
       case MACADDR -> NetworkParser.parseHardware(text, type);
       case DATE -> DateTimeParser.parseDate(text, context);
       case TIME -> DateTimes.round(DateTimeParser.parseTime(text, context), type.precision());

@@ -26,7 +26,8 @@ public final class Comparisons {
     return switch (type.kind()) {
       case FLOAT4, FLOAT8 -> compareDoubles((Double) left, (Double) right);
       case CHAR -> compareText(Casts.stripBlanks((String) left), Casts.stripBlanks((String) right));
-      case BYTEA, INET, CIDR, MACADDR -> Arrays.compareUnsigned((byte[]) left, (byte[]) right);
+      case BYTEA, INET, CIDR, MACADDR, PG_LSN ->
+          Arrays.compareUnsigned((byte[]) left, (byte[]) right);
       case UUID -> compareUuids((UUID) left, (UUID) right);
       case ARRAY, INT2VECTOR, OIDVECTOR -> compareArrays((ArrayValue) left, (ArrayValue) right);
       case RECORD -> compareRecords((RecordValue) left, (RecordValue) right);

@@ -34,6 +34,7 @@ public enum TypeKind {
   INET(869, 1041, "inet", "inet", 'I', true, -1, BYTES),
   CIDR(650, 651, "cidr", "cidr", 'I', false, -1, BYTES),
   MACADDR(829, 1040, "macaddr", "macaddr", 'U', false, 6, BYTES),
+  PG_LSN(3220, 3221, "pg_lsn", "pg_lsn", 'U', false, 8, BYTES),
   UUID(2950, 2951, "uuid", "uuid", 'U', false, 16, BYTES),
   OID(26, 1028, "oid", "oid", 'N', true, 4, LONG),
   XID(28, 1011, "xid", "xid", 'U', false, 4, LONG),
@@ -155,7 +156,7 @@ public enum TypeKind {
   /// Types whose value is a Java `byte[]`, in PostgreSQL's order when compared without signs.
   public boolean isBytes() {
     return switch (this) {
-      case BYTEA, INET, CIDR, MACADDR -> true;
+      case BYTEA, INET, CIDR, MACADDR, PG_LSN -> true;
       default -> false;
     };
   }

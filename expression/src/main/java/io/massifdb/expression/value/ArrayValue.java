@@ -16,11 +16,17 @@ public record ArrayValue(
     List<@Nullable Object> values,
     List<Integer> dimensions,
     List<Integer> lowerBounds) {
-  public ArrayValue {
+  // Not compact: the class file would lose the annotation of the elements.
+  public ArrayValue(
+      SqlType element,
+      List<@Nullable Object> values,
+      List<Integer> dimensions,
+      List<Integer> lowerBounds) {
     Headroom.requireObjects(values.size());
-    values = Collections.unmodifiableList(new ArrayList<>(values));
-    dimensions = List.copyOf(dimensions);
-    lowerBounds = List.copyOf(lowerBounds);
+    this.element = element;
+    this.values = Collections.unmodifiableList(new ArrayList<>(values));
+    this.dimensions = List.copyOf(dimensions);
+    this.lowerBounds = List.copyOf(lowerBounds);
   }
 
   /// A one-dimensional array with subscripts from 1.

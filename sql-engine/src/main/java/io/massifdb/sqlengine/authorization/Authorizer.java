@@ -200,6 +200,8 @@ public final class Authorizer {
       case Statement.Alter alter -> new Requires(role -> role.alter(alter));
       case Statement.Drop drop -> new Requires(role -> role.drop(drop));
       case Statement.DefineType define -> new Requires(role -> role.defineType(define.change()));
+      case Statement.DefinePublication define ->
+          new Requires(role -> role.publications().check(define.change()));
       case Statement.Comment comment -> new Requires(role -> role.comment(comment));
       case Statement.Grant grant -> new Requires(role -> role.grant(grant)); // and grantAuthority
       case Statement.CreateRole create ->

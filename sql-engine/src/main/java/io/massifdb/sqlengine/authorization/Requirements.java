@@ -43,6 +43,10 @@ final class Requirements {
     return new RoleRequirements(context);
   }
 
+  PublicationRequirements publications() {
+    return new PublicationRequirements(context);
+  }
+
   void superuser(String action) {
     if (!rights.isUnrestricted()) {
       throw refusal("must be superuser to " + action);

@@ -25,6 +25,9 @@ final class RoleRequirements {
 
   void create(RoleOptions options) {
     manage("create role");
+    if (Boolean.TRUE.equals(options.replication())) {
+      throw refusal("must be superuser to create replication users");
+    }
     grantNoSuperuser(options);
   }
 
@@ -42,6 +45,9 @@ final class RoleRequirements {
 
   void alter(Statement.AlterRole alter) {
     alterSettings(alter.name());
+    if (alter.options().replication() != null) {
+      throw refusal("must be superuser to alter replication roles or change replication attribute");
+    }
     if (!rights.mayCreateRoles() && !isPasswordOnly(alter.options())) {
       throw refusal("permission denied");
     }
@@ -51,6 +57,10 @@ final class RoleRequirements {
   void alterSettings(SqlIdentifier name) {
     RoleDescriptor role = context.role(context.roleName(name));
     noSuperuser(role);
+    // Whoever sets the password of such a role can read every published table.
+    if (role.replication() && !role.name().equals(context.user())) {
+      throw refusal("must be superuser to alter replication roles or change replication attribute");
+    }
     if (!rights.mayCreateRoles() && !role.name().equals(context.user())) {
       throw refusal("permission denied");
     }

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.plancache;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.execution.write.PointWrite;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Limits;
@@ -23,6 +24,7 @@ import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.Binder;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
 import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.sqlfrontend.tree.Expr;
@@ -119,6 +121,15 @@ public final class StatementPlanner {
     return casts(catalog, databaseId)
         .during(
             () -> planner.condition(binder.valueCondition(condition, type), catalog, statistics));
+  }
+
+  /** A publication's stored row filter, over the table's public columns. */
+  public Expression rowFilter(String sql, TableDescriptor table, CatalogSnapshot catalog) {
+    Planner planner = new Planner(PlannerSettings.DEFAULT);
+    Binder binder = planner.binder(BindContext.of(catalog, table.databaseId(), List.of()));
+    Expr filter = SqlParser.parseExpression(sql).node();
+    return planner.condition(
+        binder.expression(filter, Clause.CHECK, table, null), catalog, statistics);
   }
 
   private static UserCasts casts(CatalogSnapshot catalog, long databaseId) {

@@ -4,6 +4,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.DdlStatements;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.Reindexing;
+import io.massifdb.ddl.publication.Publications;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.seam.RandomSource;
@@ -43,6 +44,7 @@ final class DdlDispatcher {
       }
       case Statement.RefreshMaterializedView refresh -> DdlStatements.refresh(refresh, context);
       case Statement.DefineType define -> DdlStatements.defineType(define, context);
+      case Statement.DefinePublication define -> Publications.define(define.change(), context);
       case Statement.CreateIndex create -> DdlStatements.createIndex(create, context);
       case Statement.Reindex reindex -> Reindexing.reindex(reindex, context);
       case Statement.CreateView create -> {

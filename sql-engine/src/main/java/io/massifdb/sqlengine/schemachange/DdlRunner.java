@@ -9,6 +9,7 @@ import io.massifdb.ddl.Definitions;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexIds;
+import io.massifdb.ddl.publication.ReplicatedTables;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -16,6 +17,7 @@ import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.prepared.Arguments;
+import io.massifdb.sqlengine.replication.ReplicationDdl;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.Attempts;
@@ -112,6 +114,8 @@ public final class DdlRunner {
         DdlStatements.withDefaultGrants(
             Definitions.settled(dispatcher.change(statement, arguments, context), context),
             context);
+    change = ReplicatedTables.settled(change, statement, before);
+    ReplicationDdl.check(before, change.catalog(), services);
     if (statement instanceof Statement.Drop drop && drop.kind() == Statement.ObjectKind.DATABASE) {
       databaseUse.end(before, change.catalog(), drop.cascade());
     } else if (statement instanceof Statement.Alter alter

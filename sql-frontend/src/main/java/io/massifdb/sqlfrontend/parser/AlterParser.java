@@ -45,6 +45,7 @@ final class AlterParser {
       case "schema" -> table(ObjectKind.SCHEMA);
       case "database" -> database();
       case "sequence" -> sequence();
+      case "publication" -> new PublicationParser(statements).alter();
       case "role", "user", "group" -> new RoleParser(statements).alter();
       case "type" -> new TypeParser(statements).alterType();
       case "domain" -> new TypeParser(statements).alterDomain();
@@ -63,7 +64,6 @@ final class AlterParser {
           "language",
           "operator",
           "policy",
-          "publication",
           "subscription" ->
           throw in.unsupported("ALTER " + word.value.toUpperCase(java.util.Locale.ROOT), word);
       default -> throw in.syntaxError(word);
@@ -170,7 +170,8 @@ final class AlterParser {
         in.expect(CONSTRAINT);
         yield new AlterAction.ValidateConstraint(in.SimpleIdentifier());
       }
-      case "reset", "cluster", "replica", "enable", "disable" -> {
+      case "replica" -> new PublicationParser(statements).replicaIdentity();
+      case "reset", "cluster", "enable", "disable" -> {
         if (first.is("enable") && in.word(1, "row")) {
           throw in.unsupported("row-level security", first);
         }

@@ -88,6 +88,7 @@ final class DdlParser {
       case "cast" -> new TypeParser(statements).createCast();
       case "trigger" -> throw trigger(kind);
       case "extension" -> createExtension();
+      case "publication" -> new PublicationParser(statements).create();
       case "function",
           "procedure",
           "rule",
@@ -96,7 +97,6 @@ final class DdlParser {
           "collation",
           "language",
           "policy",
-          "publication",
           "subscription",
           "server",
           "foreign",
@@ -346,6 +346,9 @@ final class DdlParser {
     SqlToken word = in.next();
     if (word.is("type") || word.is("domain")) {
       return new TypeParser(statements).drop(word.is("domain"));
+    }
+    if (word.is("publication")) {
+      return new PublicationParser(statements).drop();
     }
     if (word.is("cast")) {
       return new TypeParser(statements).dropCast();

@@ -97,17 +97,7 @@ final class IgnoredClauses {
         statements.word();
         add(Ignored.CLUSTER.of("CLUSTER ON"));
       }
-      case "replica" -> {
-        in.expect("identity");
-        SqlToken identity = in.next();
-        if (identity.is("using")) {
-          in.expect("index");
-          statements.word();
-        } else if (!identity.is("default") && !identity.is("full") && !identity.is("nothing")) {
-          throw in.syntaxError(identity);
-        }
-        add(Ignored.REPLICATION.of("REPLICA IDENTITY"));
-      }
+
       default -> enableOrDisable(verb);
     }
   }

@@ -86,9 +86,7 @@ final class RoleParser {
     if (login == null && loginByDefault) {
       login = true;
     }
-    if (Boolean.TRUE.equals(replication)) {
-      statements.ignored.add(Ignored.REPLICATION.of("REPLICATION"));
-    }
+
     if (Boolean.TRUE.equals(bypassRowSecurity)) {
       statements.ignored.add(Ignored.ROW_SECURITY.of("BYPASSRLS"));
     }
@@ -98,6 +96,7 @@ final class RoleParser {
         createDatabase,
         createRole,
         inherit,
+        replication,
         connectionLimit,
         validUntil,
         passwordGiven,

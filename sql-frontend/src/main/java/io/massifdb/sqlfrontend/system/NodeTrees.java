@@ -1,6 +1,9 @@
 package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableReplication;
+import io.massifdb.catalog.publication.PublishedTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -11,6 +14,8 @@ import java.util.regex.Pattern;
 public final class NodeTrees {
   private static final Pattern NODE =
       Pattern.compile("\\{([A-Z_]+) :owner (\\d{1,18}) :number (\\d{1,9})\\}");
+
+  private static final String ROW_FILTER = "ROW_FILTER";
 
   private NodeTrees() {}
 
@@ -24,10 +29,26 @@ public final class NodeTrees {
         + "}";
   }
 
+  /// The row filter that a publication has for the table.
+  public static String rowFilter(TableDescriptor table, long publicationId) {
+    return "{" + ROW_FILTER + " :owner " + table.id() + " :number " + publicationId + "}";
+  }
+
   /// The definitions that a value names, as far as they exist.
   public static List<Definition> definitions(String tree, DatabaseView database) {
     List<Definition> found = new ArrayList<>();
     for (MatchResult node : NODE.matcher(tree).results().toList()) {
+      if (node.group(1).equals(ROW_FILTER)) {
+        database
+            .table(Long.parseLong(node.group(2)))
+            .ifPresent(table ->
+                table
+                    .properties()
+                    .replication()
+                    .membership(Long.parseLong(node.group(3)))
+                    .map(TableReplication.Membership::filterSql)
+                    .ifPresent(sql -> found.add(PublishedTable.filter(table, sql))));
+      }
       database.catalog().relation(Long.parseLong(node.group(2))).stream()
           .filter(owner -> owner.databaseId() == database.context().databaseId())
           .flatMap(owner -> Definition.of(owner).stream())

@@ -61,6 +61,9 @@ import io.massifdb.sqlfrontend.system.pgcatalog.PgTimezones;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgType;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgUser;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgViews;
+import io.massifdb.sqlfrontend.system.replication.PgReplicationSlots;
+import io.massifdb.sqlfrontend.system.replication.PgStatReplication;
+import io.massifdb.sqlfrontend.system.replication.PublicationCatalog;
 import io.massifdb.sqlfrontend.system.statistics.StatisticsViews;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +76,7 @@ final class StandardTables {
     List<SystemTable> tables = new ArrayList<>();
     tables.addAll(computed());
     tables.addAll(StatisticsViews.all());
+    tables.addAll(PublicationCatalog.tables());
     tables.addAll(fixed());
     tables.addAll(information());
     EMPTY.forEach(name -> tables.add(new EmptyTable(name)));
@@ -115,6 +119,8 @@ final class StandardTables {
         new PgIndexes(),
         new PgStatActivity(),
         new PgStatSsl(),
+        new PgReplicationSlots(),
+        new PgStatReplication(),
         new PgLocks(),
         new MassifLockWaits(),
         new MassifContention(),
@@ -187,20 +193,14 @@ final class StandardTables {
           "pg_policies",
           "pg_policy",
           "pg_prepared_xacts",
-          "pg_publication",
-          "pg_publication_namespace",
-          "pg_publication_rel",
-          "pg_publication_tables",
           "pg_range",
           "pg_replication_origin",
-          "pg_replication_slots",
           "pg_rules",
           "pg_seclabel",
           "pg_seclabels",
           "pg_shdepend",
           "pg_shdescription",
           "pg_shseclabel",
-          "pg_stat_replication",
           "pg_stat_progress_analyze",
           "pg_stat_progress_basebackup",
           "pg_stat_progress_cluster",

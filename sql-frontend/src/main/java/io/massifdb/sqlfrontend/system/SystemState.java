@@ -10,6 +10,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlfrontend.system.activity.Activity;
+import io.massifdb.sqlfrontend.system.replication.SlotStatus;
 import io.massifdb.sqlfrontend.system.statistics.StatisticsPort;
 import java.util.HexFormat;
 import java.util.List;
@@ -60,6 +61,11 @@ public interface SystemState {
   /// The time, in microseconds since 1970; null without a session.
   default @Nullable Long nowMicros() {
     return null;
+  }
+
+  /// The replication slots of the cluster.
+  default List<SlotStatus> slots() {
+    return List.of();
   }
 
   /// The members of the cluster.

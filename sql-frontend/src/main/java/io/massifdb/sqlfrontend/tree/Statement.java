@@ -4,6 +4,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import java.util.Map;
@@ -274,6 +275,9 @@ public sealed interface Statement {
   /// CREATE, ALTER and DROP of types and domains.
   record DefineType(TypeChange change) implements Statement {}
 
+  /// CREATE, ALTER or DROP PUBLICATION.
+  record DefinePublication(PublicationChange change) implements Statement {}
+
   record RefreshMaterializedView(SqlIdentifier name, boolean concurrently, boolean withData)
       implements Statement {}
 
@@ -340,6 +344,7 @@ public sealed interface Statement {
       @Nullable Boolean createDatabase,
       @Nullable Boolean createRole,
       @Nullable Boolean inherit,
+      @Nullable Boolean replication,
       @Nullable Integer connectionLimit,
       @Nullable String validUntil,
       boolean passwordGiven,
@@ -434,6 +439,10 @@ public sealed interface Statement {
     record DropIdentity(SqlIdentifier column, boolean ifExists) implements AlterAction {}
 
     record SetOwner(SqlIdentifier owner) implements AlterAction {}
+
+    /// @param index empty unless the identity is an index
+    record SetReplicaIdentity(TableReplication.Identity identity, String index)
+        implements AlterAction {}
 
     /// ALLOW_CONNECTIONS and CONNECTION LIMIT of a database, named as in {@link CreateDatabase}.
     record SetLimits(Map<String, String> options) implements AlterAction {}

@@ -145,6 +145,7 @@ public final class CatalogFunctionSignatures {
           "pg_has_role(name,name,text) bool",
           "pg_sequence_last_value(regclass) int8",
           "row_security_active(oid) bool",
+          "pg_get_replica_identity_index(regclass) regclass",
           "acldefault(char,oid) aclitem[]");
 
   /// Sets of rows of several columns.
@@ -152,6 +153,7 @@ public final class CatalogFunctionSignatures {
       List.of(
           "massif_ranges_of(regclass) record",
           "pg_get_keywords() record",
+          "pg_get_publication_tables(text) record",
           "pg_stat_statements(bool) record",
           "pg_options_to_table(text[]) record",
           "aclexplode(aclitem[]) record");

@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.value.Lsns;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.RecordValue;
 import java.math.BigInteger;
@@ -12,21 +13,15 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// What monitoring tools ask about PostgreSQL's write-ahead log and its maintenance commands.
-/// MassifDB has neither, so positions are NULL and lists are empty. A position (`pg_lsn`) is text.
+/// MassifDB has neither, so a standby's positions are NULL and lists are empty.
 public final class MonitoringFunctions {
-  private static final Pattern POSITION = Pattern.compile("(\\p{XDigit}{1,8})/(\\p{XDigit}{1,8})");
 
   private static final List<String> UNKNOWN =
       List.of(
-          "pg_current_wal_lsn() text",
-          "pg_current_wal_insert_lsn() text",
-          "pg_current_wal_flush_lsn() text",
-          "pg_last_wal_receive_lsn() text",
-          "pg_last_wal_replay_lsn() text",
+          "pg_last_wal_receive_lsn() pg_lsn",
+          "pg_last_wal_replay_lsn() pg_lsn",
           "pg_last_xact_replay_timestamp() timestamptz");
 
   private MonitoringFunctions() {}
@@ -39,9 +34,8 @@ public final class MonitoringFunctions {
     registry
         .strict("pg_is_wal_replay_paused() bool", (_, _) -> false)
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
-    registry
-        .strict("pg_lsn(text) text", (a, _) -> text(position(Arguments.text(a, 0))))
-        .with(Flag.STABLE, Flag.GATEWAY_ONLY);
+    ReplicationFunctions.register(registry);
+    // Before there was a type pg_lsn, positions were text.
     registry
         .strict(
             "pg_wal_lsn_diff(text,text) numeric",
@@ -60,23 +54,11 @@ public final class MonitoringFunctions {
 
   /// Whether the text is a position in the log, such as `16/B374D848`.
   public static boolean isPosition(String text) {
-    return POSITION.matcher(text).matches();
+    return Lsns.isValid(text);
   }
 
   private static BigInteger position(String text) {
-    Matcher halves = POSITION.matcher(text);
-    if (!halves.matches()) {
-      throw new SqlException(
-          SqlState.INVALID_TEXT_REPRESENTATION,
-          "invalid input syntax for type pg_lsn: \"" + text + "\"");
-    }
-    return new BigInteger(halves.group(1), 16)
-        .shiftLeft(32)
-        .or(new BigInteger(halves.group(2), 16));
-  }
-
-  private static String text(BigInteger position) {
-    return "%X/%X".formatted(position.shiftRight(32), position.intValue());
+    return new BigInteger(1, Lsns.datum(Lsns.parse(text)));
   }
 
   /// Only for the commands that never run here; an empty answer about others could mislead.

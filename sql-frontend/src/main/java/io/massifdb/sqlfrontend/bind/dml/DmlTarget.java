@@ -1,9 +1,11 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.algebra.InputRow;
@@ -187,6 +189,9 @@ final class DmlTarget {
       present = (i == 0 ? table : views.get(i - 1).descriptor()).column(below.columnId());
     }
     access.note(table, privilege, present.id());
+    if (!present.hidden()) {
+      requireIdentity(privilege);
+    }
     return present;
   }
 
@@ -196,6 +201,16 @@ final class DmlTarget {
   void note(String privilege, int columnId) {
     views.forEach(view -> view.access().note(view.descriptor(), privilege, columnId));
     access.note(table, privilege, columnId);
+    requireIdentity(privilege);
+  }
+
+  private void requireIdentity(String privilege) {
+    if (!privilege.equals("insert")) {
+      ReplicaIdentity.require(
+          privilege.equals("update") ? Publication.Action.UPDATE : Publication.Action.DELETE,
+          table,
+          binding.context().catalog());
+    }
   }
 
   /// With the conditions of the views WITH CHECK OPTION behind the table's own.

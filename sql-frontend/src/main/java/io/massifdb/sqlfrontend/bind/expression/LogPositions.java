@@ -5,8 +5,8 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
 
-/// Monitoring tools subtract values of PostgreSQL's type `pg_lsn`, which are text here. Other texts
-/// have no difference, so positions are told by how they are written.
+/// Earlier releases had text in place of the type `pg_lsn`, and programs may still subtract such
+/// texts. Other texts have no difference, so positions are told by how they are written.
 final class LogPositions {
   private LogPositions() {}
 

@@ -34,6 +34,14 @@ public final class ResultColumns {
               IntStream.rangeClosed(1, 20)
                   .mapToObj(i -> "param" + i + " int8")
                   .collect(Collectors.joining(", ", "pid int4, datid oid, relid oid, ", ""))),
+          entry("pg_get_publication_tables", "relid oid, attrs int2vector, qual pg_node_tree"),
+          entry("pg_create_logical_replication_slot", "slot_name name, lsn pg_lsn"),
+          entry("pg_create_physical_replication_slot", "slot_name name, lsn pg_lsn"),
+          entry("pg_replication_slot_advance", "slot_name name, end_lsn pg_lsn"),
+          entry("pg_logical_slot_peek_binary_changes", "lsn pg_lsn, xid xid, data bytea"),
+          entry("pg_logical_slot_peek_changes", "lsn pg_lsn, xid xid, data text"),
+          entry("pg_logical_slot_get_binary_changes", "lsn pg_lsn, xid xid, data bytea"),
+          entry("pg_logical_slot_get_changes", "lsn pg_lsn, xid xid, data text"),
           entry("pg_partition_ancestors", "relid regclass"),
           entry("aclexplode", "grantor oid, grantee oid, privilege_type text, is_grantable bool"),
           entry("json_each", "key text, value json"),

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.publication.PublishedTable;
+import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.system.CatalogFunctionPort;
@@ -26,6 +28,7 @@ import io.massifdb.sqlfrontend.system.TypeCatalog;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgClass;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgDescription;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgSequences;
+import io.massifdb.sqlfrontend.system.replication.PublicationCatalog;
 import io.massifdb.sqlfrontend.system.statistics.StatisticsFunctions;
 import java.util.List;
 import java.util.Optional;
@@ -85,6 +88,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   public List<RecordValue> rows(String function, List<@Nullable Object> arguments) {
     return switch (function) {
       case "massif_ranges_of" -> RelationRanges.of(oid(arguments, 0), database);
+      case "pg_get_publication_tables" -> PublicationCatalog.tablesOf(text(arguments, 0), database);
       case "pg_get_keywords" -> CatalogSets.keywords();
       case "pg_stat_statements" -> StatisticsFunctions.statements(flag(arguments, 0), database);
       case "pg_options_to_table" ->
@@ -111,6 +115,12 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
       case "pg_get_function_arguments", "pg_get_function_identity_arguments" ->
           function(arguments).map(FunctionTexts::arguments).orElse(null);
       case "pg_get_function_result" -> function(arguments).map(FunctionTexts::result).orElse(null);
+      case "pg_get_replica_identity_index" ->
+          database
+              .table(oid(arguments, 0))
+              .flatMap(ReplicaIdentity::index)
+              .map(it -> it.oid())
+              .orElse(null);
       case "pg_get_ruledef" -> rule(oid(arguments, 0));
       // Their objects do not exist here, so that every oid is an unknown one.
       case "pg_get_triggerdef",
@@ -156,7 +166,10 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
       case "pg_relation_filenode" ->
           database.relation(oid(arguments, 0)).map(RelationView::oid).orElse(null);
       case "pg_relation_is_publishable" ->
-          database.table(oid(arguments, 0)).map(table -> !table.isView()).orElse(false);
+          database
+              .table(oid(arguments, 0))
+              .map(table -> PublishedTable.isPublishable(table, database.catalog()))
+              .orElse(false);
       case "pg_encoding_to_char" ->
           Optional.ofNullable(TextEncoding.ofNumber(oid(arguments, 0))).map(Enum::name).orElse("");
       case "pg_char_to_encoding" ->

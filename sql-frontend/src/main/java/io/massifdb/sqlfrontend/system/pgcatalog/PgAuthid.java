@@ -37,7 +37,7 @@ public final class PgAuthid extends ListedTable {
           .set("rolcreaterole", role.createRole())
           .set("rolcreatedb", role.createDatabase())
           .set("rolcanlogin", role.login())
-          .set("rolreplication", role.isBootstrap())
+          .set("rolreplication", role.showsReplication())
           .set("rolbypassrls", role.isBootstrap())
           .set("rolconnlimit", role.connectionLimit())
           .set("rolvaliduntil", role.validUntil())

@@ -70,6 +70,10 @@ public final class PgClass extends ListedTable {
           String text = "check_option=" + option.name().toLowerCase(Locale.ROOT);
           row.set("reloptions", ArrayValue.of(SqlType.TEXT, List.of(text)));
         }
+        if (!table.isView()) {
+          row.set(
+              "relreplident", String.valueOf(table.properties().replication().identity().letter()));
+        }
         row.set("relhasindex", !DatabaseView.indexes(table).isEmpty())
             .set("relchecks", table.checks().size())
             .set("relhastriggers", takesPartInForeignKey(table, database));

@@ -60,6 +60,9 @@ public final class PgIndex extends ListedTable {
         .set("indisunique", found.index().unique())
         .set("indisprimary", found.isPrimary())
         .set("indimmediate", true)
+        .set(
+            "indisreplident",
+            found.table().properties().replication().indexName().equals(found.index().name()))
         .set("indisvalid", ready)
         .set("indisready", found.index().state().isWritten())
         .set("indislive", true)

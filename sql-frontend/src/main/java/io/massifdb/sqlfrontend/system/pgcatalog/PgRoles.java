@@ -22,7 +22,7 @@ public final class PgRoles extends ListedTable {
           .set("rolcreaterole", role.createRole())
           .set("rolcreatedb", role.createDatabase())
           .set("rolcanlogin", role.login())
-          .set("rolreplication", role.isBootstrap())
+          .set("rolreplication", role.showsReplication())
           .set("rolconnlimit", role.connectionLimit())
           .set("rolvaliduntil", role.validUntil())
           .set("rolpassword", "********")

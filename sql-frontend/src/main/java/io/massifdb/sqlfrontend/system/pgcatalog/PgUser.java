@@ -23,7 +23,7 @@ public final class PgUser extends ListedTable {
             .set("usecreatedb", role.createDatabase())
             .set("usesuper", role.superuser())
             .set("useconfig", PgDbRoleSetting.everywhere(role))
-            .set("userepl", role.isBootstrap())
+            .set("userepl", role.showsReplication())
             .set("usebypassrls", role.isBootstrap())
             .set("passwd", "********");
       }

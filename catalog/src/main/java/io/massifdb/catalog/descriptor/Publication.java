@@ -1,0 +1,55 @@
+package io.massifdb.catalog.descriptor;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// A set of tables whose changes a replication slot can send. Its database's descriptor holds it.
+/// The tables that it lists one by one say so themselves ([TableReplication.Membership]).
+///
+/// @param id its oid
+/// @param schemas those of FOR TABLES IN SCHEMA; a schema that was dropped may still be listed
+public record Publication(
+    long id,
+    String name,
+    String owner,
+    boolean allTables,
+    Set<Action> actions,
+    List<InSchema> schemas) {
+  /// The kinds of changes that the option `publish` chooses from.
+  public enum Action {
+    INSERT,
+    UPDATE,
+    DELETE,
+    TRUNCATE
+  }
+
+  /// @param id its oid in `pg_publication_namespace`
+  public record InSchema(long id, long schemaId) {}
+
+  public Publication {
+    actions = Collections.unmodifiableSet(new TreeSet<>(actions));
+    schemas = List.copyOf(schemas);
+  }
+
+  public boolean listsSchema(long schemaId) {
+    return schemas.stream().anyMatch(it -> it.schemaId() == schemaId);
+  }
+
+  public Publication withName(String newName) {
+    return new Publication(id, newName, owner, allTables, actions, schemas);
+  }
+
+  public Publication withOwner(String newOwner) {
+    return new Publication(id, name, newOwner, allTables, actions, schemas);
+  }
+
+  public Publication withActions(Set<Action> newActions) {
+    return new Publication(id, name, owner, allTables, newActions, schemas);
+  }
+
+  public Publication withSchemas(List<InSchema> newSchemas) {
+    return new Publication(id, name, owner, allTables, actions, newSchemas);
+  }
+}

@@ -1,0 +1,95 @@
+package io.massifdb.catalog.publication;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Publication;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A table as one publication publishes it.
+///
+/// @param columnIds the column list; empty for all columns
+/// @param filterSql null when every row is published
+public record PublishedTable(
+    Publication publication,
+    TableDescriptor table,
+    List<Integer> columnIds,
+    @Nullable String filterSql) {
+
+  /// Views, materialized views and temporary tables are never published.
+  public static boolean isPublishable(TableDescriptor table, CatalogSnapshot catalog) {
+    return table.kind() == TableDescriptor.Kind.TABLE
+        && catalog
+            .schema(table.schemaId())
+            .filter(it -> !CatalogNames.isTemporary(it.name()))
+            .isPresent();
+  }
+
+  /// One entry for each publication of the table's database that includes it.
+  public static List<PublishedTable> of(TableDescriptor table, CatalogSnapshot catalog) {
+    List<PublishedTable> found = new ArrayList<>();
+    for (Publication publication : publications(table.databaseId(), catalog)) {
+      of(publication, table, catalog).ifPresent(found::add);
+    }
+    return found;
+  }
+
+  /// The tables of a publication.
+  public static List<PublishedTable> in(
+      Publication publication, long databaseId, CatalogSnapshot catalog) {
+    return catalog.tables(databaseId).stream()
+        .flatMap(table -> of(publication, table, catalog).stream())
+        .toList();
+  }
+
+  public static List<Publication> publications(long databaseId, CatalogSnapshot catalog) {
+    return catalog.database(databaseId).map(DatabaseDescriptor::publications).orElse(List.of());
+  }
+
+  public static Optional<Publication> find(String name, long databaseId, CatalogSnapshot catalog) {
+    return publications(databaseId, catalog).stream()
+        .filter(it -> it.name().equals(name))
+        .findFirst();
+  }
+
+  public static SqlException undefined(String name) {
+    return new SqlException(
+        SqlState.UNDEFINED_OBJECT, "publication \"" + name + "\" does not exist");
+  }
+
+  /// As in PostgreSQL, a table's filter does not apply while its whole schema is published.
+  private static Optional<PublishedTable> of(
+      Publication publication, TableDescriptor table, CatalogSnapshot catalog) {
+    if (!isPublishable(table, catalog)) {
+      return Optional.empty();
+    }
+    if (publication.allTables() || publication.listsSchema(table.schemaId())) {
+      return Optional.of(new PublishedTable(publication, table, List.of(), null));
+    }
+    return table
+        .properties()
+        .replication()
+        .membership(publication.id())
+        .map(it -> new PublishedTable(publication, table, it.columnIds(), it.filterSql()));
+  }
+
+  /// A row filter in the form that the deparser takes: it is a condition like a check.
+  public static Definition filter(TableDescriptor table, String sql) {
+    return new Definition(table, Definition.Kind.CHECK, 0, sql);
+  }
+
+  /// The columns that are sent, in the table's order. Generated ones never are.
+  public List<ColumnDescriptor> columns() {
+    return table.visibleColumns().stream()
+        .filter(it -> !it.isGenerated() && (columnIds.isEmpty() || columnIds.contains(it.id())))
+        .toList();
+  }
+}

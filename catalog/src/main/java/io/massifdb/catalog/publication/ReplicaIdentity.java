@@ -1,0 +1,79 @@
+package io.massifdb.catalog.publication;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Publication;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableReplication;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import java.util.List;
+import java.util.Optional;
+
+/// The columns by which a consumer of changes finds a row, and the statements that need them.
+public final class ReplicaIdentity {
+  private ReplicaIdentity() {}
+
+  /// Empty for FULL and NOTHING, and when the table lacks the index that its setting means.
+  public static Optional<IndexDescriptor> index(TableDescriptor table) {
+    TableReplication replication = table.properties().replication();
+    return switch (replication.identity()) {
+      case DEFAULT -> table.primaryKey().filter(it -> it.state().isPublic());
+      case INDEX -> table.index(replication.indexName()).filter(it -> it.state().isPublic());
+      case FULL, NOTHING -> Optional.empty();
+    };
+  }
+
+  public static boolean isFull(TableDescriptor table) {
+    return table.properties().replication().identity() == TableReplication.Identity.FULL;
+  }
+
+  /// Empty when the table has no replica identity.
+  public static List<Integer> columnIds(TableDescriptor table) {
+    if (isFull(table)) {
+      return table.visibleColumns().stream().map(ColumnDescriptor::id).toList();
+    }
+    return index(table).stream()
+        .flatMap(index -> index.columnIds().stream())
+        .filter(id -> !table.column(id).hidden())
+        .toList();
+  }
+
+  /// Refuses an UPDATE or a DELETE whose rows a consumer could not find.
+  public static void require(
+      Publication.Action action, TableDescriptor table, CatalogSnapshot catalog) {
+    boolean update = action == Publication.Action.UPDATE;
+    for (PublishedTable published : PublishedTable.of(table, catalog)) {
+      if (!published.publication().actions().contains(action)) {
+        continue;
+      }
+      String refusal =
+          "cannot %s table \"%s\"".formatted(update ? "update" : "delete from", table.name());
+      List<Integer> identity = columnIds(table);
+      String filter = published.filterSql();
+      if (filter != null && !identity.containsAll(StoredText.ownColumns(filter))) {
+        throw new SqlException(SqlState.INVALID_COLUMN_REFERENCE, refusal)
+            .withDetail(
+                "Column used in the publication WHERE expression is not part of the replica"
+                    + " identity.");
+      }
+      if (!published.columnIds().isEmpty()
+          && (isFull(table) || !published.columnIds().containsAll(identity))) {
+        throw new SqlException(SqlState.INVALID_COLUMN_REFERENCE, refusal)
+            .withDetail("Column list used by the publication does not cover the replica identity.");
+      }
+      if (identity.isEmpty()) {
+        throw new SqlException(
+                SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                refusal
+                    + " because it does not have a replica identity and publishes "
+                    + (update ? "updates" : "deletes"))
+            .withHint(
+                "To enable %s the table, set REPLICA IDENTITY using ALTER TABLE."
+                    .formatted(update ? "updating" : "deleting from"));
+      }
+    }
+  }
+}

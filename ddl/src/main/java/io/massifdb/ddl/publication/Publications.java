@@ -1,0 +1,203 @@
+package io.massifdb.ddl.publication;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Publication;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableReplication;
+import io.massifdb.catalog.publication.PublishedTable;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.PublicationChange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/// Computes the catalog after a statement about a publication. `Authorizer` has checked the
+/// privileges.
+public final class Publications {
+  private Publications() {}
+
+  public static SchemaChange define(PublicationChange change, DdlContext context) {
+    return switch (change) {
+      case PublicationChange.Create it -> SchemaChange.of(create(it, context));
+      case PublicationChange.AddMembers it ->
+          SchemaChange.of(members(it.name(), context).add(it.members()));
+      case PublicationChange.SetMembers it ->
+          SchemaChange.of(members(it.name(), context).set(it.members()));
+      case PublicationChange.DropMembers it ->
+          SchemaChange.of(members(it.name(), context).drop(it.members()));
+      case PublicationChange.SetOptions it ->
+          stored(withOptions(existing(it.name(), context), it.options()), context);
+      case PublicationChange.SetOwner it ->
+          stored(existing(it.name(), context).withOwner(context.roleName(it.owner())), context);
+      case PublicationChange.Rename it -> {
+        Publication publication = existing(it.name(), context);
+        requireFree(it.newName(), context);
+        yield stored(publication.withName(it.newName()), context);
+      }
+      case PublicationChange.Drop it -> drop(it, context);
+    };
+  }
+
+  /// With the publications of one owner in a database under another.
+  public static CatalogSnapshot reassigned(
+      String oldOwner, String newOwner, long databaseId, CatalogSnapshot catalog) {
+    CatalogSnapshot result = catalog;
+    for (Publication publication : PublishedTable.publications(databaseId, catalog)) {
+      if (publication.owner().equals(oldOwner)) {
+        result = with(publication.withOwner(newOwner), databaseId, result);
+      }
+    }
+    return result;
+  }
+
+  /// Without the publications of one owner in a database.
+  public static CatalogSnapshot withoutOwned(
+      String owner, long databaseId, CatalogSnapshot catalog) {
+    CatalogSnapshot result = catalog;
+    for (Publication publication : PublishedTable.publications(databaseId, catalog)) {
+      if (publication.owner().equals(owner)) {
+        result = without(publication, databaseId, result);
+      }
+    }
+    return result;
+  }
+
+  private static CatalogSnapshot create(PublicationChange.Create create, DdlContext context) {
+    requireFree(create.name(), context);
+    Publication publication =
+        withOptions(
+            new Publication(
+                context.newId().getAsLong(),
+                create.name(),
+                context.user(),
+                create.allTables(),
+                EnumSet.allOf(Publication.Action.class),
+                List.of()),
+            create.options());
+    return new PublicationMembers(publication, context).add(create.members());
+  }
+
+  private static SchemaChange drop(PublicationChange.Drop drop, DdlContext context) {
+    SchemaChange change = SchemaChange.of(context.catalog());
+    for (String name : new LinkedHashSet<>(drop.names())) {
+      CatalogSnapshot catalog = change.catalog();
+      if (drop.ifExists() && PublishedTable.find(name, context.databaseId(), catalog).isEmpty()) {
+        String notice = "publication \"" + name + "\" does not exist, skipping";
+        change = change.with(new SchemaChange.Notice("00000", notice));
+      } else {
+        Publication publication = existing(name, context);
+        change = change.then(SchemaChange.of(without(publication, context.databaseId(), catalog)));
+      }
+    }
+    return change;
+  }
+
+  private static PublicationMembers members(String name, DdlContext context) {
+    Publication publication = existing(name, context);
+    if (publication.allTables()) {
+      throw new SqlException(
+              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+              "publication \"" + name + "\" is defined as FOR ALL TABLES")
+          .withDetail("Tables cannot be added to or dropped from FOR ALL TABLES publications.");
+    }
+    return new PublicationMembers(publication, context);
+  }
+
+  private static Publication withOptions(Publication publication, Map<String, String> options) {
+    Publication result = publication;
+    for (Map.Entry<String, String> option : options.entrySet()) {
+      switch (option.getKey()) {
+        case "publish" -> result = result.withActions(actions(option.getValue()));
+        // No table has partitions, so either value holds.
+        case "publish_via_partition_root" -> requireBoolean(option.getKey(), option.getValue());
+        default ->
+            throw new SqlException(
+                SqlState.SYNTAX_ERROR,
+                "unrecognized publication parameter: \"" + option.getKey() + "\"");
+      }
+    }
+    return result;
+  }
+
+  private static void requireBoolean(String name, String value) {
+    if (!Set.of("true", "false", "on", "off", "1", "0").contains(value.toLowerCase(Locale.ROOT))) {
+      throw new SqlException(SqlState.SYNTAX_ERROR, name + " requires a Boolean value");
+    }
+  }
+
+  private static Set<Publication.Action> actions(String list) {
+    Set<Publication.Action> actions = EnumSet.noneOf(Publication.Action.class);
+    for (String word : list.isBlank() ? new String[0] : list.split(",", -1)) {
+      try {
+        actions.add(Publication.Action.valueOf(word.strip().toUpperCase(Locale.ROOT)));
+      } catch (IllegalArgumentException _) {
+        throw new SqlException(
+            SqlState.SYNTAX_ERROR,
+            "unrecognized value for publication option \"publish\": \"" + word.strip() + "\"");
+      }
+    }
+    return actions;
+  }
+
+  private static Publication existing(String name, DdlContext context) {
+    return PublishedTable.find(name, context.databaseId(), context.catalog())
+        .orElseThrow(() -> PublishedTable.undefined(name));
+  }
+
+  private static void requireFree(String name, DdlContext context) {
+    if (PublishedTable.find(name, context.databaseId(), context.catalog()).isPresent()) {
+      throw new SqlException(
+          SqlState.DUPLICATE_OBJECT, "publication \"" + name + "\" already exists");
+    }
+  }
+
+  private static SchemaChange stored(Publication publication, DdlContext context) {
+    return SchemaChange.of(with(publication, context.databaseId(), context.catalog()));
+  }
+
+  static CatalogSnapshot with(Publication publication, long databaseId, CatalogSnapshot catalog) {
+    DatabaseDescriptor database = catalog.database(databaseId).orElseThrow();
+    if (database.publications().contains(publication)) {
+      return catalog;
+    }
+    List<Publication> all = others(publication, database);
+    all.add(publication);
+    all.sort(Comparator.comparingLong(Publication::id));
+    return catalog.with(database.withPublications(all));
+  }
+
+  private static CatalogSnapshot without(
+      Publication publication, long databaseId, CatalogSnapshot catalog) {
+    DatabaseDescriptor database = catalog.database(databaseId).orElseThrow();
+    CatalogSnapshot result = catalog.with(database.withPublications(others(publication, database)));
+    for (TableDescriptor table : catalog.tables(databaseId)) {
+      result = with(table, table.properties().replication().without(publication.id()), result);
+    }
+    return result;
+  }
+
+  private static List<Publication> others(Publication publication, DatabaseDescriptor database) {
+    List<Publication> others = new ArrayList<>(database.publications());
+    others.removeIf(it -> it.id() == publication.id());
+    return others;
+  }
+
+  static CatalogSnapshot with(
+      TableDescriptor table, TableReplication replication, CatalogSnapshot catalog) {
+    return replication.equals(table.properties().replication())
+        ? catalog
+        : catalog.with(
+            table
+                .withProperties(table.properties().withReplication(replication))
+                .withVersion(table.version() + 1));
+  }
+}

@@ -1,0 +1,88 @@
+package io.massifdb.sqlengine.replication;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableReplication;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlengine.session.SqlServices;
+import org.jspecify.annotations.Nullable;
+
+/** Checks of DDL that need the cluster's version or the planner. */
+public final class ReplicationDdl {
+  /** The format version that has publications, slots and the type {@code pg_lsn}. */
+  public static final int FORMAT = 5;
+
+  private ReplicationDdl() {}
+
+  /** Refuses what older nodes could not read, and row filters that may give changing answers. */
+  public static void check(CatalogSnapshot before, CatalogSnapshot after, SqlServices services) {
+    for (DescriptorChange change : after.changesSince(before)) {
+      String feature = newFeature(change.after());
+      if (feature != null) {
+        services.version().require(FORMAT, feature);
+      }
+      if (change.after() instanceof TableDescriptor table) {
+        for (TableReplication.Membership each : table.properties().replication().memberships()) {
+          String filter = each.filterSql();
+          if (filter != null) {
+            requireImmutable(services.planner().rowFilter(filter, table, after));
+          }
+        }
+      }
+    }
+  }
+
+  private static @Nullable String newFeature(@Nullable Descriptor descriptor) {
+    return switch (descriptor) {
+      case DatabaseDescriptor it when !it.publications().isEmpty() -> "CREATE PUBLICATION";
+      case RoleDescriptor it when it.replication() -> "the role attribute REPLICATION";
+      case TableDescriptor it when !it.properties().replication().equals(TableReplication.NONE) ->
+          "REPLICA IDENTITY";
+      case Relation it when usesLsn(it) -> "type pg_lsn";
+      case null, default -> null;
+    };
+  }
+
+  private static boolean usesLsn(Relation relation) {
+    return Definition.of(relation).stream().anyMatch(it -> it.text().contains("::pg_lsn"))
+        || (relation instanceof TypeDescriptor type && usesLsn(type.type()))
+        || (relation instanceof TableDescriptor table
+            && table.columns().stream().anyMatch(it -> usesLsn(it.type())));
+  }
+
+  private static boolean usesLsn(SqlType type) {
+    RowType row = type.row();
+    return type.kind() == TypeKind.PG_LSN
+        || (type.kind() == TypeKind.ARRAY && usesLsn(type.elementType()))
+        || (row != null && row.fields().stream().anyMatch(it -> usesLsn(it.type())));
+  }
+
+  /** Many functions are stable only because they may print a date or a time. */
+  private static boolean isMutable(Expression.Call call) {
+    return call.function().isVolatile()
+        || call.function().isGatewayOnly()
+        || (call.function().isStable()
+            && (call.arguments().isEmpty()
+                || call.arguments().stream().anyMatch(it -> it.type().kind().category() == 'D')));
+  }
+
+  private static void requireImmutable(Expression filter) {
+    filter.children().forEach(ReplicationDdl::requireImmutable);
+    if (filter instanceof Expression.Call call && isMutable(call)) {
+      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "invalid publication WHERE expression")
+          .withDetail("Mutable functions are not allowed.");
+    }
+  }
+}
