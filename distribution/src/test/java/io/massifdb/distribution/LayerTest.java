@@ -112,6 +112,13 @@ class LayerTest {
         .dependOnClassesThat()
         .resideInAPackage("io.opentelemetry..")
         .check(ProductionClasses.all());
+    noClasses()
+        .that()
+        .haveNameNotMatching("io.massifdb.server.seam.archive.S3(Clients|Destination|Failures).*")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("software.amazon..")
+        .check(ProductionClasses.all());
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,9 +22,12 @@ public final class NodeDestinations implements Destinations {
   private static final Pattern SCHEME = Pattern.compile("([A-Za-z][A-Za-z0-9-]{0,19})://");
   private static final int URI_LENGTH_MAX = 16_384;
   private static final Duration CALL_LIMIT = Duration.ofMinutes(10);
+  private static final Duration SILENCE = Duration.ofSeconds(30);
   private static final Map<String, Destinations> MOUNTED = new ConcurrentHashMap<>();
 
   private final DirectoryRules rules;
+  private final Map<String, String> environment;
+  private final Duration silence;
 
   /** Ends what {@link #mount} began. */
   public interface Mount extends AutoCloseable {
@@ -32,7 +36,16 @@ public final class NodeDestinations implements Destinations {
   }
 
   public NodeDestinations(DirectoryRules rules) {
+    this(rules, System.getenv(), SILENCE);
+  }
+
+  /**
+   * @param silence a request to a server fails when it sends nothing for so long
+   */
+  NodeDestinations(DirectoryRules rules, Map<String, String> environment, Duration silence) {
     this.rules = rules;
+    this.environment = environment;
+    this.silence = silence;
   }
 
   /** For tests: all nodes of this process find this storage under a scheme of its own. */
@@ -60,6 +73,8 @@ public final class NodeDestinations implements Destinations {
     Destinations mounted = MOUNTED.get(name);
     if (name.equals("file")) {
       return directory(uri, decode(uri, rest));
+    } else if (name.equals("s3")) {
+      return s3(S3Location.parse(uri, rest, environment));
     } else if (mounted != null) {
       return mounted.open(uri);
     }
@@ -67,6 +82,19 @@ public final class NodeDestinations implements Destinations {
         Kind.UNSUPPORTED,
         "backup destinations of the kind %s:// are not supported: use file:///path or s3://bucket/prefix"
             .formatted(name));
+  }
+
+  /** The SDK is an optional dependency, which embedded mode does not bring. */
+  private Destination s3(S3Location location) {
+    for (String type : List.of("services/s3/S3Client", "http/urlconnection/ProxyConfiguration")) {
+      if (getClass().getResource("/software/amazon/awssdk/" + type + ".class") == null) {
+        throw new ArchiveException(
+            Kind.UNSUPPORTED,
+            "backups in S3 need software.amazon.awssdk:s3 and url-connection-client"
+                + " on the class path");
+      }
+    }
+    return new DetachedDestination(new S3Destination(location, silence), CALL_LIMIT);
   }
 
   private Destination directory(String uri, String text) {
