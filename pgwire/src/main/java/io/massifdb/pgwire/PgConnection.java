@@ -127,6 +127,11 @@ public final class PgConnection {
     return open == null || open.transactionStatus() == 'I';
   }
 
+  /** No transaction is open, and nothing has begun since the last ReadyForQuery. */
+  public boolean isBetweenTransactions() {
+    return session != null && resting && isIdle();
+  }
+
   /** Tells the client of notifications at once if it is idle; otherwise it hears of them later. */
   public void notificationsCame() {
     SessionPort open = session;

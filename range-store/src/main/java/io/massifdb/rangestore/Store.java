@@ -41,6 +41,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 
 /**
  * One node's storage: all its replicas over one engine and one Raft loop. Opened over an engine and
@@ -293,20 +294,29 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
         .toList();
   }
 
-  /** Every range led here gets another leader, as far as that works within the budget. */
-  public void handOverLeases(Duration budget) throws InterruptedException {
+  /** While set, other stores hand no lease to this one. It still stands for election. */
+  public void declineLeases(boolean declines) {
+    loop.declineLeases(declines);
+  }
+
+  /**
+   * Every range led here gets another leader among {@code heirs}, as far as that works within the
+   * budget. Returns how many were tried.
+   */
+  public int handOverLeases(Duration budget, Predicate<NodeId> heirs) throws InterruptedException {
     long until = services.clock().monotonicNanos() + budget.toNanos();
     // Busy ranges are waited for one after another: the other half is for the moves themselves.
     long latchesUntil = until - budget.toNanos() / 2;
     List<CompletableFuture<Boolean>> moves = new ArrayList<>();
     for (Replica replica : present()) {
       long left = Math.max(0, latchesUntil - services.clock().monotonicNanos());
-      replica.handOver(Duration.ofNanos(left)).ifPresent(moves::add);
+      replica.handOver(Duration.ofNanos(left), heirs).ifPresent(moves::add);
     }
     for (CompletableFuture<Boolean> move : moves) {
       long left = Math.max(0, until - services.clock().monotonicNanos());
       var _ = services.clock().await(move, Duration.ofNanos(left));
     }
+    return moves.size();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.massifdb.server;
 
 import io.massifdb.cluster.allocator.AllocatorSettings;
+import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.Identity;
 import io.massifdb.cluster.membership.IdentityFile;
 import io.massifdb.cluster.membership.KnownClusterFile;
@@ -10,6 +11,7 @@ import io.massifdb.cluster.rpc.AddressBook;
 import io.massifdb.cluster.rpc.EventLoops;
 import io.massifdb.cluster.rpc.NettyTransport;
 import io.massifdb.cluster.rpc.TransportConfiguration;
+import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -26,6 +28,8 @@ import io.massifdb.server.console.Console;
 import io.massifdb.server.diagnostics.NodeDiagnostics;
 import io.massifdb.server.embedded.network.NodeCable;
 import io.massifdb.server.gateway.SqlServer;
+import io.massifdb.server.lifecycle.Drain;
+import io.massifdb.server.lifecycle.Readiness;
 import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.server.metrics.CertificateMetrics;
 import io.massifdb.server.node.Node;
@@ -66,7 +70,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeProcess implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
-  private static final Duration HAND_OVER = Duration.ofSeconds(1);
+  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
+  private static final Duration HAND_OVER_AT_STOP = Duration.ofSeconds(2);
+  private static final Duration HAND_OVER = Duration.ofSeconds(15);
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
   private final NodeConfiguration configuration;
@@ -88,6 +94,10 @@ public final class NodeProcess implements AutoCloseable {
   private final CompletableFuture<NodeId> ready = new CompletableFuture<>();
   private final CompletableFuture<String> failure = new CompletableFuture<>();
   private volatile @Nullable Node node;
+  private volatile @Nullable Drain drain;
+  private volatile @Nullable Readiness readiness;
+  private volatile boolean stopping;
+  private Duration drainTimeout = MemberSettings.DRAIN_TIMEOUT.defaultValue();
   private Tracer tracer = Tracer.OFF;
   private @Nullable RocksEngine engine;
   private long diskQuota;
@@ -239,13 +249,17 @@ public final class NodeProcess implements AutoCloseable {
 
   private void run(Identity identity) {
     try {
+      sql.startsBecause(() -> "the node is starting");
+      console.watch(this::trouble);
       Node member = open(identity);
+      Readiness start = Objects.requireNonNull(readiness);
+      sql.startsBecause(start::starting);
       if (configuration.acceptsClock()) {
         member.acceptClock();
       }
-      console.watch(member.health()::trouble);
+
       member.start();
-      membership.serve(member);
+      membership.serve(member, undo -> drainOnRequest(member, undo));
       member.awaitReady();
       member.awaitSettings();
       member.directory().serve(configuration.advertised().locality().zone());
@@ -253,12 +267,52 @@ public final class NodeProcess implements AutoCloseable {
       NodeDescriptor numbered = numbered(identity.self());
       console.show(new Console.View(numbered, member, Objects.requireNonNull(sql.logins()), audit));
       LOG.info("serving SQL: node={}", identity.self());
-      ready.complete(identity.self());
+      start.catchUp(() -> ready.complete(identity.self()));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (IOException | RuntimeException | Error e) {
       LOG.error("the node cannot start", e);
       fail(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Optional<String> trouble() {
+    if (stopping) {
+      return Optional.of("the node is shutting down");
+    }
+    Readiness present = readiness;
+    return present == null ? Optional.of("the node is starting") : present.trouble();
+  }
+
+  private ClusterReply drainOnRequest(Node member, boolean undo) throws InterruptedException {
+    Drain present = Objects.requireNonNull(drain);
+    if (stopping) {
+      return new ClusterReply.Refused("the node is shutting down");
+    }
+    if (undo) {
+      present.undo();
+      return new ClusterReply.Done();
+    }
+    return switch (present.run(member.settings().get(MemberSettings.DRAIN_TIMEOUT), HAND_OVER)) {
+      case DRAINED -> new ClusterReply.Done();
+      case KEEPS_LEASES ->
+          new ClusterReply.Refused(
+              "the node has no sessions any more, but no other node has taken some of its leases;"
+                  + " the drain goes on");
+      case UNDONE -> new ClusterReply.Refused("the drain was undone");
+    };
+  }
+
+  /** The node's own default of {@link MemberSettings#DRAIN_TIMEOUT}. */
+  public void drainTimeout(Duration timeout) {
+    life.lock();
+    try {
+      drainTimeout = timeout;
+      if (node != null) {
+        node.settings().override(MemberSettings.DRAIN_TIMEOUT, timeout);
+      }
+    } finally {
+      life.unlock();
     }
   }
 
@@ -315,6 +369,10 @@ public final class NodeProcess implements AutoCloseable {
     reportLimits();
     member.diskWatch().quota(diskQuota);
     member.diskWatch().start(scheduler);
+    member.settings().override(MemberSettings.DRAIN_TIMEOUT, drainTimeout);
+    Drain ofMember = new Drain(member, sql, clock, scheduler);
+    drain = ofMember;
+    readiness = new Readiness(member, ofMember, clock);
     node = member;
     return member;
   }
@@ -413,14 +471,18 @@ public final class NodeProcess implements AutoCloseable {
     membership.initialiseHere(password);
   }
 
-  /** Stops gracefully: statements in progress get a short grace, what was acknowledged stays. */
+  /** Drains and stops. Open transactions get a short grace; what was acknowledged stays. */
   @Override
   public void close() {
+    close(CLOSE_LIMIT);
+  }
+
+  private void close(Duration limit) {
     life.lock();
     try {
       if (!closed) {
         closed = true;
-        stop();
+        stop(limit);
       }
       console.close();
     } finally {
@@ -461,28 +523,34 @@ public final class NodeProcess implements AutoCloseable {
     return console;
   }
 
-  /** Nobody has to wait until the leases of a node that stops have run out. */
-  private static void handOver(Node stopping) {
+  /** As {@link #close}, but open transactions get the time of {@code drain.timeout}. */
+  public void shutDown() {
+    Node member = node;
+    close(member == null ? CLOSE_LIMIT : member.settings().get(MemberSettings.DRAIN_TIMEOUT));
+  }
+
+  private void stop(Duration limit) {
+    LOG.info("stopping");
+    stopping = true;
+    console.watch(this::trouble);
+    Drain present = drain;
     try {
-      stopping.handOverLeases(HAND_OVER);
+      if (present != null) {
+        var _ = present.run(limit, HAND_OVER_AT_STOP);
+      }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private void stop() {
-    LOG.info("stopping");
-    console.watch(() -> Optional.of("the node is shutting down"));
-    sql.drain();
     sql.close();
     console.close();
-    if (node != null) {
-      handOver(node);
-    }
     release();
   }
 
   private void release() {
+    if (drain != null && readiness != null) {
+      drain.close();
+      readiness.close();
+    }
     if (node != null) {
       node.close();
     }

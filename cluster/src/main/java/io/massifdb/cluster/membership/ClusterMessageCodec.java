@@ -9,6 +9,7 @@ import io.massifdb.cluster.proto.CheckInit;
 import io.massifdb.cluster.proto.Diagnostics;
 import io.massifdb.cluster.proto.DiagnosticsReply;
 import io.massifdb.cluster.proto.Done;
+import io.massifdb.cluster.proto.Finalize;
 import io.massifdb.cluster.proto.Identify;
 import io.massifdb.cluster.proto.Identity;
 import io.massifdb.cluster.proto.InitState;
@@ -70,6 +71,9 @@ public final class ClusterMessageCodec {
       case ClusterRequest.MoveReplica(long range, NodeId from, NodeId to) ->
           message.setMoveReplica(
               MoveReplica.newBuilder().setRange(range).setFrom(from.value()).setTo(to.value()));
+      case ClusterRequest.Drain(NodeId node, boolean undo) ->
+          message.getDrainBuilder().setNode(node.value()).setUndo(undo);
+      case ClusterRequest.Finalize _ -> message.setFinalize(Finalize.getDefaultInstance());
       case ClusterRequest.MoveLease(long range, NodeId to) ->
           message.setMoveLease(MoveLease.newBuilder().setRange(range).setTo(to.value()));
     }
@@ -101,6 +105,10 @@ public final class ClusterMessageCodec {
                 message.getMoveReplica().getRange(),
                 new NodeId(message.getMoveReplica().getFrom()),
                 new NodeId(message.getMoveReplica().getTo()));
+        case DRAIN ->
+            new ClusterRequest.Drain(
+                new NodeId(message.getDrain().getNode()), message.getDrain().getUndo());
+        case FINALIZE -> new ClusterRequest.Finalize();
         case MOVE_LEASE ->
             new ClusterRequest.MoveLease(
                 message.getMoveLease().getRange(), new NodeId(message.getMoveLease().getTo()));

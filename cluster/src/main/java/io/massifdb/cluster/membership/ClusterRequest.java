@@ -2,6 +2,7 @@ package io.massifdb.cluster.membership;
 
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
+import java.time.Duration;
 import java.util.List;
 
 /** What nodes and the command line ask a node on the channel CLUSTER. */
@@ -43,4 +44,13 @@ public sealed interface ClusterRequest {
 
   /** Moves the lease of a range. */
   record MoveLease(long range, NodeId to) implements ClusterRequest {}
+
+  /** Drains a node, or undoes that. The node that is asked passes it on. */
+  record Drain(NodeId node, boolean undo) implements ClusterRequest {
+    /** Longer than any drain. */
+    public static final Duration TIME_MAX = Duration.ofMinutes(65);
+  }
+
+  /** Finalizes an upgrade. */
+  record Finalize() implements ClusterRequest {}
 }

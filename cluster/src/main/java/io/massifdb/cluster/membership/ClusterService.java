@@ -38,6 +38,9 @@ public interface ClusterService {
   /** Blocks shortly. */
   ClusterReply moveLease(long range, NodeId to);
 
+  /** Blocks. Answers with the versions, or with why not. */
+  ClusterReply finalizeUpgrade();
+
   /** The format versions as this node read them last. */
   ClusterReply.Versions versions();
 

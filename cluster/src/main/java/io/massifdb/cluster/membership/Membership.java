@@ -60,6 +60,12 @@ public final class Membership {
   private final CompletableFuture<Identity> identity = new CompletableFuture<>();
   private final CompletableFuture<ClusterService> service = new CompletableFuture<>();
   private final ReentrantLock lock = new ReentrantLock();
+  private volatile Drainer drainer = _ -> notRunning();
+
+  /** Drains this node, or undoes that. Blocks. */
+  public interface Drainer {
+    ClusterReply drain(boolean undo) throws InterruptedException;
+  }
 
   /**
    * @param self this node's addresses; its number is not looked at
@@ -109,7 +115,8 @@ public final class Membership {
   }
 
   /** The node runs: requests that need it are served from now on. */
-  public void serve(ClusterService running) {
+  public void serve(ClusterService running, Drainer ofNode) {
+    drainer = ofNode;
     service.complete(running);
     Identity own = identity.join();
     List<String> members =
@@ -158,9 +165,18 @@ public final class Membership {
           service.isDone() ? service.join().setStanding(node, standing) : notRunning();
       case ClusterRequest.MoveReplica(long range, var from, var to) ->
           service.isDone() ? service.join().moveReplica(range, from, to) : notRunning();
+      case ClusterRequest.Drain drain -> service.isDone() ? drain(drain) : notRunning();
+      case ClusterRequest.Finalize _ ->
+          service.isDone() ? service.join().finalizeUpgrade() : notRunning();
       case ClusterRequest.MoveLease(long range, var to) ->
           service.isDone() ? service.join().moveLease(range, to) : notRunning();
     };
+  }
+
+  private ClusterReply drain(ClusterRequest.Drain request) throws InterruptedException {
+    return request.node().equals(identity.join().self())
+        ? drainer.drain(request.undo())
+        : caller.call(request.node(), request, ClusterRequest.Drain.TIME_MAX);
   }
 
   private ClusterReply diagnose(NodeId node) throws InterruptedException {
@@ -171,7 +187,10 @@ public final class Membership {
     return caller.call(node, new ClusterRequest.Diagnostics(asked), DIAGNOSING);
   }
 
-  private static ClusterReply notRunning() {
+  private ClusterReply notRunning() {
+    if (identity.isDone()) {
+      return new ClusterReply.Refused("the node is starting");
+    }
     return new ClusterReply.Refused(
         "the cluster is not initialised yet, or this node has not joined it: run `massif init`, or"
             + " see the node's log");

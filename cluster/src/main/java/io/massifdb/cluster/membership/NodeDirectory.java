@@ -47,6 +47,7 @@ public final class NodeDirectory {
   private final ReentrantLock rendering = new ReentrantLock();
   private volatile Presence own = new Presence(Presence.State.UNAVAILABLE, "");
   private volatile String text = "";
+  private volatile boolean draining;
 
   public NodeDirectory(
       String clusterId,
@@ -69,9 +70,9 @@ public final class NodeDirectory {
     render();
   }
 
-  /** This node is shutting down. */
-  public void drain() {
-    own = new Presence(Presence.State.DRAINING, own.zone());
+  /** Whether this node asks its clients to go. */
+  public void drain(boolean now) {
+    draining = now;
     render();
   }
 
@@ -81,6 +82,9 @@ public final class NodeDirectory {
   }
 
   private Presence own() {
+    if (draining) {
+      return new Presence(Presence.State.DRAINING, own.zone());
+    }
     return isStalled.getAsBoolean() ? new Presence(Presence.State.UNAVAILABLE, own.zone()) : own;
   }
 
@@ -101,6 +105,22 @@ public final class NodeDirectory {
     return heard.entrySet().stream()
         .anyMatch(
             it -> it.getValue().state() == Presence.State.SERVING && !silent.contains(it.getKey()));
+  }
+
+  /** False for a node that is known to be silent, starting or draining. */
+  public boolean takesLeases(NodeId node) {
+    Presence presence = presence(node);
+    return !silent.contains(node)
+        && (presence == null
+            || presence.state() == Presence.State.SERVING
+            || presence.state() == Presence.State.UNKNOWN);
+  }
+
+  /** Whether most nodes are silent. */
+  public boolean isCutOff() {
+    refresh();
+    Map<NodeId, NodeStanding> known = standings.get();
+    return isCutOff(members(known), known);
   }
 
   /** What the node said last; null when it has not answered yet. */

@@ -15,7 +15,13 @@ public final class NodeStates {
     return switch (standing) {
       case RETIRED -> "retired";
       case DECOMMISSIONING -> report.replicasOn(node) == 0 ? "decommissioned" : "decommissioning";
-      case ACTIVE -> report.unreachable().contains(node) ? UNREACHABLE : LIVE;
+      case ACTIVE -> {
+        NodeReport said = report.nodes().get(node);
+        if (report.unreachable().contains(node)) {
+          yield UNREACHABLE;
+        }
+        yield said != null && said.draining() ? "draining" : LIVE;
+      }
     };
   }
 }

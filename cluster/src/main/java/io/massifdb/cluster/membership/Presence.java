@@ -13,7 +13,7 @@ public record Presence(State state, String zone) {
     /** It is starting, or its store is stalled. */
     UNAVAILABLE,
     SERVING,
-    /** It is shutting down. */
+    /** It is shutting down, or was told to drain. */
     DRAINING
   }
 }

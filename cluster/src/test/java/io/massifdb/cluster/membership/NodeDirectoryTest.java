@@ -51,7 +51,7 @@ class NodeDirectoryTest {
 
   @Test
   void statesFollowTheNodes() {
-    directory.drain();
+    directory.drain(true);
     standings.put(new NodeId(2), NodeStanding.DECOMMISSIONING);
     answers.remove(3);
     assertThat(later()).isEqualTo("1,s:1,draining,a;2,s:2,decommissioning,b;3,s:3,down,");

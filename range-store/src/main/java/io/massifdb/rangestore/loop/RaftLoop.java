@@ -85,6 +85,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private final Snapshots snapshots;
   private final LogKeeper keeper;
   private final StallDetector stalls;
+  private volatile boolean declinesLeases;
   private final ApplyWorkers workers;
   private final GroupOpening opening;
   private final Absorptions absorptions;
@@ -116,8 +117,8 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     long incarnation = 1 | seams.random().split("incarnation").nextLong();
     this.stalls = new StallDetector(settings, seams.scheduler(), log.steps());
     this.workers = new ApplyWorkers(this, stalls);
-    this.frames = new OutgoingFrames(seams.transport(), incarnation, stalls::isStalled);
-    this.answers = new OutgoingFrames(seams.transport(), incarnation, stalls::isStalled);
+    this.frames = new OutgoingFrames(seams.transport(), incarnation, this::takesNoLeases);
+    this.answers = new OutgoingFrames(seams.transport(), incarnation, this::takesNoLeases);
     log.afterEachSync(answers::flush);
     this.snapshots =
         new Snapshots(this, seams.transport(), seams.random().split("transfers").nextLong());
@@ -234,6 +235,15 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   /** Why this store cannot serve although the loop ticks; empty while it can. Any thread. */
   public Optional<String> stall() {
     return Optional.ofNullable(stalls.cause());
+  }
+
+  /** Other stores then treat this one as stalled, when they look for a successor. Any thread. */
+  public void declineLeases(boolean declines) {
+    declinesLeases = declines;
+  }
+
+  private boolean takesNoLeases() {
+    return declinesLeases || stalls.isStalled();
   }
 
   public RaftActivity activity() {

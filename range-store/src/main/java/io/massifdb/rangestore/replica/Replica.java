@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -396,8 +397,8 @@ public final class Replica {
    * Another voter is to lead; empty when this one does not, or is alone. Evaluations under way are
    * waited for within the budget, then the locks stay behind.
    */
-  public Optional<CompletableFuture<Boolean>> handOver(Duration latchBudget)
-      throws InterruptedException {
+  public Optional<CompletableFuture<Boolean>> handOver(
+      Duration latchBudget, Predicate<NodeId> heirs) throws InterruptedException {
     RangeState state = applier.stateOrNull();
     if (state == null || !isLeaseholder()) {
       return Optional.empty();
@@ -405,6 +406,7 @@ public final class Replica {
     List<ReplicaDescriptor> others =
         state.descriptor().replicas().stream()
             .filter(other -> !other.learner() && other.replicaId() != group.replicaId())
+            .filter(other -> heirs.test(other.node()))
             .toList();
     return others.isEmpty()
         ? Optional.empty()

@@ -111,7 +111,7 @@ class LockHandOverTest {
     Replica replica = h.at(key("a"));
     List<LatchSpan> evaluation = List.of(LatchSpan.read(KeySpan.of(key("a"))));
     Guard stuck = Objects.requireNonNull(replica.concurrency().acquire(evaluation, Duration.ZERO));
-    assertThat(replica.handOver(Duration.ZERO).orElseThrow().join()).isTrue();
+    assertThat(replica.handOver(Duration.ZERO, _ -> true).orElseThrow().join()).isTrue();
     stuck.release();
     h.group("a").winLease();
     assertThat(isFree("a", LockStrength.EXCLUSIVE)).isTrue();

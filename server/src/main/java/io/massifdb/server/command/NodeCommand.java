@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code massif node status|list|decommission|recommission}. */
+/** {@code massif node status|list|drain|finalize|decommission|recommission}. */
 @Command(name = "node", description = "Nodes of the cluster.", mixinStandardHelpOptions = true)
 public final class NodeCommand {
   private static final Duration CALL = Duration.ofSeconds(10);
@@ -61,6 +61,7 @@ public final class NodeCommand {
           spoken == null ? "unknown" : spoken,
           versions.active());
     }
+    MaintenanceCalls.printPendingUpgrade(versions);
     return 0;
   }
 
@@ -74,6 +75,45 @@ public final class NodeCommand {
     for (NodeDescriptor node : report.members()) {
       System.out.println(node.id().value() + " " + NodeStates.of(node.id(), report));
     }
+    return 0;
+  }
+
+  /** Takes clients and leases off a node, or lets it serve again. */
+  @Command(
+      name = "drain",
+      description = {
+        "Move clients and leases from a node, so that it can be stopped without errors.",
+        "Open transactions get the time of the cluster setting drain.timeout.",
+        "Exit code 0: it may be stopped; 1: not yet; 2: bad usage."
+      },
+      mixinStandardHelpOptions = true)
+  int drain(
+      @Parameters(paramLabel = "NODE", description = "Its number.") int node,
+      @Option(names = "--undo", description = "Let it serve again, as a restart does.")
+          boolean undo,
+      @Mixin AdminConnection connection)
+      throws InterruptedException {
+    NodeId drained = new NodeId(node);
+    requireMember(drained, report(connection));
+    if (undo) {
+      MaintenanceCalls.undoDrain(drained, connection);
+    } else {
+      MaintenanceCalls.drain(drained, connection);
+    }
+    return 0;
+  }
+
+  /** Makes the newest format version the active one. */
+  @Command(
+      name = "finalize",
+      aliases = "finalise",
+      description = {
+        "Turn on the features of this release, after all nodes were upgraded to it.",
+        "The previous release cannot run on this cluster afterwards."
+      },
+      mixinStandardHelpOptions = true)
+  int finalizeUpgrade(@Mixin AdminConnection connection) throws InterruptedException {
+    MaintenanceCalls.finalizeUpgrade(connection);
     return 0;
   }
 

@@ -1,6 +1,7 @@
 package io.massifdb.server.command;
 
 import io.massifdb.cluster.rpc.HostAndPort;
+import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.Certificates;
 import io.massifdb.server.NodeConfiguration;
@@ -69,7 +70,9 @@ public final class StartCommand implements Callable<Integer> {
       names = "--range-split-bytes",
       paramLabel = "SIZE",
       converter = SizeConverter.class,
-      description = "split ranges above this size (default 64 MiB)")
+      description =
+          "split ranges above this size (default 64 MiB); the cluster setting range.split_size"
+              + " wins")
   private long rangeSplitBytes = NodeConfiguration.RANGE_SPLIT_BYTES;
 
   @Option(
@@ -86,7 +89,8 @@ public final class StartCommand implements Callable<Integer> {
       paramLabel = "DURATION",
       converter = DurationConverter.class,
       description =
-          "how long old versions can be read, as 4h, 30m, 10s (default 4h); the same on all nodes")
+          "how long old versions can be read, as 4h, 30m, 10s (default 4h); the cluster setting"
+              + " gc.ttl wins")
   private Duration gcTtl = NodeConfiguration.GC_TTL;
 
   @Option(
@@ -94,8 +98,18 @@ public final class StartCommand implements Callable<Integer> {
       paramLabel = "DURATION",
       converter = DurationConverter.class,
       description =
-          "a node that is silent for so long is replaced (default 5m); the same on all nodes")
+          "a node that is silent for so long is replaced (default 5m); the cluster setting"
+              + " allocator.dead_after wins")
   private Duration deadAfter = NodeConfiguration.DEAD_AFTER;
+
+  @Option(
+      names = "--drain-timeout",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      description =
+          "how long SIGTERM and a drain wait for open transactions (default 10s); the cluster"
+              + " setting drain.timeout wins")
+  private Duration drainTimeout = MemberSettings.DRAIN_TIMEOUT.defaultValue();
 
   @Option(
       names = "--lease-mode",
@@ -153,7 +167,7 @@ public final class StartCommand implements Callable<Integer> {
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, failure) -> LOG.error("{} ended with a failure", thread.getName(), failure));
     StartedNode node = start();
-    Runtime.getRuntime().addShutdownHook(new Thread(node::close, "shutdown"));
+    Runtime.getRuntime().addShutdownHook(new Thread(node::shutDown, "shutdown"));
     initialiseIfAlone(node.process());
     throw new IllegalStateException("the node cannot go on: " + node.process().awaitFailure());
   }
@@ -165,6 +179,7 @@ public final class StartCommand implements Callable<Integer> {
     StartedNode started = StartedNode.start(configuration);
     NodeProcess node = started.process();
     node.diskQuota(diskQuotaBytes);
+    node.drainTimeout(drainTimeout);
     if (configuration.trust() && !security.saysInsecure()) {
       say("no --certs: every user of this machine can connect as a superuser, without a password");
     }
@@ -225,6 +240,9 @@ public final class StartCommand implements Callable<Integer> {
     require(rangeSplitBytes > 0, "--range-split-bytes must be positive");
     require(gcTtl.isPositive(), "--gc-ttl must be positive");
     require(deadAfter.isPositive(), "--dead-after must be positive");
+    var _ =
+        checked(
+            "--drain-timeout", () -> MemberSettings.DRAIN_TIMEOUT.parse(drainTimeout.toString()));
     return new NodeConfiguration(
         directory,
         resolved.sql().toString(),

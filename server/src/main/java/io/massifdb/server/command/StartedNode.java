@@ -20,6 +20,12 @@ record StartedNode(NodeProcess process, DataDirectory directory) implements Auto
     }
   }
 
+  /** At SIGTERM. */
+  void shutDown() {
+    process.shutDown();
+    directory.close();
+  }
+
   @Override
   public void close() {
     process.close();

@@ -234,7 +234,9 @@ public final class Console implements AutoCloseable {
       String body =
           "{\"status\":\"%s\",\"reason\":\"%s\"}\n"
               .formatted(
-                  view == null ? "waiting for initialisation" : "unavailable",
+                  view != null
+                      ? "unavailable"
+                      : reason == null ? "waiting for initialisation" : "starting",
                   escaped(reason == null ? NOT_READY : reason));
       return new Response(503, Response.JSON, body);
     }

@@ -49,6 +49,16 @@ final class Discovery {
     return new SqlException(SqlState.CONNECTION_REJECTED, "this is node " + directory.identity());
   }
 
+  /**
+   * Ends an idle session. The routine tells our driver that it may send its statement elsewhere.
+   */
+  static SqlException drained() {
+    return new SqlException(
+            SqlState.ADMIN_SHUTDOWN, "terminating connection due to administrator command")
+        .withDetail("The node is draining. It has run nothing since its last answer.")
+        .withRoutine("massif_drain");
+  }
+
   private static boolean asks(Map<String, String> parameters, String option) {
     return parameters.getOrDefault("options", "").contains(option);
   }

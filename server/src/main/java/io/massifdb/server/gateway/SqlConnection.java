@@ -216,13 +216,17 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     lock.lock();
     try {
       working = false;
-      while (inbox.isEmpty() && !disconnected && !shuttingDown && idleFor == null) {
+      while (inbox.isEmpty() && !disconnected && !shuttingDown && idleFor == null && !isDrained()) {
         if (notified) {
           notified = false;
           protocol.notificationsCame();
         } else {
           changed.awaitUninterruptibly();
         }
+      }
+      if (!disconnected && isDrained()) {
+        var _ = protocol.fatal(Discovery.drained());
+        return false;
       }
       SqlException tooLong = idleFor;
       if (tooLong != null && inbox.isEmpty() && !disconnected) {
@@ -250,6 +254,17 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Under the lock. What is in the inbox has not begun to run, and never will. */
+  private boolean isDrained() {
+    if (!server.isDraining() || !protocol.isBetweenTransactions()) {
+      return false;
+    }
+    Discovery following = discovery;
+    return following == null
+        || !server.driversMayMove()
+        || (inbox.isEmpty() && !following.isBusy());
   }
 
   private void send(byte[] bytes, int length) {
@@ -352,10 +367,26 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     }
   }
 
-  /** Whether its client follows the list of nodes, and is at work. */
-  boolean mayLeaveByItself() {
-    Discovery following = discovery;
-    return following != null && (working || following.isBusy());
+  /** Makes a waiting session check whether a drain ends it. */
+  void lookAgain() {
+    lock.lock();
+    try {
+      changed.signalAll();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  boolean hasSession() {
+    return session != null;
+  }
+
+  void terminate() {
+    Session open = session;
+    if (open != null) {
+      open.terminate();
+      shutDown();
+    }
   }
 
   void abort() {
@@ -380,8 +411,15 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
 
   @Override
   public @Nullable SqlException identify(Map<String, String> parameters) {
-    return Discovery.asksIdentity(parameters)
-        ? Discovery.identity(started(server.directory()))
+    if (Discovery.asksIdentity(parameters)) {
+      return Discovery.identity(started(server.directory()));
+    }
+    return server.isDraining()
+        ? new SqlException(
+            SqlState.CANNOT_CONNECT_NOW,
+            "the database system is shutting down",
+            "The node is draining.",
+            "Connect to another node.")
         : null;
   }
 
@@ -471,10 +509,9 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     return started(server.logins());
   }
 
-  private static <T> T started(@Nullable T running) {
+  private <T> T started(@Nullable T running) {
     if (running == null) {
-      throw new SqlException(
-          SqlState.CANNOT_CONNECT_NOW, "the cluster is not initialised or still starting");
+      throw new SqlException(SqlState.CANNOT_CONNECT_NOW, server.whyStarting());
     }
     return running;
   }

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +36,6 @@ import org.jspecify.annotations.Nullable;
     "FutureReturnValueIgnored") // Netty's futures end in listeners or in channel closing
 public final class SqlServer implements AutoCloseable {
   private static final Duration GRACE = Duration.ofSeconds(3);
-  private static final Duration DRAIN = Duration.ofSeconds(2);
-  private static final Duration DRAIN_PAUSE = Duration.ofMillis(10);
 
   private final boolean trust;
   private final @Nullable SslContext tls;
@@ -52,6 +51,10 @@ public final class SqlServer implements AutoCloseable {
   private volatile @Nullable SqlServices services;
   private volatile @Nullable Logins logins;
   private volatile @Nullable NodeDirectory directory;
+  private volatile Supplier<String> starting =
+      () -> "the cluster is not initialised or still starting";
+  private volatile boolean draining;
+  private volatile boolean driversMayMove = true;
   private volatile CompletableFuture<Void> released = CompletableFuture.completedFuture(null);
 
   /**
@@ -177,27 +180,52 @@ public final class SqlServer implements AutoCloseable {
     return directory;
   }
 
+  /** What clients are told before {@link #serve}. */
+  public void startsBecause(Supplier<String> reason) {
+    starting = reason;
+  }
+
+  String whyStarting() {
+    return starting.get();
+  }
+
+  /** While set, logins are refused and sessions end between their transactions. */
+  public void drain(boolean now) {
+    driversMayMove = true;
+    draining = now;
+  }
+
+  boolean isDraining() {
+    return draining;
+  }
+
   /**
-   * Asks the clients that follow the list of nodes to go, and gives those at work a moment to end
-   * their transactions and move. Before {@link #close}.
+   * Ends the idle sessions of a draining server.
+   *
+   * @param letDriversMove spares those whose client is about to hear of the drain and go by itself
    */
-  public void drain() {
-    NodeDirectory nodes = directory;
-    SqlServices running = services;
-    if (nodes == null || running == null) {
-      return;
-    }
-    nodes.drain();
-    long deadline = running.clock().monotonicNanos() + DRAIN.toNanos();
-    try {
-      while (connections.stream().anyMatch(SqlConnection::mayLeaveByItself)
-          && nodes.othersServe()
-          && running.clock().monotonicNanos() - deadline < 0) {
-        running.clock().sleep(DRAIN_PAUSE);
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+  public void closeIdleSessions(boolean letDriversMove) {
+    driversMayMove = letDriversMove;
+    connections.forEach(SqlConnection::lookAgain);
+  }
+
+  boolean driversMayMove() {
+    return driversMayMove;
+  }
+
+  /** Connections that have logged in. */
+  public int sessions() {
+    return (int) connections.stream().filter(SqlConnection::hasSession).count();
+  }
+
+  /** As {@code pg_terminate_backend} for each session. */
+  public void terminateSessions() {
+    connections.forEach(SqlConnection::terminate);
+  }
+
+  /** Closes the sockets of all sessions: a client that does not read cannot be told. */
+  public void abortSessions() {
+    connections.stream().filter(SqlConnection::hasSession).forEach(SqlConnection::abort);
   }
 
   /** While held, no client's message is served, as by a paused process. */

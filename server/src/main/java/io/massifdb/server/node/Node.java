@@ -28,6 +28,7 @@ import io.massifdb.ddl.store.FirstCatalog;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.program.ScanProgramEvaluator;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -460,10 +461,21 @@ public final class Node implements ClusterService, AutoCloseable {
     oracleServer.confirmClock(seams.clock().wallMillis());
   }
 
-  /** Gives all leases to others, as far as they take them in time; before {@link #close}. */
-  public void handOverLeases(Duration budget) throws InterruptedException {
-    allocator.close();
-    store.handOverLeases(budget);
+  /** Tells drivers, other stores and the allocator whether to keep away from this node. */
+  public void drain(boolean draining) {
+    directory.drain(draining);
+    condition.setDraining(draining);
+    store.declineLeases(draining);
+  }
+
+  /** False once the node knows that its transactions cannot end. */
+  public boolean hasMajority() {
+    return !directory.isCutOff() && health.trouble().isEmpty();
+  }
+
+  /** Whether transactions that have ended here still have intents to resolve. */
+  public boolean isCleaningUp() {
+    return transactions.cleanupsRunning() > 0;
   }
 
   /**
@@ -547,6 +559,16 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public StoredSettings storedSettings() {
     return storedSettings;
+  }
+
+  @Override
+  public ClusterReply finalizeUpgrade() {
+    try {
+      version.finalizeUpgrade();
+      return versions();
+    } catch (SqlException e) {
+      return new ClusterReply.Refused(e.message() + (e.hint() == null ? "" : ". " + e.hint()));
+    }
   }
 
   public NodeDirectory directory() {

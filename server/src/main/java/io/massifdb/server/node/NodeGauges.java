@@ -21,6 +21,10 @@ public final class NodeGauges {
         "massif_format_version",
         "The cluster's active format version, as far as this node knows",
         node.version().active());
+    scrape.gauge(
+        "massif_upgrade_pending",
+        "1 while an upgrade waits to be finalized",
+        node.version().awaitsFinalizing() ? 1 : 0);
     scrape.gauge("massif_sql_connections", "Open SQL connections", connections);
     scrape.gauge(
         "massif_query_memory_bytes",

@@ -68,6 +68,9 @@ public final class RpcAccess implements CallerPolicy {
       case ClusterRequest.MoveReplica(long range, var from, var to) ->
           "move replica of range %d from node %d to node %d"
               .formatted(range, from.value(), to.value());
+      case ClusterRequest.Drain(var node, boolean undo) ->
+          (undo ? "undo drain of node " : "drain node ") + node.value();
+      case ClusterRequest.Finalize _ -> "finalize upgrade";
       case ClusterRequest.MoveLease(long range, var to) ->
           "move lease of range %d to node %d".formatted(range, to.value());
     };

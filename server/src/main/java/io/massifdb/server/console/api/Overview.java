@@ -107,6 +107,10 @@ public record Overview(
       String text = counted(ranges.underReplicated()) + " too few live replicas";
       problems.add(new Problem(WARNING, "under_replicated_ranges", null, text));
     }
+    if (node.version().awaitsFinalizing()) {
+      String text = "The upgrade is not finalized: run massif node finalize";
+      problems.add(new Problem(WARNING, "upgrade_pending", null, text));
+    }
     problems.sort(Comparator.comparing(problem -> problem.severity().equals(WARNING)));
     return problems;
   }

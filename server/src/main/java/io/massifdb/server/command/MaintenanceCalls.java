@@ -1,0 +1,87 @@
+package io.massifdb.server.command;
+
+import io.massifdb.cluster.health.RangeHealth;
+import io.massifdb.cluster.membership.ClusterReply;
+import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.cluster.membership.ClusterReply.StatusReport;
+import io.massifdb.cluster.membership.ClusterRequest;
+import io.massifdb.cluster.version.VersionRange;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.TransportException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What {@code massif node drain} and {@code finalize} do. */
+final class MaintenanceCalls {
+  private static final Duration CALL = Duration.ofSeconds(60);
+
+  /** What a node of format version 4 answers to a request that it does not know. */
+  private static final String UNKNOWN_REQUEST = "empty cluster request";
+
+  private MaintenanceCalls() {}
+
+  static void drain(NodeId node, AdminConnection connection) throws InterruptedException {
+    call(new ClusterRequest.Drain(node, false), ClusterRequest.Drain.TIME_MAX, connection);
+    List<Long> needy = rangesThatNeed(node, NodeCommand.report(connection));
+    if (!needy.isEmpty()) {
+      throw new IllegalStateException(
+          "node %d is drained, but must not be stopped: other nodes are down, and ranges %s would lose their majority"
+              .formatted(node.value(), needy.subList(0, Math.min(needy.size(), 20))));
+    }
+    System.out.println("node " + node.value() + " is drained and may be stopped");
+  }
+
+  static void undoDrain(NodeId node, AdminConnection connection) throws InterruptedException {
+    call(new ClusterRequest.Drain(node, true), CALL, connection);
+    System.out.println("node " + node.value() + " serves again");
+  }
+
+  static void finalizeUpgrade(AdminConnection connection) throws InterruptedException {
+    if (!(call(new ClusterRequest.Finalize(), CALL, connection)
+        instanceof ClusterReply.Versions versions)) {
+      throw new IllegalStateException("unexpected answer to Finalize");
+    }
+    System.out.println("format version " + versions.active() + " is active");
+  }
+
+  /** Says so if some node speaks a version that is not active. */
+  static void printPendingUpgrade(ClusterReply.Versions versions) {
+    int newest = versions.spoken().values().stream().mapToInt(VersionRange::newest).max().orElse(0);
+    if (newest > versions.active()) {
+      System.out.printf(
+          "%nThe upgrade to format version %d is not finalized. When all nodes speak it, run:"
+              + " massif node finalize%n",
+          newest);
+    }
+  }
+
+  /** A range with fewer than three voters survives no stop, whichever node it is. */
+  private static List<Long> rangesThatNeed(NodeId node, StatusReport report) {
+    List<NodeId> down = new ArrayList<>(report.unreachable());
+    down.add(node);
+    RangeHealth without = new RangeHealth(down, 0);
+    return report.ranges().stream()
+        .filter(range ->
+            range.replicas().contains(node)
+                && range.replicas().size() - range.learners().size() >= 3)
+        .filter(range ->
+            without.state(range.replicas(), range.learners()) == RangeHealth.State.UNAVAILABLE)
+        .map(RangeReport::id)
+        .toList();
+  }
+
+  private static ClusterReply call(
+      ClusterRequest request, Duration timeout, AdminConnection connection)
+      throws InterruptedException {
+    try {
+      return connection.call(request, timeout);
+    } catch (IllegalStateException | TransportException e) {
+      if (String.valueOf(e.getMessage()).contains(UNKNOWN_REQUEST)) {
+        throw new IllegalStateException(
+            "that node, or the one at --rpc, runs an older release, which lacks this command", e);
+      }
+      throw e;
+    }
+  }
+}

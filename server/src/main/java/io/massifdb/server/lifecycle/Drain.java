@@ -1,0 +1,205 @@
+package io.massifdb.server.lifecycle;
+
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.server.gateway.SqlServer;
+import io.massifdb.server.node.Node;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the work off a node:
+ *
+ * <pre>
+ * at once           not ready; logins get 57P03; drivers, peers and the allocator are told
+ * from then on      leases go to nodes that serve; sessions end between their transactions
+ * at the limit      the remaining sessions are terminated
+ * last              commits finish their clean-up, flows of other nodes' queries end
+ * </pre>
+ *
+ * <p>The node keeps its replicas and votes. It also stands for election, since it may be the only
+ * one that can win, and then gives the lease away again. Nothing is stored, so a restart ends the
+ * drain. Thread-safe.
+ */
+public final class Drain implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Drain.class);
+  private static final Duration PAUSE = Duration.ofMillis(10);
+  private static final Duration LEASE_ROUND = Duration.ofSeconds(1);
+  private static final Duration LEASE_WATCH = Duration.ofMillis(200);
+
+  /** For a driver's statement that is running at the limit, and for terminated sessions. */
+  private static final Duration LAST_MOMENT = Duration.ofMillis(500);
+
+  /** Requests that are on their way to a former leaseholder get its redirect in this time. */
+  private static final Duration REDIRECTS = Duration.ofMillis(100);
+
+  /** How a drain has ended. */
+  public enum Outcome {
+    DRAINED,
+    /** Other nodes could serve some of its ranges, and have not taken them in time. */
+    KEEPS_LEASES,
+    UNDONE
+  }
+
+  private final Node node;
+  private final SqlServer sql;
+  private final Clock clock;
+  private final Scheduler scheduler;
+  private final ReentrantLock switching = new ReentrantLock();
+  private final ReentrantLock handingOver = new ReentrantLock();
+
+  /** Stands for one drain, from its beginning until it is undone. */
+  private final AtomicReference<@Nullable Object> current = new AtomicReference<>();
+
+  private volatile long movedLeaseNanos;
+  private volatile boolean closed;
+
+  public Drain(Node node, SqlServer sql, Clock clock, Scheduler scheduler) {
+    this.node = node;
+    this.sql = sql;
+    this.clock = clock;
+    this.scheduler = scheduler;
+    this.movedLeaseNanos = clock.monotonicNanos() - REDIRECTS.toNanos();
+  }
+
+  public boolean isDraining() {
+    return current.get() != null;
+  }
+
+  /**
+   * Begins the drain, unless it is under way, and blocks until it is done.
+   *
+   * @param limit for open transactions and running statements
+   * @param leaseLimit how much longer the leases may take
+   */
+  public Outcome run(Duration limit, Duration leaseLimit) throws InterruptedException {
+    Object drain = begin();
+    long deadline = after(limit);
+    // Without a majority no transaction can end, as when all nodes stop at once.
+    BooleanSupplier worthWaiting = () -> goesOn(drain) && node.hasMajority();
+    await(
+        deadline,
+        () ->
+            worthWaiting.getAsBoolean()
+                && hasSessionsAfterClosingIdle(node.directory().othersServe()));
+    await(after(LAST_MOMENT), () -> goesOn(drain) && hasSessionsAfterClosingIdle(false));
+    if (goesOn(drain) && sql.sessions() > 0) {
+      LOG.warn("the drain ends sessions that are still at work: count={}", sql.sessions());
+      sql.terminateSessions();
+      await(after(LAST_MOMENT), () -> goesOn(drain) && sql.sessions() > 0);
+      if (goesOn(drain)) {
+        sql.abortSessions();
+      }
+    }
+    long leaseDeadline = after(leaseLimit);
+    boolean keepsLeases = handOver(drain);
+    while (keepsLeases && worthWaiting.getAsBoolean() && !isPast(leaseDeadline)) {
+      clock.sleep(PAUSE);
+      keepsLeases = handOver(drain);
+    }
+    await(deadline, () -> worthWaiting.getAsBoolean() && node.services().flows().size() > 0);
+    await(after(LAST_MOMENT), () -> worthWaiting.getAsBoolean() && node.isCleaningUp());
+    await(movedLeaseNanos + REDIRECTS.toNanos(), worthWaiting);
+    if (!goesOn(drain)) {
+      return Outcome.UNDONE;
+    }
+    return keepsLeases ? Outcome.KEEPS_LEASES : Outcome.DRAINED;
+  }
+
+  /** The node serves again. */
+  public void undo() {
+    switching.lock();
+    try {
+      if (current.getAndSet(null) != null) {
+        sql.drain(false);
+        node.drain(false);
+        LOG.info("the drain is undone");
+      }
+    } finally {
+      switching.unlock();
+    }
+  }
+
+  private Object begin() {
+    switching.lock();
+    try {
+      Object present = current.get();
+      if (present != null) {
+        return present;
+      }
+      Object drain = new Object();
+      current.set(drain);
+      LOG.info("draining: sessions={}", sql.sessions());
+      node.drain(true);
+      sql.drain(true);
+      scheduler.spawn("drain", () -> keepLeasesAway(drain));
+      return drain;
+    } finally {
+      switching.unlock();
+    }
+  }
+
+  private boolean goesOn(Object drain) {
+    return drain.equals(current.get()) && !closed;
+  }
+
+  private boolean hasSessionsAfterClosingIdle(boolean letDriversMove) {
+    sql.closeIdleSessions(letDriversMove);
+    return sql.sessions() > 0;
+  }
+
+  private void keepLeasesAway(Object drain) {
+    try {
+      while (goesOn(drain)) {
+        var _ = handOver(drain);
+        clock.sleep(LEASE_WATCH);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      if (!closed) {
+        LOG.warn("a draining node no longer hands its leases over", e);
+      }
+    }
+  }
+
+  /** Whether there was a lease to give away. */
+  private boolean handOver(Object drain) throws InterruptedException {
+    handingOver.lock();
+    try {
+      boolean any =
+          goesOn(drain)
+              && node.store().handOverLeases(LEASE_ROUND, node.directory()::takesLeases) > 0;
+      if (any) {
+        movedLeaseNanos = clock.monotonicNanos();
+      }
+      return any;
+    } finally {
+      handingOver.unlock();
+    }
+  }
+
+  private void await(long deadlineNanos, BooleanSupplier waiting) throws InterruptedException {
+    while (waiting.getAsBoolean() && !isPast(deadlineNanos)) {
+      clock.sleep(PAUSE);
+    }
+  }
+
+  private long after(Duration time) {
+    return clock.monotonicNanos() + time.toNanos();
+  }
+
+  private boolean isPast(long deadlineNanos) {
+    return clock.monotonicNanos() - deadlineNanos >= 0;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}

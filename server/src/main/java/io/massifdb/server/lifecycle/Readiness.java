@@ -1,0 +1,104 @@
+package io.massifdb.server.lifecycle;
+
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.rangestore.ReplicaStatus;
+import io.massifdb.server.node.Node;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What {@code /health} says of a member, from its start on. Thread-safe. */
+public final class Readiness implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Readiness.class);
+  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Duration ASK_AGAIN = Duration.ofSeconds(2);
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final Node node;
+  private final Drain drain;
+  private final Clock clock;
+  private volatile boolean servesSql;
+  private volatile int behind = -1;
+  private volatile boolean closed;
+
+  public Readiness(Node node, Drain drain, Clock clock) {
+    this.node = node;
+    this.drain = drain;
+    this.clock = clock;
+  }
+
+  /** Why the node should get no clients, and no other node should be stopped. Never blocks. */
+  public Optional<String> trouble() {
+    if (drain.isDraining()) {
+      return Optional.of("the node is draining");
+    }
+    if (!servesSql) {
+      return Optional.of(starting());
+    }
+    int ranges = behind;
+    return node.health()
+        .trouble()
+        .or(() ->
+            ranges == 0
+                ? Optional.empty()
+                : Optional.of(
+                    "the node is catching up"
+                        + (ranges < 0 ? "" : ": " + ranges + " of its replicas lag")));
+  }
+
+  /** Why a member serves no SQL yet. */
+  public String starting() {
+    return node.settings().isLoaded()
+        ? "the node is starting and waits for the catalog; if `massif init` was cut short, run it"
+            + " again"
+        : "the node is starting and waits for a majority of its cluster";
+  }
+
+  /**
+   * The node serves SQL. Blocks until it has caught up.
+   *
+   * @param goOn is run then, or when that takes long
+   */
+  public void catchUp(Runnable goOn) throws InterruptedException {
+    servesSql = true;
+    CatchUp catchUp = new CatchUp(node.id());
+    long began = clock.monotonicNanos();
+    long asked = began - ASK_AGAIN.toNanos();
+    boolean patient = true;
+    while (!closed) {
+      if (clock.monotonicNanos() - asked >= ASK_AGAIN.toNanos()) {
+        catchUp.note(node.status());
+        asked = clock.monotonicNanos();
+      }
+      behind = catchUp.behind(applied());
+      if (behind == 0) {
+        break;
+      }
+      if (patient && clock.monotonicNanos() - began > PATIENCE.toNanos()) {
+        patient = false;
+        LOG.warn("the node serves SQL, but is still catching up: replicas={}", behind);
+        goOn.run();
+      }
+      clock.sleep(PAUSE);
+    }
+    if (patient) {
+      goOn.run();
+    }
+  }
+
+  private Map<Long, Long> applied() {
+    Map<Long, Long> indexes = new TreeMap<>();
+    for (ReplicaStatus replica : node.store().replicas()) {
+      indexes.put(replica.descriptor().id().value(), replica.appliedIndex());
+    }
+    return indexes;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}

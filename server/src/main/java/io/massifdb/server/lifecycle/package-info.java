@@ -1,0 +1,8 @@
+/**
+ * How a node comes and goes without disturbing clients: {@link io.massifdb.server.lifecycle.Drain}
+ * before it stops, {@link io.massifdb.server.lifecycle.CatchUp} after it has started.
+ */
+@NullMarked
+package io.massifdb.server.lifecycle;
+
+import org.jspecify.annotations.NullMarked;
