@@ -89,7 +89,8 @@ public final class StoredSettings {
     }
   }
 
-  private static SortedMap<String, String> decode(List<KeyValue> pairs) {
+  /** Names and values of entries under {@link Keys#SETTINGS}. */
+  public static SortedMap<String, String> decode(List<KeyValue> pairs) {
     KeySpan area = KeySpan.prefix(Keys.SETTINGS);
     SortedMap<String, String> values = new TreeMap<>();
     for (KeyValue pair : pairs) {

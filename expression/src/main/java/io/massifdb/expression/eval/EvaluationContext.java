@@ -115,6 +115,11 @@ public interface EvaluationContext {
     throw gatewayOnly("massif_transaction_status");
   }
 
+  /// `massif_cluster_time()`: the present in the order of transactions.
+  default long clusterMicros() {
+    throw gatewayOnly("massif_cluster_time");
+  }
+
   /// Unique in the cluster, and larger for a transaction that began later.
   default long transactionId() {
     throw gatewayOnly("txid_current");

@@ -65,7 +65,11 @@ public final class SessionLargeObjects implements LargeObjects {
   @Override
   public long create(long oid) {
     long chosen = oid == 0 ? newId.getAsLong() : oid;
-    if (entry(chosen) != null) {
+    // A user or a restore may have taken numbers that this node still has in stock.
+    while (oid == 0 && entry(chosen) != null) {
+      chosen = newId.getAsLong();
+    }
+    if (oid != 0 && entry(chosen) != null) {
       throw new SqlException(
           SqlState.UNIQUE_VIOLATION,
           "duplicate key value violates unique constraint"

@@ -14,6 +14,7 @@ import io.massifdb.expression.zone.Zone;
 import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.sqlengine.restore.ClusterTime;
 import io.massifdb.sqlengine.settings.SearchPath;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.SnapshotSharing;
@@ -111,6 +112,11 @@ public final class SessionEvaluation implements EvaluationContext {
   @Override
   public long clockMicros() {
     return services.nowMicros();
+  }
+
+  @Override
+  public long clusterMicros() {
+    return ClusterTime.micros(services);
   }
 
   @Override

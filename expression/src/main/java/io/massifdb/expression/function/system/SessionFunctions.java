@@ -140,6 +140,9 @@ public final class SessionFunctions {
             (a, site) -> site.context().transactionStatus(text(a, 0)))
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
     registry
+        .strict("massif_cluster_time() timestamptz", (_, site) -> site.context().clusterMicros())
+        .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+    registry
         .strict("pg_export_snapshot() text", (_, site) -> site.context().exportSnapshot())
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
     for (String name : List.of("txid_current", "pg_current_xact_id")) {

@@ -1,0 +1,57 @@
+package io.massifdb.ddl.restore;
+
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.cluster.archive.DataFile;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Key;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * The tasks of a restore. Both lists have one for each {@link Piece}.
+ *
+ * @param checks read every file once
+ */
+public record RestoreTasks(List<RestoreTask> checks, List<RestoreTask> loads) {
+
+  public static RestoreTasks of(
+      long jobId, RestoreDetails details, Selection selection, List<DataFile> files) {
+    List<Descriptor> owners = selection.owners();
+    NavigableMap<Key, Descriptor> byPrefix = new TreeMap<>();
+    owners.forEach(it -> byPrefix.put(new Key(KeyCodec.tablePrefix(it.id())), it));
+    NavigableMap<Key, EntryRewriter> byEnd = new TreeMap<>();
+    EntryRewriter.of(owners, details.ids()).forEach(it -> byEnd.put(it.span().end(), it));
+    List<Piece> pieces =
+        Piece.cut(files, Each.map(byEnd.values(), EntryRewriter::span), details.pieceBytes());
+
+    List<RestoreTask> checks = new ArrayList<>();
+    List<RestoreTask> loads = new ArrayList<>();
+    for (Piece piece : pieces) {
+      Key start = piece.span().start();
+      Key from = Objects.requireNonNullElse(byPrefix.floorKey(start), start);
+      Map.Entry<Key, EntryRewriter> first = byEnd.higherEntry(start);
+      long bytes = piece.files().stream().mapToLong(DataFile::plainBytes).sum();
+      // Small tables are not worth a range.
+      boolean apart = bytes >= details.pieceBytes() / 4;
+      RestoreTask.Load load =
+          new RestoreTask.Load(
+              piece.span(),
+              List.copyOf(byPrefix.subMap(from, piece.span().end()).values()),
+              details.ids(),
+              first != null && apart ? first.getValue().border(start) : null);
+      checks.add(new RestoreTask(jobId, details.source(), piece.ownFiles(), null));
+      loads.add(new RestoreTask(jobId, details.source(), piece.files(), load));
+    }
+    return new RestoreTasks(checks, loads);
+  }
+
+  /** All files that the restore reads. */
+  public List<DataFile> files() {
+    return checks.stream().flatMap(it -> it.files().stream()).toList();
+  }
+}

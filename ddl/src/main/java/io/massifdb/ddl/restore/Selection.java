@@ -1,0 +1,157 @@
+package io.massifdb.ddl.restore;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongPredicate;
+
+/**
+ * The objects that a restore takes out of a backup's catalog, under their old ids. Tables bring
+ * their types and the sequences that they own. Databases and schemas are listed for every relation,
+ * also where the restore only adds to existing ones.
+ *
+ * @param source the backup's whole catalog
+ * @param remarks what was left out, for the user
+ */
+public record Selection(
+    RestoreRequest request, CatalogSnapshot source, CatalogSnapshot chosen, List<String> remarks) {
+
+  /**
+   * Depends on nothing but its arguments, so that a node that takes the job over chooses the same.
+   *
+   * @throws SqlException 42704 if an object needs one that is not restored
+   */
+  public static Selection of(CatalogSnapshot source, RestoreRequest request) {
+    SortedMap<Long, Relation> relations = new TreeMap<>();
+    Set<Long> ids = Set.copyOf(request.targets().ids());
+    for (Relation relation : source.relations()) {
+      if (isAskedFor(relation, request, ids) && !isTemporary(relation.schemaId(), source)) {
+        relations.put(relation.id(), withFinishedIndexes(relation));
+      }
+    }
+    List<String> remarks = new ArrayList<>();
+    if (request.isOfTables()) {
+      List.copyOf(relations.values()).forEach(it -> addTypes(it, source, relations));
+    }
+    new MissingObjects(source, request, relations, remarks).settle();
+
+    Set<Long> parents = new TreeSet<>();
+    relations.values().forEach(it -> parents.addAll(List.of(it.databaseId(), it.schemaId())));
+    LongPredicate whole = id -> request.isOfCluster() || ids.contains(id);
+    CatalogSnapshot chosen =
+        CatalogSnapshot.of(
+            0,
+            Each.filter(source.databases(), it -> whole.test(it.id()) || parents.contains(it.id())),
+            Each.filter(
+                source.schemas(),
+                it ->
+                    (whole.test(it.databaseId()) || parents.contains(it.id()))
+                        && !CatalogNames.isTemporary(it.name())),
+            relations.values(),
+            request.isOfCluster() ? source.roles() : List.of());
+    return new Selection(request, source, chosen, List.copyOf(remarks));
+  }
+
+  private static boolean isAskedFor(Relation relation, RestoreRequest request, Set<Long> ids) {
+    return switch (request.targets().kind()) {
+      case CLUSTER -> true;
+      case DATABASES -> ids.contains(relation.databaseId());
+      case TABLES ->
+          ids.contains(relation.id())
+              || (relation instanceof SequenceDescriptor sequence
+                  && ids.contains(sequence.ownerTableId()));
+    };
+  }
+
+  static boolean isTemporary(long schemaId, CatalogSnapshot source) {
+    return source.schema(schemaId).filter(it -> !CatalogNames.isTemporary(it.name())).isEmpty();
+  }
+
+  /** The statement that was building or dropping an index at that moment had not returned. */
+  private static Relation withFinishedIndexes(Relation relation) {
+    return relation instanceof TableDescriptor table
+        ? table.withIndexes(table.publicIndexes())
+        : relation;
+  }
+
+  private static void addTypes(Relation user, CatalogSnapshot source, Map<Long, Relation> into) {
+    Set<Long> used = new TreeSet<>();
+    if (user instanceof TableDescriptor table) {
+      for (ColumnDescriptor column : table.columns()) {
+        if (column.state().isPublic()) {
+          addOids(column.type(), used);
+        }
+      }
+    } else if (user instanceof TypeDescriptor type) {
+      addOids(type.type(), used);
+    }
+    for (Definition definition : Definition.of(user)) {
+      definition.references().forEach(it -> used.add(it.objectId()));
+    }
+    for (long id : used) {
+      if (source.relation(id).orElse(null) instanceof TypeDescriptor type
+          && !isTemporary(type.schemaId(), source)
+          && into.putIfAbsent(id, type) == null) {
+        addTypes(type, source, into);
+      }
+    }
+  }
+
+  private static void addOids(SqlType type, Set<Long> into) {
+    into.add((long) type.catalogOid());
+    TypeParts.of(type).forEach(part -> addOids(part, into));
+  }
+
+  /** The tables and materialized views. */
+  public List<TableDescriptor> storedTables() {
+    List<TableDescriptor> tables = new ArrayList<>();
+    for (Relation relation : chosen.relations()) {
+      if (relation instanceof TableDescriptor table && !table.isView()) {
+        tables.add(table);
+      }
+    }
+    return tables;
+  }
+
+  /** The databases whose large objects are restored. */
+  public List<DatabaseDescriptor> wholeDatabases() {
+    return request.isOfTables() ? List.of() : List.copyOf(chosen.databases());
+  }
+
+  /** The objects under whose ids something is stored, in the order of their keys. */
+  public List<Descriptor> owners() {
+    List<Descriptor> owners = new ArrayList<>(storedTables());
+    owners.addAll(wholeDatabases());
+    owners.sort(Comparator.comparingLong(Descriptor::id));
+    return owners;
+  }
+
+  /** Every descriptor that was chosen: databases, schemas, relations, then roles. */
+  List<Descriptor> descriptors() {
+    return Each.map(chosen.changesSince(CatalogSnapshot.empty()), DescriptorChange::descriptor);
+  }
+
+  /** As messages name a relation of the backup. */
+  static String describe(Relation relation, CatalogSnapshot source) {
+    String schema = source.schema(relation.schemaId()).map(it -> it.name() + ".").orElse("");
+    return relation.kindName() + " \"" + schema + relation.name() + "\"";
+  }
+}

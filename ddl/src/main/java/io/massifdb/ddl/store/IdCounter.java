@@ -1,0 +1,36 @@
+package io.massifdb.ddl.store;
+
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.kvapi.KeyValue;
+import java.util.List;
+
+/** The counter behind {@link CatalogStore#newId}, for whoever brings objects of another cluster. */
+public final class IdCounter {
+  private IdCounter() {}
+
+  /** The highest id that the counter among these entries had given out; 0 if it is not there. */
+  public static long highest(List<KeyValue> systemEntries) {
+    for (KeyValue entry : systemEntries) {
+      byte[] value = entry.value();
+      if (value != null && entry.key().equals(CatalogKeys.LAST_ID)) {
+        return FirstCatalog.FIRST_ID - 1 + CatalogKeys.longValue(value);
+      }
+    }
+    return 0;
+  }
+
+  /** Takes consecutive ids that all lie above {@code floor}, and returns the first. */
+  public static long take(MetaEntries entries, int count, long floor) {
+    while (true) {
+      byte[] present = entries.get(CatalogKeys.LAST_ID);
+      long taken =
+          Math.max(
+              present == null ? 0 : CatalogKeys.longValue(present),
+              floor - FirstCatalog.FIRST_ID + 1);
+      byte[] raised = CatalogKeys.longBytes(taken + count);
+      if (entries.compareAndSetOnce(CatalogKeys.LAST_ID, present, raised)) {
+        return FirstCatalog.FIRST_ID + taken;
+      }
+    }
+  }
+}

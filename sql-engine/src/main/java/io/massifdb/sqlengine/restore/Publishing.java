@@ -1,0 +1,151 @@
+package io.massifdb.sqlengine.restore;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.ddl.job.JobRun;
+import io.massifdb.ddl.lease.StaleCatalogException;
+import io.massifdb.ddl.restore.ClusterRestoration;
+import io.massifdb.ddl.restore.IdMap;
+import io.massifdb.ddl.restore.Restoration;
+import io.massifdb.ddl.restore.Selection;
+import io.massifdb.ddl.store.CatalogCommit;
+import io.massifdb.ddl.store.CatalogDraft;
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.ddl.store.LargeObjectKeys;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.StatementErrors;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.ScanChunk;
+import io.massifdb.txnlayer.ScanCursor;
+import io.massifdb.txnlayer.ScanSpec;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The one transaction that makes a restore visible. It also marks the job as past cancelling, so
+ * the job's record tells whether a commit with a lost answer took effect.
+ */
+final class Publishing {
+  private static final int ATTEMPTS_MAX = 50;
+
+  private final SqlServices services;
+  private final Selection selection;
+  private final IdMap ids;
+
+  Publishing(SqlServices services, Selection selection, IdMap ids) {
+    this.services = services;
+    this.selection = selection;
+    this.ids = ids;
+  }
+
+  /** Returns the catalog with the restored objects; throws if they do not fit into it now. */
+  Restoration check() {
+    Transaction reader = services.transactions().begin(IsolationLevel.SERIALIZABLE, true);
+    try {
+      Restoration restoration = Restoration.of(selection, ids, services.catalog().read(reader));
+      keptDatabases().forEach(database -> requireNoLargeObjects(reader, database));
+      return restoration;
+    } finally {
+      reader.rollback();
+    }
+  }
+
+  /** Returns when every node knows the objects. */
+  void run(JobRun run) {
+    for (int attempt = 1; ; attempt++) {
+      run.check();
+      CatalogCommit commit;
+      Transaction writer = services.transactions().begin(IsolationLevel.SERIALIZABLE, false);
+      try {
+        commit = write(writer, run);
+        writer.commit();
+      } catch (TransactionException | StaleCatalogException e) {
+        if (!StatementErrors.isRetryable(e)) {
+          throw e;
+        }
+        if (attempt == ATTEMPTS_MAX) {
+          throw StatementErrors.sql(e, services.catalog().latest(), EvaluationContext.NONE);
+        }
+        continue;
+      } finally {
+        writer.rollback();
+      }
+      services.catalog().publish(commit, Set.of(), List.of(), run::check);
+      return;
+    }
+  }
+
+  private CatalogCommit write(Transaction writer, JobRun run) {
+    CatalogStore catalog = services.catalog();
+    writer.beginStatement();
+    keptDatabases().forEach(database -> moveLargeObjects(writer, database, run));
+    catalog.catchUp(writer);
+    CatalogDraft draft = catalog.draft(catalog.latest());
+    catalog.change(writer, draft, Restoration.of(selection, ids, draft.recording()).catalog());
+    run.commitTo(writer);
+    return catalog.write(writer, draft);
+  }
+
+  /** Those that keep their ids. Sessions see their large objects, which are ingested elsewhere. */
+  private List<DatabaseDescriptor> keptDatabases() {
+    return Each.filter(selection.wholeDatabases(), it -> ids.exists(it.id()));
+  }
+
+  private void requireNoLargeObjects(Transaction transaction, DatabaseDescriptor database) {
+    ScanSpec first = ScanSpec.all(LargeObjectKeys.entries(ids.id(database.id()))).withLimit(1);
+    forEach(
+        transaction,
+        first,
+        _ -> {
+          throw ClusterRestoration.notEmpty(
+              "large objects in database \"" + database.name() + "\"");
+        });
+  }
+
+  private void moveLargeObjects(Transaction writer, DatabaseDescriptor database, JobRun run) {
+    requireNoLargeObjects(writer, database);
+    byte[] staged = KeyCodec.tablePrefix(ids.storageId(database.id()));
+    Key place = new Key(KeyCodec.tablePrefix(ids.id(database.id())));
+    forEach(
+        writer,
+        ScanSpec.all(KeySpan.prefix(new Key(staged))),
+        pair -> {
+          run.check();
+          byte[] key = pair.key().bytes();
+          writer.put(
+              Keys.append(place, Arrays.copyOfRange(key, staged.length, key.length)),
+              requireNonNull(pair.value()),
+              null);
+        });
+    drop(writer, ids.storageId(database.id()));
+  }
+
+  /** Hands what lies under an id to the removal of dropped data. */
+  static void drop(Transaction writer, long storageId) {
+    writer.put(
+        Keys.append(CatalogKeys.DROPPED, KeyCodec.tablePrefix(storageId)), new byte[0], null);
+  }
+
+  static void forEach(Transaction transaction, ScanSpec spec, Consumer<KeyValue> action) {
+    try (ScanCursor cursor = transaction.scan(spec)) {
+      for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
+        if (chunk instanceof ScanChunk.Pairs(var pairs)) {
+          pairs.forEach(action);
+        }
+      }
+    }
+  }
+}

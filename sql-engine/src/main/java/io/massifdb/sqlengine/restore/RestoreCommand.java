@@ -1,0 +1,218 @@
+package io.massifdb.sqlengine.restore;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.cluster.archive.DataFiles;
+import io.massifdb.cluster.archive.Seal;
+import io.massifdb.ddl.backup.BackupChain;
+import io.massifdb.ddl.backup.BackupCollection;
+import io.massifdb.ddl.backup.BackupNames;
+import io.massifdb.ddl.backup.BackupScope;
+import io.massifdb.ddl.job.JobDefinition;
+import io.massifdb.ddl.job.JobKind;
+import io.massifdb.ddl.restore.IdAssignment;
+import io.massifdb.ddl.restore.IdMap;
+import io.massifdb.ddl.restore.RestoreCodec;
+import io.massifdb.ddl.restore.RestoreDetails;
+import io.massifdb.ddl.restore.RestoreRequest;
+import io.massifdb.ddl.restore.RestoreRequest.Skipped;
+import io.massifdb.ddl.restore.RestoreSource;
+import io.massifdb.ddl.restore.RestoreTargets;
+import io.massifdb.ddl.restore.RestoreTasks;
+import io.massifdb.ddl.restore.Selection;
+import io.massifdb.ddl.store.IdCounter;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.archive.Destination;
+import io.massifdb.kvapi.archive.Destinations;
+import io.massifdb.sqlengine.backup.JobArguments;
+import io.massifdb.sqlengine.session.SessionContext;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlfrontend.tree.BackupTargets;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.TextArgument;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns a RESTORE statement into a job. It refuses all that the manifests, a listing of the files
+ * and the catalog tell to be wrong; the job reads every file before it writes.
+ */
+public final class RestoreCommand {
+  private static final String NEW_NAME = "new_db_name";
+  private static final String INTO = "into_db";
+  private static final String PASSPHRASE = "encryption_passphrase";
+  private static final String DETACHED = "detached";
+  private static final int NAME_BYTES_MAX = 63;
+
+  private final SessionContext session;
+  private final SqlServices services;
+  private final Destinations destinations;
+  private final Statement.Restore statement;
+  private final JobArguments arguments;
+
+  /**
+   * @param remarks what will differ from the backup
+   */
+  public record Planned(JobDefinition definition, boolean detached, List<String> remarks) {}
+
+  public RestoreCommand(
+      SessionContext session,
+      SqlServices services,
+      Destinations destinations,
+      Statement.Restore statement,
+      JobArguments arguments) {
+    this.session = session;
+    this.services = services;
+    this.destinations = destinations;
+    this.statement = statement;
+    this.arguments = arguments;
+  }
+
+  public Planned plan() {
+    Set<Skipped> skipped = skipped();
+    boolean detached = arguments.flag(statement.options(), DETACHED, false);
+    String database = database();
+    String uri = arguments.text(statement.uri());
+    Destination destination = destinations.open(uri);
+    BackupCollection collection = new BackupCollection(destination);
+    TextArgument named = statement.chain();
+    String name = collection.resolve(named == null ? null : arguments.text(named));
+    Seal seal = collection.seal(name, arguments.option(statement.options(), PASSPHRASE));
+    Timestamp asked = asOf();
+    BackupChain whole = load(collection, name, seal, asked);
+    Timestamp moment = asked == null ? whole.to() : asked;
+    BackupChain chain = new BackupChain(whole.upTo(moment));
+
+    CatalogSnapshot source = chain.catalogAt(moment);
+    CatalogSnapshot target = services.catalog().latest();
+    String current = target.database(session.databaseId()).map(Descriptor::name).orElse("");
+    BackupScope targets =
+        new RestoreTargets(source, chain.last().scope(), current, session.searchPath().named())
+            .resolve(statement.targets());
+    RestoreRequest request =
+        new RestoreRequest(targets, database, skipped, session.user().current());
+    Selection selection = Selection.of(source, request);
+    IdMap ids = IdAssignment.of(selection, target, IdCounter.highest(chain.last().systemEntries()));
+    List<String> remarks = new Publishing(services, selection, ids).check().remarks();
+    if (request.isOfCluster()) {
+      RestoreRunner.settings(chain).forEach(services.storedSettings()::check);
+    }
+    Function<IdMap, RestoreDetails> details =
+        it ->
+            RestoreDetails.of(
+                new RestoreSource(uri, seal, moment),
+                chain,
+                selection,
+                it,
+                services.settings().get(RestoreSettings.PIECE_SIZE));
+    DataFiles.requireAll(
+        destination,
+        name,
+        RestoreTasks.of(0, details.apply(ids), selection, RestoreRunner.files(chain)).files());
+
+    long first =
+        IdCounter.take(services.catalog().entries(), ids.renumbered().size(), ids.first() - 1);
+    JobDefinition definition =
+        new JobDefinition(
+            services.catalog().newId(),
+            JobKind.RESTORE,
+            description(name, destination, moment),
+            request.user(),
+            RestoreCodec.encode(details.apply(ids.startingAt(first))));
+    return new Planned(definition, detached, remarks);
+  }
+
+  private Set<Skipped> skipped() {
+    List<String> known = new ArrayList<>(List.of(NEW_NAME, INTO, PASSPHRASE, DETACHED));
+    Set<Skipped> skipped = EnumSet.noneOf(Skipped.class);
+    for (Skipped kind : Skipped.values()) {
+      known.add(kind.option());
+      if (arguments.flag(statement.options(), kind.option(), false)) {
+        skipped.add(kind);
+      }
+    }
+    arguments.requireKnown(statement.options(), known.toArray(String[]::new));
+    return skipped;
+  }
+
+  private @Nullable String database() {
+    BackupTargets targets = statement.targets();
+    String renamed = arguments.option(statement.options(), NEW_NAME);
+    String into = arguments.option(statement.options(), INTO);
+    if (renamed != null
+        && (targets.kind() != BackupTargets.Kind.DATABASES || targets.names().size() > 1)) {
+      throw invalid(NEW_NAME + " is for RESTORE DATABASE with one database");
+    }
+    if (renamed != null
+        && (renamed.isEmpty()
+            || renamed.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES_MAX)) {
+      throw invalid(NEW_NAME + " must have 1 to " + NAME_BYTES_MAX + " bytes");
+    }
+    if (into != null && targets.kind() != BackupTargets.Kind.TABLES) {
+      throw invalid(INTO + " is for RESTORE TABLE");
+    }
+    return renamed != null ? renamed : into;
+  }
+
+  private static SqlException invalid(String message) {
+    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
+  }
+
+  /** This cluster's clock may be behind the backup's, so only an interval counts from it. */
+  private @Nullable Timestamp asOf() {
+    TextArgument asOf = statement.asOf();
+    if (asOf == null) {
+      return null;
+    }
+    boolean relative = arguments.text(asOf).strip().startsWith("-");
+    return arguments.moment(
+        asOf, (relative ? services.transactions().now() : Timestamp.MAX).millis());
+  }
+
+  /** Reads no backup after the moment unless it must, so that damage there does not matter. */
+  private static BackupChain load(
+      BackupCollection collection, String chain, Seal seal, @Nullable Timestamp moment) {
+    if (moment == null) {
+      return collection.load(chain, seal);
+    }
+    return collection.backups(chain).stream()
+        .filter(backup -> !BackupNames.end(backup).isBefore(moment))
+        .findFirst()
+        .map(backup -> collection.load(chain, backup, seal))
+        .filter(first -> first.last().covers(moment))
+        .orElseGet(() -> collection.load(chain, seal));
+  }
+
+  private String description(String chain, Destination destination, Timestamp moment) {
+    BackupTargets targets = statement.targets();
+    String names =
+        targets.names().stream()
+            .map(name ->
+                name.names.stream()
+                    .map(part -> part.isEmpty() ? "*" : Quoting.identifier(part))
+                    .collect(Collectors.joining(".")))
+            .collect(Collectors.joining(", "));
+    String what =
+        switch (targets.kind()) {
+          case CLUSTER -> "";
+          case DATABASES -> "DATABASE " + names + " ";
+          case TABLES -> "TABLE " + names + " ";
+        };
+    return "RESTORE %sFROM '%s' IN %s AS OF SYSTEM TIME '%s'"
+        .formatted(
+            what,
+            chain,
+            Quoting.literal(destination.location()),
+            Instant.ofEpochMilli(moment.millis()));
+  }
+}
