@@ -28,7 +28,8 @@ enum DriverOption {
   REPLAY_BYTES(
       "massif.replayBytes",
       "4194304",
-      "A transaction whose statements and parameters take more memory is not replayed"),
+      "A transaction whose statements and parameters take more memory is not replayed, and such a"
+          + " batch cannot move to another node"),
   DISCOVER(
       "massif.discover",
       "true",

@@ -77,16 +77,6 @@ abstract class ForwardingConnection implements Connection {
   }
 
   @Override
-  public String getSchema() throws SQLException {
-    return physical().getSchema();
-  }
-
-  @Override
-  public int getTransactionIsolation() throws SQLException {
-    return physical().getTransactionIsolation();
-  }
-
-  @Override
   public Map<String, Class<?>> getTypeMap() throws SQLException {
     return physical().getTypeMap();
   }

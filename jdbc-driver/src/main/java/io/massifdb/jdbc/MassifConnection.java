@@ -34,6 +34,8 @@ import org.postgresql.jdbc.PgConnection;
  *     without its beginning.</td></tr>
  * <tr><td>while COMMIT runs</td><td>another host is asked what became of the transaction: returns
  *     if it committed, 08006 if it did not, 08007 if nobody knows.</td></tr>
+ * <tr><td>because its node drains, before a single statement has begun</td><td>the node says so, and
+ *     the statement runs elsewhere.</td></tr>
  * <tr><td>while a write in autocommit mode, or COMMIT as a statement, runs</td><td>08007: it may or
  *     may not have happened. Never repeated in silence.</td></tr>
  * <tr><td>while the session holds temporary tables, LISTEN, session locks, cursors WITH
@@ -74,6 +76,19 @@ final class MassifConnection extends ForwardingConnection {
   @Override
   Connection physical() throws SQLException {
     return link.physical();
+  }
+
+  /** For a call that talks to the server and is not repeated after a loss. */
+  private Connection checked() throws SQLException {
+    link.checkIfRested();
+    return physical();
+  }
+
+  /** A statement that is kept open can move as well, if no other has results to lose. */
+  void beforeExecution() {
+    if (openStatements.get() == 1) {
+      link.moveIfNodeLeaves();
+    }
   }
 
   /** Runs a call that sends {@code traits}' statement, with the rules of this class. */
@@ -183,7 +198,7 @@ final class MassifConnection extends ForwardingConnection {
   private Savepoint atSavepoint(String command, Question<Connection, Savepoint> call)
       throws SQLException {
     try {
-      Savepoint savepoint = call.of(physical());
+      Savepoint savepoint = call.of(checked());
       if (replay.isEnabled()) {
         replay.sent(command + nameOf(savepoint));
       }
@@ -218,17 +233,27 @@ final class MassifConnection extends ForwardingConnection {
 
   @Override
   public void setTransactionIsolation(int level) throws SQLException {
-    physical().setTransactionIsolation(level);
+    checked().setTransactionIsolation(level);
     state.isolation = level;
     state.variables.setByDriver("default_transaction_isolation");
   }
 
   @Override
   public void setSchema(String schema) throws SQLException {
-    physical().setSchema(schema);
+    checked().setSchema(schema);
     replay.refuse("it called setSchema");
     state.variables.sent(SessionEffects.setting("search_path"));
     link.refreshVariables();
+  }
+
+  @Override
+  public int getTransactionIsolation() throws SQLException {
+    return checked().getTransactionIsolation();
+  }
+
+  @Override
+  public String getSchema() throws SQLException {
+    return checked().getSchema();
   }
 
   @Override
@@ -268,7 +293,7 @@ final class MassifConnection extends ForwardingConnection {
 
   private Connection clientInfoTarget() throws SQLClientInfoException {
     try {
-      return physical();
+      return checked();
     } catch (SQLException e) {
       throw new SQLClientInfoException(e.getMessage(), e.getSQLState(), Map.of(), e);
     }

@@ -46,7 +46,7 @@ class MassifPreparedStatement extends ForwardingPreparedStatement {
   <V> void set(int index, V value, Binder<V> binder) throws SQLException {
     binder.bind(prepared(), value);
     Parameter parameter;
-    if (value == null || !connection.replay.isEnabled()) {
+    if (value == null || (value instanceof PgArray && !connection.replay.isEnabled())) {
       parameter = new Parameter(statement -> binder.bind(statement, value), 0);
     } else if (value instanceof PgArray array) {
       PGobject literal = ParameterValues.literal(array);
@@ -77,6 +77,11 @@ class MassifPreparedStatement extends ForwardingPreparedStatement {
     setter.apply(prepared());
     readOnceParameter = true;
     parameters.put(index, new Parameter(setter, ParameterValues.UNKNOWN));
+  }
+
+  @Override
+  boolean canReopen() {
+    return !readOnceParameter && super.canReopen();
   }
 
   @Override

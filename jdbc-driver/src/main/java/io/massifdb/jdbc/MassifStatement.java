@@ -22,10 +22,9 @@ class MassifStatement extends ForwardingStatement {
   private Connection openedOn;
   private boolean closed;
   private StatementTraits batchTraits = StatementTraits.EMPTY;
-  private boolean batchPending;
+  private @Nullable Recipe batch;
 
   // Only with replay
-  private @Nullable Recipe batch;
   private @Nullable Execution<?> latest;
   private volatile @Nullable Statement replayed;
 
@@ -58,15 +57,31 @@ class MassifStatement extends ForwardingStatement {
 
   /** Opens the statement on another physical connection, with all that was set on it. */
   Statement reopen(Connection physical) throws SQLException {
-    if (batchPending) {
+    Recipe pending = batch;
+    if (pending != null && pending.refusal() != null) {
       throw new SQLException(
-          "connection was lost between addBatch and executeBatch", SqlStates.CONNECTION_LOST);
+          "connection was lost, and the batch cannot be made again: " + pending.refusal(),
+          SqlStates.CONNECTION_LOST);
     }
     Statement fresh = opener.open(physical);
     for (Setter<Statement> setting : settings.values()) {
       setting.apply(fresh);
     }
+    if (pending != null) {
+      pending.apply(fresh);
+    }
     return fresh;
+  }
+
+  /** Whether {@link #reopen} would work. */
+  boolean canReopen() {
+    return batch == null || batch.refusal() == null;
+  }
+
+  private void beforeExecution() {
+    if (!closed && canReopen()) {
+      connection.beforeExecution();
+    }
   }
 
   private void change(String name, Setter<Statement> setting) throws SQLException {
@@ -79,6 +94,7 @@ class MassifStatement extends ForwardingStatement {
   }
 
   final <T> T run(StatementTraits traits, String sql, SqlCall<T> call) throws SQLException {
+    beforeExecution();
     if (!connection.replay.isEnabled()) {
       return connection.run(traits, () -> call.on(delegate()));
     }
@@ -229,7 +245,7 @@ class MassifStatement extends ForwardingStatement {
     return run(sql, s -> s.executeLargeUpdate(sql, columns));
   }
 
-  // Batches: collected in PgJDBC, so they cannot move to another connection.
+  // Batches: collected in PgJDBC, and in a recipe for the case that the connection is exchanged.
 
   @Override
   public void addBatch(String sql) throws SQLException {
@@ -239,13 +255,10 @@ class MassifStatement extends ForwardingStatement {
   final void batched(StatementTraits traits, int textLength, Setter<Statement> addition)
       throws SQLException {
     addition.apply(delegate());
-    if (connection.replay.isEnabled()) {
-      Recipe recipe = batch == null ? connection.replay.newRecipe() : batch;
-      addParameters(recipe);
-      recipe.add(addition, 2L * textLength);
-      batch = recipe;
-    }
-    batchPending = true;
+    Recipe recipe = batch == null ? connection.replay.newRecipe() : batch;
+    addParameters(recipe);
+    recipe.add(addition, 2L * textLength);
+    batch = recipe;
     batchTraits = batchTraits.batchedWith(traits);
   }
 
@@ -253,7 +266,7 @@ class MassifStatement extends ForwardingStatement {
   public void clearBatch() throws SQLException {
     current.clearBatch();
     batch = null;
-    batchPending = false;
+
     batchTraits = StatementTraits.EMPTY;
   }
 
@@ -268,6 +281,7 @@ class MassifStatement extends ForwardingStatement {
   }
 
   private <T> T runBatch(SqlCall<T> call) throws SQLException {
+    beforeExecution();
     try {
       if (!connection.replay.isEnabled()) {
         return connection.run(batchTraits, () -> call.on(delegate()));
@@ -275,7 +289,7 @@ class MassifStatement extends ForwardingStatement {
       return runLogged(batchTraits, batch == null ? connection.replay.newRecipe() : batch, call);
     } finally {
       batch = null;
-      batchPending = false;
+
       batchTraits = StatementTraits.EMPTY;
     }
   }

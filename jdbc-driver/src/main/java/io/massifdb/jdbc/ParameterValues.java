@@ -11,7 +11,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PGobject;
 
-/** Copies of parameters for a replay, since an application may reuse its arrays and dates. */
+/**
+ * Copies of parameters for a replay or another connection, since an application may reuse its
+ * arrays and dates.
+ */
 final class ParameterValues {
   /** The size of a value that cannot be copied. */
   static final long UNKNOWN = -1;

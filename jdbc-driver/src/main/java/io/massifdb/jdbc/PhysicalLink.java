@@ -2,6 +2,7 @@ package io.massifdb.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * {@link #end} may come from another.
  */
 final class PhysicalLink {
+  /** A draining node ends a session of this driver that has rested for 600 ms. */
+  private static final long RESTED_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
   private final Cluster cluster;
   private final SessionState state;
   private final boolean failover;
@@ -18,6 +22,7 @@ final class PhysicalLink {
   private volatile Cluster.Physical physical;
   private volatile boolean closed;
   private boolean transactionLost;
+  private long usedNanos = System.nanoTime();
 
   /** Somebody has been told, or need not be told, that the physical connection died. */
   private boolean lossReported;
@@ -134,6 +139,40 @@ final class PhysicalLink {
     }
   }
 
+  /**
+   * Before a call that could not be repeated: a session that has rested may have been ended, which
+   * a round trip finds out while nothing is at stake.
+   */
+  void checkIfRested() {
+    Cluster.Physical current = physical;
+    if (System.nanoTime() - usedNanos < RESTED_NANOS
+        || closed
+        || !failover
+        || transactionLost
+        || cluster.isEmbedded()
+        || state.unwrapped
+        || !current.isOpen()
+        || ServerTransaction.isOpen(current)) {
+      return;
+    }
+    if (!answers(current, 0)) {
+      dropPhysical();
+    }
+  }
+
+  private boolean answers(Cluster.Physical current, int timeoutSeconds) {
+    try {
+      if (current.isOpen() && current.connection().isValid(timeoutSeconds)) {
+        usedNanos = System.nanoTime();
+        cluster.heardFrom(current);
+        return true;
+      }
+    } catch (SQLException e) {
+      // As good as no answer.
+    }
+    return false;
+  }
+
   void moveIfNodeLeaves() {
     if (!inTransaction() && cluster.isLeaving()) {
       moveIfBetter();
@@ -145,19 +184,23 @@ final class PhysicalLink {
     if (transactionLost && traits.rollsBack()) {
       transactionLost = false;
     }
+    if (!isHarmless(traits)) {
+      checkIfRested();
+    }
     physical();
     boolean inTransaction = ServerTransaction.isOpen(physical);
-    try {
-      return attempt(traits, call);
-    } catch (SQLException e) {
-      if (!isLoss(e)) {
-        throw e;
+    for (boolean first = true; ; first = false) {
+      try {
+        return attempt(traits, call);
+      } catch (SQLException e) {
+        if (!isLoss(e)) {
+          throw e;
+        }
+        dropPhysical();
+        if (!first || !mayRepeat(traits, inTransaction, e)) {
+          throw afterLoss(traits, inTransaction, e);
+        }
       }
-      dropPhysical();
-      if (!mayRepeat(traits, inTransaction, e)) {
-        throw afterLoss(traits, inTransaction, e);
-      }
-      return attempt(traits, call);
     }
   }
 
@@ -178,6 +221,7 @@ final class PhysicalLink {
       throw e;
     }
     state.unrestorable |= traits.leavesSessionState();
+    usedNanos = System.nanoTime();
     cluster.heardFrom(physical);
     refreshVariables();
     return result;
@@ -190,8 +234,17 @@ final class PhysicalLink {
     }
   }
 
+  /** Whether the first statement of a transaction may be sent again although it may have run. */
+  private boolean isHarmless(StatementTraits traits) {
+    return state.autoCommit ? retryReads && traits.readOnly() : !traits.mayCommit();
+  }
+
+  private static boolean didNotRun(StatementTraits traits, SQLException failure) {
+    return traits.oneRequest() && SqlStates.meansNothingRan(failure);
+  }
+
   private boolean mayRepeat(StatementTraits traits, boolean inTransaction, SQLException failure) {
-    boolean harmless = state.autoCommit ? retryReads && traits.readOnly() : !traits.mayCommit();
+    boolean harmless = isHarmless(traits) || didNotRun(traits, failure);
     if (inTransaction || !failover || !state.canBeRestored() || !harmless) {
       return false;
     }
@@ -206,7 +259,9 @@ final class PhysicalLink {
 
   private SQLException afterLoss(
       StatementTraits traits, boolean inTransaction, SQLException failure) {
-    if (traits.mayCommit() || (state.autoCommit && !inTransaction && !traits.readOnly())) {
+    boolean commits =
+        traits.mayCommit() || (state.autoCommit && !inTransaction && !traits.readOnly());
+    if (commits && !didNotRun(traits, failure)) {
       return unknownOutcome(failure);
     }
     transactionLost = (inTransaction || !state.autoCommit) && !traits.rollsBack();
@@ -252,7 +307,12 @@ final class PhysicalLink {
   void commit() throws SQLException {
     Connection connection = physical();
     try {
+      boolean sends = inTransaction();
       connection.commit();
+      if (sends) {
+        usedNanos = System.nanoTime();
+        cluster.heardFrom(physical);
+      }
       refreshVariables();
     } catch (SQLException e) {
       if (!isLoss(e)) {
@@ -307,8 +367,7 @@ final class PhysicalLink {
       return false;
     }
     Cluster.Physical current = physical;
-    if (current.isOpen() && current.connection().isValid(timeoutSeconds)) {
-      cluster.heardFrom(current);
+    if (answers(current, timeoutSeconds)) {
       return true;
     }
     if (!lossReported && ServerTransaction.isOpen(current)) {

@@ -1,6 +1,8 @@
 package io.massifdb.jdbc;
 
 import java.sql.SQLException;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
 
 /** The SQLSTATEs that this driver throws or reacts to. */
 final class SqlStates {
@@ -25,6 +27,15 @@ final class SqlStates {
     return state != null
         && (state.startsWith("08") || state.matches("57P0[1235]"))
         && !state.equals(COMMIT_OUTCOME_UNKNOWN);
+  }
+
+  /** A draining node has ended the idle session, and has run nothing since its last answer. */
+  static boolean meansNothingRan(SQLException e) {
+    ServerErrorMessage error =
+        e instanceof PSQLException fromServer ? fromServer.getServerErrorMessage() : null;
+    return error != null
+        && "57P01".equals(error.getSQLState())
+        && "massif_drain".equals(error.getRoutine());
   }
 
   /** The transaction lost against another, and may succeed when it is run again. */

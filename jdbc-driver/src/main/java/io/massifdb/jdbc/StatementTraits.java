@@ -14,16 +14,18 @@ import java.util.regex.Pattern;
  * @param leavesSessionState it creates something that lives in the server's session and that cannot
  *     be made again elsewhere (temporary table, LISTEN, advisory lock, cursor WITH HOLD, ...)
  * @param effects the settings that it may change
+ * @param oneRequest the server answers it once, so it cannot have run in part between two answers
  */
 record StatementTraits(
     boolean readOnly,
     boolean mayCommit,
     boolean rollsBack,
     boolean leavesSessionState,
-    SessionEffects effects) {
+    SessionEffects effects,
+    boolean oneRequest) {
 
   static final StatementTraits EMPTY =
-      new StatementTraits(true, false, false, false, SessionEffects.NONE);
+      new StatementTraits(true, false, false, false, SessionEffects.NONE, true);
 
   private static final int FLAGS = Pattern.CASE_INSENSITIVE | Pattern.DOTALL;
   private static final Pattern LEADING_NOISE =
@@ -61,7 +63,7 @@ record StatementTraits(
     SessionEffects effects = SessionEffects.of(sql);
     boolean state = effects.untracked() || SESSION_STATE.matcher(text).find();
     boolean rollsBack = !several && isWholeRollback(word, text);
-    return new StatementTraits(reads, commits, rollsBack, state, effects);
+    return new StatementTraits(reads, commits, rollsBack, state, effects, !several);
   }
 
   /** The traits of a batch that gets another statement. A batch is never repeated as a read. */
@@ -71,7 +73,8 @@ record StatementTraits(
         mayCommit || next.mayCommit,
         false,
         leavesSessionState || next.leavesSessionState,
-        effects.and(next.effects));
+        effects.and(next.effects),
+        false);
   }
 
   private static boolean isWholeRollback(String word, String text) {

@@ -118,8 +118,10 @@ class FailoverTest {
   void anAutocommitWriteInFlightIsNeverRepeated() throws SQLException {
     try (Connection c = connect();
         Statement s = c.createStatement()) {
-      terminate();
-      assertThatThrownBy(() -> s.executeUpdate("update t set b = b || '!' where a = 5"))
+      String write =
+          "update t set b = b || '!' where a = 5 and pg_terminate_backend(pg_backend_pid())"
+              + " and pg_sleep(5)::text is not null";
+      assertThatThrownBy(() -> s.executeUpdate(write))
           .isInstanceOf(SQLException.class)
           .satisfies(e -> assertThat(((SQLException) e).getSQLState()).isEqualTo("08007"));
       assertThat(s.executeUpdate("update t set b = b where a = 5")).isEqualTo(1);
