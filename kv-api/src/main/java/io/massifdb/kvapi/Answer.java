@@ -1,5 +1,6 @@
 package io.massifdb.kvapi;
 
+import io.massifdb.kvapi.changes.ChangePage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +106,9 @@ public sealed interface Answer {
       return new Size(held.totalBytes(), held.liveKeys(), held.versions() - held.liveKeys());
     }
   }
+
+  /** Of ReadChanges. */
+  record Changes(ChangePage page) implements Answer {}
 
   /** Of MetaPut: refused, this is the present value. */
   record MetaConflict(byte @Nullable [] present) implements Answer {}

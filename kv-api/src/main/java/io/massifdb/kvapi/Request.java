@@ -1,5 +1,6 @@
 package io.massifdb.kvapi;
 
+import io.massifdb.kvapi.changes.ChangeQuery;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public sealed interface Request {
           Merge _,
           TransferLease _ ->
           false;
-      case Upkeep _ -> false;
+      case Upkeep upkeep -> upkeep instanceof Upkeep.ReadChanges;
     };
   }
 
@@ -93,7 +94,7 @@ public sealed interface Request {
      * With more spans than this their hull is latched and noted as read: what lies between them is
      * held up a little, and nobody looks through a thousand spans.
      */
-    private static final int GUARDED_MAX = 64;
+    public static final int GUARDED_MAX = 64;
 
     public Scan(
         KeySpans spans,
@@ -385,6 +386,26 @@ public sealed interface Request {
         return entries.span();
       }
     }
+
+    /**
+     * Asks for one page of {@link Answer.Changes}, of about {@code byteLimit} bytes. The spans lie
+     * in one range. Refused with {@code TOO_OLD} if garbage collection has passed the query.
+     *
+     * @param newestOfFirst of the key at which the spans start, only versions up to it are read
+     */
+    record ReadChanges(ChangeQuery query, Timestamp newestOfFirst, long byteLimit)
+        implements Upkeep {
+      @Override
+      public KeySpan span() {
+        return query.spans().hull();
+      }
+    }
+
+    /**
+     * Announces a hold at {@code at}, which was written before {@code heldSince} was drawn. Refused
+     * with {@code TOO_OLD} if the garbage collection threshold has passed it; else it never will.
+     */
+    record KeepHistory(KeySpan span, Timestamp at, Timestamp heldSince) implements Upkeep {}
 
     /** Asks for the {@link Answer.Size} of the span. */
     record MeasureSpan(KeySpan span) implements Upkeep {}

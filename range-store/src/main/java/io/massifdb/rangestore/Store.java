@@ -13,6 +13,7 @@ import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.port.RangeService;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.rangestore.log.RaftLogStore;
 import io.massifdb.rangestore.loop.LoopSeams;
 import io.massifdb.rangestore.loop.RaftActivity;
@@ -89,6 +90,11 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
             ports.programs(),
             new ClosingTarget(ports.timestamps(), configuration.mvcc().closedLag()),
             new StoreIntents(configuration.mvcc().intents()),
+            new StoreHistory(
+                ports.keepers(),
+                () -> configuration.settings().get(StoreSettings.GC_TTL),
+                seams.clock(),
+                configuration.settings()),
             configuration.settings());
     localRows = new LocalRows(ports.programs());
     splits = new SplitQueue(services, replicas::values, configuration);
@@ -250,6 +256,11 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     leased.values().forEach(replica -> replica.concurrency().addHeld(all, heldMax));
     all.addAll(waiting);
     return all;
+  }
+
+  /** Keys that readers of changes have looked at here. */
+  public long keysVisitedForChanges() {
+    return services.history().visited().sum();
   }
 
   /** Batches that replicas without a lease served, since they were opened. */

@@ -1,6 +1,7 @@
 package io.massifdb.rangestore;
 
 import io.massifdb.kvapi.port.GarbageHorizon;
+import io.massifdb.kvapi.port.HistoryKeepers;
 import io.massifdb.kvapi.port.KvSender;
 import io.massifdb.kvapi.port.RangeClient;
 import io.massifdb.kvapi.port.ScanEvaluator;
@@ -16,4 +17,5 @@ public record StorePorts(
     WaitsForSink waits,
     TransactionStatusSource statuses,
     ScanEvaluator programs,
-    GarbageHorizon horizon) {}
+    GarbageHorizon horizon,
+    HistoryKeepers keepers) {}

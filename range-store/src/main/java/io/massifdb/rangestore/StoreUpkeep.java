@@ -1,8 +1,10 @@
 package io.massifdb.rangestore;
 
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.GarbageHorizon;
+import io.massifdb.kvapi.port.KeptHistory;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.rangestore.replica.GarbageWishes;
@@ -145,16 +147,23 @@ final class StoreUpkeep {
     Timestamp now = services.timestamps().draw(DRAW_BUDGET);
     // Strictly below: a transaction that began at the threshold cannot commit.
     Timestamp unneeded = new Timestamp(oldest.value() - 1);
-    GarbageWishes wishes =
-        new GarbageWishes(
-            Timestamp.min(unneeded, now.minusMillis(gcTtl().toMillis())),
-            Timestamp.min(unneeded, now.minusMillis(settings.recordTtl().toMillis())),
-            now.minusMillis(settings.abandonedAge().toMillis()),
-            gcTtl().toMillis() / STEPS_PER_TTL);
+    KeptHistory kept = services.history().keepers().kept(now, DRAW_BUDGET);
+    if (kept == null) {
+      return;
+    }
     for (Replica replica : own) {
       if (closed) {
         return;
       }
+      KeySpan span = replica.descriptor().orElseThrow().span();
+      GarbageWishes wishes =
+          new GarbageWishes(
+              Timestamp.min(unneeded, kept.oldest(span, gcTtl())),
+              Timestamp.min(unneeded, now.minusMillis(settings.recordTtl().toMillis())),
+              now.minusMillis(settings.abandonedAge().toMillis()),
+              kept.ttl(span, gcTtl()).toMillis() / STEPS_PER_TTL,
+              span,
+              now);
       long deleted = replica.collectGarbage(wishes);
       if (deleted > 0) {
         LOG.info("garbage collected: range={} versions={}", replica.range(), deleted);

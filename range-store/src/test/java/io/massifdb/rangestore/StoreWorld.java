@@ -20,6 +20,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.port.HistoryKeepers;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.testkit.MemoryEngine;
@@ -109,7 +110,8 @@ class StoreWorld {
                     _ -> Set.of(),
                     (_, _) -> CoordinatorStanding.ALIVE,
                     new NoPrograms(),
-                    _ -> Timestamp.MAX),
+                    _ -> Timestamp.MAX,
+                    HistoryKeepers.NONE),
                 (message, cause) -> failures.add(message + ": " + cause));
         store = opened;
         opened.start();

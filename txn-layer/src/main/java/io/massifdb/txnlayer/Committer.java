@@ -381,6 +381,7 @@ final class Committer {
               Answer.Done _,
               Answer.Partial _,
               Answer.Size _,
+              Answer.Changes _,
               Answer.MetaConflict _ ->
               throw new AssertionError("a commit was answered " + answer);
         }

@@ -165,6 +165,7 @@ public final class RangeCallServer {
           || request instanceof Request.Merge
           || request instanceof Request.TransferLease
           || (request instanceof Request.Upkeep
+              && !request.isReadOnly()
               && !(request instanceof Request.Upkeep.MeasureSpan))) {
         return true;
       }

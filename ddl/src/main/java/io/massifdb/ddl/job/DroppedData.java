@@ -11,6 +11,8 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.GarbageHorizon;
+import io.massifdb.kvapi.port.HistoryKeepers;
+import io.massifdb.kvapi.port.KeptHistory;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
@@ -25,6 +27,7 @@ import io.massifdb.txnlayer.TransactionCoordinator;
 import io.massifdb.txnlayer.routing.RangeSender;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -36,7 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * entry without a time -> a time drawn after it was seen, so not before the commit
- * that time, and the longest catalog lease after it, out of everybody's sight
+ * that time, and the longest catalog lease after it, out of everybody's sight and held by nobody
  *                      -> the span is cleared in every range, the entry goes
  * </pre>
  *
@@ -50,6 +53,7 @@ public final class DroppedData implements AutoCloseable {
   private final TransactionCoordinator transactions;
   private final RangeSender sender;
   private final GarbageHorizon horizon;
+  private final HistoryKeepers keepers;
   private final ClusterSettings settings;
   private final ClusterSetting<Duration> ttl;
   private final Duration catalogLease;
@@ -60,6 +64,7 @@ public final class DroppedData implements AutoCloseable {
       TransactionCoordinator transactions,
       RangeSender sender,
       GarbageHorizon horizon,
+      HistoryKeepers keepers,
       LeaseView lease,
       Clock clock,
       ClusterSettings settings,
@@ -69,6 +74,7 @@ public final class DroppedData implements AutoCloseable {
     this.transactions = transactions;
     this.sender = sender;
     this.horizon = horizon;
+    this.keepers = keepers;
     this.settings = settings;
     this.ttl = ttl;
     this.catalogLease = catalogLease;
@@ -94,7 +100,7 @@ public final class DroppedData implements AutoCloseable {
     }
     pending.forEach(load -> loads.sweep(load, oldest));
     Timestamp now = transactions.now();
-    Timestamp unseen = Timestamp.min(oldest, now.minusMillis(settings.get(ttl).toMillis()));
+    KeptHistory kept = keepers.kept(now, BUDGET);
     for (KeyValue entry : entries) {
       byte[] value = entry.value();
       if (rounds.isClosed() || value == null) {
@@ -105,7 +111,9 @@ public final class DroppedData implements AutoCloseable {
         continue;
       }
       Timestamp gone = afterAllLeases(new Timestamp(CatalogKeys.longValue(value)));
-      if (gone.isBefore(unseen)) {
+      if (kept != null
+          && gone.isBefore(oldest)
+          && gone.isBefore(kept.oldest(spanOf(entry.key()), settings.get(ttl)))) {
         clear(entry.key(), gone);
       }
     }
@@ -115,18 +123,22 @@ public final class DroppedData implements AutoCloseable {
     return new Timestamp(seen.value() + Timestamp.ofMillis(catalogLease.toMillis()).value());
   }
 
-  private void clear(Key entry, Timestamp gone) {
+  private static KeySpan spanOf(Key entry) {
     byte[] bytes = entry.bytes();
     int skipped = CatalogKeys.DROPPED.length();
-    Key prefix = new Key(java.util.Arrays.copyOfRange(bytes, skipped, bytes.length));
-    KeySpan span = KeySpan.prefix(prefix);
+    return KeySpan.prefix(new Key(Arrays.copyOfRange(bytes, skipped, bytes.length)));
+  }
+
+  private void clear(Key entry, Timestamp gone) {
+    KeySpan span = spanOf(entry);
     Request clear = new Request.Upkeep.ClearSpan(span, gone);
     boolean done =
         sender.sendAcross(null, List.of(clear), BUDGET, null).stream()
             .allMatch(answer -> answer.answer() instanceof Answer.Done);
     if (done) {
       change(writer -> writer.delete(entry, null));
-      LOG.info("space of dropped data given back: table_id={}", KeyCodec.tableId(prefix.bytes()));
+      LOG.info(
+          "space of dropped data given back: table_id={}", KeyCodec.tableId(span.start().bytes()));
     }
   }
 

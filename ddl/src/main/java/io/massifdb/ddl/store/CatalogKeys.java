@@ -27,7 +27,7 @@ import java.nio.ByteBuffer;
  * table id + index id: {@link PendingLoads}.
  */
 public final class CatalogKeys {
-  static final Key VERSION = Key.of(0x03, 0x01);
+  public static final Key VERSION = Key.of(0x03, 0x01);
   static final Key ANCHORS = Key.of(0x03, 0x02);
   static final Key LOG = Key.of(0x03, 0x03);
   static final Key DATABASES = Key.of(0x03, 0x10);

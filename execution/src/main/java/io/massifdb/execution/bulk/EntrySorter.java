@@ -8,6 +8,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.SortedEntries;
 import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayDeque;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Sorts any number of entries by key in bounded memory: full buffers become runs on disk, which
 /// are merged. Confined to one thread.
@@ -34,9 +37,8 @@ public final class EntrySorter implements AutoCloseable {
   private long heldBytes;
   private int mergedRuns;
 
-  private record Entry(Key key, byte[] value) {}
-
-  EntrySorter(MemoryBudget memory, long bytesMax, SpillSpace spill) {
+  /// @param bytesMax how much it holds before it writes a run
+  public EntrySorter(MemoryBudget memory, long bytesMax, SpillSpace spill) {
     this.memory = memory;
     this.bytesMax = bytesMax;
     this.spill = spill;
@@ -63,6 +65,17 @@ public final class EntrySorter implements AutoCloseable {
     }
     writeRun(runs.size(), this::drainHeld);
     merge(runs, visitor);
+  }
+
+  /// As [#drain], for a reader that asks for each entry; null is the end.
+  public Supplier<@Nullable KeyValue> cursor() {
+    if (runs.isEmpty()) {
+      Deque<KeyValue> entries = new ArrayDeque<>();
+      drainHeld((key, value) -> entries.add(new KeyValue(key, value)));
+      return entries::poll;
+    }
+    writeRun(runs.size(), this::drainHeld);
+    return merging(runs);
   }
 
   private void drainHeld(SortedEntries.Visitor visitor) {
@@ -101,6 +114,14 @@ public final class EntrySorter implements AutoCloseable {
   }
 
   private static void merge(List<SpillFile> files, SortedEntries.Visitor visitor) {
+    Supplier<@Nullable KeyValue> entries = merging(files);
+    for (KeyValue entry = entries.get(); entry != null; entry = entries.get()) {
+      Work.checkpoint();
+      visitor.visit(entry.key(), Objects.requireNonNull(entry.value()));
+    }
+  }
+
+  private static Supplier<@Nullable KeyValue> merging(List<SpillFile> files) {
     PriorityQueue<Run> queue = new PriorityQueue<>(Comparator.comparing(Run::key));
     for (SpillFile file : files) {
       Run run = new Run(file.reader(), new ArrayDeque<>());
@@ -108,18 +129,21 @@ public final class EntrySorter implements AutoCloseable {
         queue.add(run);
       }
     }
-    for (Run run = queue.poll(); run != null; run = queue.poll()) {
-      Work.checkpoint();
-      Entry entry = run.block().removeFirst();
-      visitor.visit(entry.key(), entry.value());
+    return () -> {
+      Run run = queue.poll();
+      if (run == null) {
+        return null;
+      }
+      KeyValue entry = run.block().removeFirst();
       if (run.fill()) {
         queue.add(run);
       }
-    }
+      return entry;
+    };
   }
 
   /// A run that is being read, with the rest of its current block.
-  private record Run(SpillReader reader, Deque<Entry> block) {
+  private record Run(SpillReader reader, Deque<KeyValue> block) {
     Key key() {
       return block.getFirst().key();
     }
@@ -129,7 +153,7 @@ public final class EntrySorter implements AutoCloseable {
       Batch next = block.isEmpty() ? reader.next() : null;
       if (next != null) {
         byte[] packed = (byte[]) Objects.requireNonNull(next.get(0, 0));
-        SortedEntries.forEach(packed, (key, value) -> block.add(new Entry(key, value)));
+        SortedEntries.forEach(packed, (key, value) -> block.add(new KeyValue(key, value)));
       }
       return !block.isEmpty();
     }

@@ -69,6 +69,7 @@ final class AnswerCodec {
               .setSize(size.bytes())
               .setLiveKeys(size.liveKeys())
               .setDeadVersions(size.deadVersions());
+      case Answer.Changes changes -> builder.setChanges(ChangesCodec.toProto(changes.page()));
       case Answer.Done() -> builder.setDone(EMPTY);
       case Answer.MetaConflict conflict -> {
         KvProto.MetaConflict.Builder present = KvProto.MetaConflict.newBuilder();
@@ -134,6 +135,7 @@ final class AnswerCodec {
               answer.getSize(),
               answer.hasLiveKeys() ? answer.getLiveKeys() : -1,
               answer.hasDeadVersions() ? answer.getDeadVersions() : -1);
+      case CHANGES -> ChangesCodec.of(answer.getChanges());
       case DONE -> new Answer.Done();
       case META_CONFLICT ->
           new Answer.MetaConflict(

@@ -237,6 +237,8 @@ final class RequestCodec {
       }
       case CLOSE_TIMESTAMPS -> UpkeepCodec.of(request.getCloseTimestamps());
       case INGEST -> UpkeepCodec.of(request.getIngest());
+      case READ_CHANGES -> ChangesCodec.of(request.getReadChanges());
+      case KEEP_HISTORY -> ChangesCodec.of(request.getKeepHistory());
       case CLEAR_SPAN -> UpkeepCodec.of(request.getClearSpan());
       case MEASURE_SPAN ->
           new Request.Upkeep.MeasureSpan(PartsCodec.span(request.getMeasureSpan()));

@@ -26,6 +26,8 @@ final class UpkeepCodec {
                   .setSpan(PartsCodec.span(clear.span()))
                   .setDroppedAt(clear.droppedAt().value()));
       case Request.Upkeep.Ingest ingest -> into.setIngest(ingest(ingest));
+      case Request.Upkeep.ReadChanges read -> into.setReadChanges(ChangesCodec.toProto(read));
+      case Request.Upkeep.KeepHistory keep -> into.setKeepHistory(ChangesCodec.toProto(keep));
       case Request.Upkeep.MeasureSpan measure ->
           into.setMeasureSpan(PartsCodec.span(measure.span()));
       case Request.Upkeep.ReleaseBorder release ->

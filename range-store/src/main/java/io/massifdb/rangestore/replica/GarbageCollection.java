@@ -7,6 +7,7 @@ import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.port.KeptHistory;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.loop.ProposalOutcome;
 import io.massifdb.rangestore.mvcc.GarbageScan;
@@ -57,7 +58,9 @@ final class GarbageCollection {
     }
     boolean scans = hasNewVersions();
     boolean raised =
-        (scans || hasRecords()) && raise(wishes.gcThreshold(), wishes.recordThreshold());
+        (scans || hasRecords())
+            && raise(
+                wishes.gcThreshold(), wishes.recordThreshold(), wishes.span(), wishes.knownAt());
     if (!scans || !raised) {
       return 0;
     }
@@ -99,7 +102,8 @@ final class GarbageCollection {
   }
 
   /** True when the threshold stands at {@code gc}, or as near as intents allow. */
-  boolean raise(Timestamp gc, Timestamp record) throws InterruptedException {
+  private boolean raise(Timestamp gc, Timestamp record, KeySpan span, Timestamp knownAt)
+      throws InterruptedException {
     Tenure tenure = replica.tenures().current(replica.settings().proposalWait());
     if (tenure == null || !close(tenure, gc)) {
       return false;
@@ -116,8 +120,11 @@ final class GarbageCollection {
     }
     if (possible.isAfter(replica.state().gcThreshold())
         || record.isAfter(replica.state().recordThreshold())) {
-      return isApplied(
-          propose(tenure, new MvccWriter(), Command.Effects.thresholds(possible, record)));
+      CompletableFuture<ProposalOutcome> proposal =
+          replica
+              .historyGuard()
+              .raise(tenure, Command.Effects.thresholds(possible, record), span, knownAt);
+      return proposal != null && isApplied(proposal);
     }
     return true;
   }
@@ -176,8 +183,19 @@ final class GarbageCollection {
    */
   Answer clear(KeySpan span, Timestamp droppedAt) throws InterruptedException {
     Tenure tenure = replica.tenures().current(replica.settings().proposalWait());
-    if (tenure == null || !raise(droppedAt, Timestamp.ZERO)) {
-      return new Answer.Refused(Answer.Reason.DEADLINE, "the range cannot be cleared now");
+    if (tenure == null) {
+      return notNow();
+    }
+    if (replica.state().gcThreshold().isBefore(droppedAt)) {
+      // The threshold is the whole range's, so the neighbours of what was dropped must agree.
+      KeySpan range = replica.state().span();
+      KeptHistory kept = replica.historyGuard().kept(replica.settings().proposalWait());
+      if (kept != null && !replica.services().history().allows(kept, range, droppedAt)) {
+        return new Answer.Refused(Answer.Reason.CONFLICT, "the range's history is still kept");
+      }
+      if (kept == null || !raise(droppedAt, Timestamp.ZERO, range, kept.knownAt())) {
+        return notNow();
+      }
     }
     if (replica.state().gcThreshold().isBefore(droppedAt) || replica.reader().hasIntentIn(span)) {
       return new Answer.Refused(Answer.Reason.CONFLICT, "an intent lies in what was dropped");
@@ -187,6 +205,10 @@ final class GarbageCollection {
           ? new Answer.Done()
           : new Answer.Refused(Answer.Reason.DEADLINE, "the range could not be cleared");
     }
+  }
+
+  private static Answer notNow() {
+    return new Answer.Refused(Answer.Reason.DEADLINE, "the range cannot be cleared now");
   }
 
   private boolean clear(Sweeper.Sweep sweep, Tenure tenure, KeySpan span)

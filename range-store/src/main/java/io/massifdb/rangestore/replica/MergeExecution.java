@@ -12,6 +12,7 @@ import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.port.KeptHistory;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.HeldLock;
@@ -84,8 +85,22 @@ final class MergeExecution {
     if (replica.group().configuration().isJoint()) {
       return new BatchResult.Unavailable("the members of the range change");
     }
+    // Asked again when the right side is frozen; this spares it a freeze that would lead nowhere.
+    RangeState other = replica.host().replicaOf(right.id()).map(Replica::state).orElse(null);
+    HistoryGuard history = replica.historyGuard();
+    if (other != null
+        && !history.allowsMerge(tenure, other, history.keptForMerge(other, deadline.remaining()))) {
+      return historyIsKept();
+    }
     Timestamp attempt = replica.services().timestamps().draw(deadline.remaining());
     return new MergeExecution(replica, left, right, attempt, deadline).merge(tenure);
+  }
+
+  private static BatchResult historyIsKept() {
+    return new BatchResult.Answers(
+        List.of(
+            new Answer.Refused(
+                Answer.Reason.INVALID, "one range must keep history that the other has given up")));
   }
 
   /** Only tables' ranges are merged, and only when every node of the one has the other. */
@@ -138,6 +153,9 @@ final class MergeExecution {
 
   private BatchResult absorb(Deadline frozen) throws InterruptedException {
     Timestamp mark = replica.services().timestamps().draw(frozen.remaining());
+    RangeState resting = frozenState();
+    KeptHistory kept =
+        resting == null ? null : replica.historyGuard().keptForMerge(resting, frozen.remaining());
     Guard guard =
         replica.concurrency().acquire(List.of(LatchSpan.write(KeySpan.ALL)), frozen.remaining());
     if (guard == null) {
@@ -152,6 +170,9 @@ final class MergeExecution {
       RangeState other = frozenState();
       if (other == null) {
         return new BatchResult.Unavailable("the right side is not frozen here");
+      }
+      if (!replica.historyGuard().allowsMerge(tenure, other, kept)) {
+        return historyIsKept();
       }
       cover(tenure, other.span(), mark);
       List<HeldLock> locks = LeftLocks.read(replica.services().engine(), right.id()).locks();
@@ -200,6 +221,7 @@ final class MergeExecution {
    */
   private void cover(Tenure tenure, KeySpan span, Timestamp mark) {
     tenure.written().raiseAll(mark);
+    tenure.holds().raise(mark);
     tenure.cache().add(span, mark, null);
     tenure.cache().add(LocalKeys.records(span), mark, null);
     tenure.liveness().forgetAll();

@@ -2,8 +2,13 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.rangestore.changes.ChangeLog;
+import io.massifdb.rangestore.changes.ChangeLogs;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An upper bound of the newest version of each key, known without a look into the engine: most rows
@@ -17,6 +22,9 @@ final class RecentWrites {
 
   private final AtomicLongArray newest = new AtomicLongArray(PLACES);
 
+  private final AtomicReference<@Nullable ChangeLog> log = new AtomicReference<>();
+  private final ReentrantLock opening = new ReentrantLock();
+
   /** {@code before}: no version is above it when the tenure begins. */
   RecentWrites(Timestamp before) {
     raiseAll(before);
@@ -27,12 +35,52 @@ final class RecentWrites {
     for (int i = 0; i < PLACES; i++) {
       newest.accumulateAndGet(i, to.value(), Math::max);
     }
+    ChangeLog open = log.get();
+    if (open != null) {
+      open.missesUpTo(to);
+    }
   }
 
   /** Versions of the keys are laid at or below {@code at}. */
   void note(List<Key> keys, Timestamp at) {
     for (Key key : keys) {
       newest.accumulateAndGet(place(key), at.value(), Math::max);
+    }
+    ChangeLog open = log.get();
+    if (open != null && !open.isClosed() && !keys.isEmpty()) {
+      open.add(keys, at);
+    }
+  }
+
+  /** No version of the range is newer. */
+  Timestamp newest() {
+    long max = 0;
+    for (int i = 0; i < PLACES; i++) {
+      max = Math.max(max, newest.get(i));
+    }
+    return new Timestamp(max);
+  }
+
+  /**
+   * The log of written keys, if there is one; with {@code follower}, it is opened and kept open.
+   */
+  @Nullable ChangeLog log(@Nullable ChangeLogs follower) {
+    opening.lock();
+    try {
+      ChangeLog open = log.get();
+      if (follower == null) {
+        return open;
+      }
+      if (open == null || open.isClosed()) {
+        open = follower.open();
+        // In this order: a write that misses the log has raised its place before.
+        log.set(open);
+        open.missesUpTo(newest());
+      }
+      follower.noteRead(open);
+      return open;
+    } finally {
+      opening.unlock();
     }
   }
 

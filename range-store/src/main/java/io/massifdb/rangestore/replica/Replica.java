@@ -73,6 +73,7 @@ public final class Replica {
   private final ConcurrencyControl concurrency;
   private final CloseExecution closing;
   private final GarbageCollection garbage;
+  private final HistoryGuard historyGuard = new HistoryGuard(this);
   private final HistoryMove historyMove;
   private final RangeSize size;
   private final IntentSettler settler = new IntentSettler(this);
@@ -352,6 +353,9 @@ public final class Replica {
           new BatchResult.Answers(List.of(garbage.clear(clear.span(), clear.droppedAt())));
       case Request.Upkeep.Merging asked -> new MergeRightSide(this, applier, asked, deadline).run();
       case Request.Upkeep.Ingest ingest -> new IngestExecution(this, batch, ingest, deadline).run();
+      case Request.Upkeep.ReadChanges read ->
+          new ChangeExecution(this, batch, read, deadline).run();
+      case Request.Upkeep.KeepHistory keep -> historyGuard.keep(batch, keep, deadline);
       case Request.Upkeep.MeasureSpan measure ->
           new BatchResult.Answers(List.of(Answer.Size.of(size.of(measure.span()))));
       case Request.Upkeep.ReleaseBorder release -> releaseBorder(release, deadline);
@@ -461,6 +465,10 @@ public final class Replica {
     known.add(descriptor);
     known.addAll(host.neighboursOf(descriptor));
     return new BatchResult.RangeMismatch(known);
+  }
+
+  HistoryGuard historyGuard() {
+    return historyGuard;
   }
 
   IntentSettler settler() {

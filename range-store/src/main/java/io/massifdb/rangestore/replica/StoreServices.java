@@ -11,6 +11,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.rangestore.mvcc.RowCache;
 
 /** What all replicas of a store share. */
@@ -28,4 +29,5 @@ public record StoreServices(
     ScanEvaluator programs,
     ClosingTarget closing,
     StoreIntents intents,
+    StoreHistory history,
     ClusterSettings settings) {}

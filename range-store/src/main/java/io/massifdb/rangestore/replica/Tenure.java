@@ -1,5 +1,7 @@
 package io.massifdb.rangestore.replica;
 
+import io.massifdb.rangestore.changes.HoldFence;
+
 /**
  * What a leaseholder keeps in memory for one lease (one term is one lease, R7): it starts with the
  * low-water mark M over everything and ends with the lease.
@@ -9,4 +11,5 @@ record Tenure(
     TimestampCache cache,
     RecentWrites written,
     RecordLiveness liveness,
-    ClosingTracker closing) {}
+    ClosingTracker closing,
+    HoldFence holds) {}

@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Family;
+import io.massifdb.rangestore.changes.HoldFence;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.loop.ReplicaGroup;
 import java.nio.ByteBuffer;
@@ -95,7 +96,8 @@ final class TenureKeeper {
               new TimestampCache(settings.timestampCacheEntries(), mark),
               new RecentWrites(mark),
               new RecordLiveness(services.clock(), settings.recordTimeout()),
-              new ClosingTracker(applier.closed()));
+              new ClosingTracker(applier.closed()),
+              new HoldFence(mark));
       if (!holds(begun)) {
         return null;
       }

@@ -18,6 +18,7 @@ import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.port.HistoryKeepers;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.kvapi.settings.ClusterSettings;
@@ -155,7 +156,8 @@ class IdleReplicasTest {
             _ -> Set.of(),
             (_, _) -> CoordinatorStanding.ALIVE,
             new NoPrograms(),
-            _ -> Timestamp.MAX),
+            _ -> Timestamp.MAX,
+            HistoryKeepers.NONE),
         (message, cause) -> {
           throw new AssertionError(message, cause);
         });

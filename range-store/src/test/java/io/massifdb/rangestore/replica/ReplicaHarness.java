@@ -21,6 +21,7 @@ import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.port.HistoryKeepers;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Engine;
@@ -28,6 +29,7 @@ import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.ThreadTask;
+import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.rangestore.mvcc.IntentLimits;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.RowCache;
@@ -57,6 +59,7 @@ import org.jspecify.annotations.Nullable;
  * replicas by name only: what it is asked is answered here.
  */
 final class ReplicaHarness implements ReplicaHost {
+  volatile HistoryKeepers keepers = HistoryKeepers.NONE;
   static final Timestamp NEVER = Timestamp.MAX;
 
   final MemoryEngine engine = new MemoryEngine();
@@ -119,6 +122,11 @@ final class ReplicaHarness implements ReplicaHost {
             new TextPrograms(),
             closing,
             new StoreIntents(limits),
+            new StoreHistory(
+                (now, budget) -> keepers.kept(now, budget),
+                () -> Duration.ZERO,
+                clock,
+                ClusterSettings.standalone()),
             ClusterSettings.standalone());
     bootstrap(2, new KeySpan(Key.MIN, key("m")));
     bootstrap(3, new KeySpan(key("m"), Key.MAX));

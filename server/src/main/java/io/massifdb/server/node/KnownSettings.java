@@ -1,8 +1,11 @@
 package io.massifdb.server.node;
 
 import io.massifdb.cluster.settings.MemberSettings;
+import io.massifdb.execution.feed.FeedServices;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.rangestore.StoreSettings;
+import io.massifdb.rangestore.changes.StoreHistory;
+import io.massifdb.txnlayer.changes.ChangeReader;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,6 +17,9 @@ public final class KnownSettings {
     List<ClusterSetting<?>> all = new ArrayList<>();
     all.addAll(StoreSettings.ALL);
     all.addAll(MemberSettings.ALL);
+    all.addAll(FeedServices.SETTINGS);
+    all.add(ChangeReader.PAGE_BYTES);
+    all.add(StoreHistory.LOG_BYTES);
     return all;
   }
 }

@@ -4,6 +4,7 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.cluster.allocator.Allocator;
 import io.massifdb.cluster.health.HealthMonitor;
 import io.massifdb.cluster.health.SqlProbe;
+import io.massifdb.cluster.holds.Holds;
 import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.ClusterService;
@@ -25,6 +26,7 @@ import io.massifdb.ddl.job.DroppedData;
 import io.massifdb.ddl.job.Jobs;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.store.FirstCatalog;
+import io.massifdb.execution.feed.FeedServices;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
@@ -53,6 +55,7 @@ import io.massifdb.server.metrics.HealthMetrics;
 import io.massifdb.server.metrics.RaftMetrics;
 import io.massifdb.server.metrics.ReplicaMetrics;
 import io.massifdb.sqlengine.backend.ClusterBackends;
+import io.massifdb.sqlengine.history.History;
 import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.notification.NotificationHub;
 import io.massifdb.sqlengine.plancache.PlanCache;
@@ -69,6 +72,7 @@ import io.massifdb.sqlengine.usage.NodeUsage;
 import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.txnlayer.GatewayTransactions;
 import io.massifdb.txnlayer.TransactionRegistry;
+import io.massifdb.txnlayer.changes.ChangeReader;
 import io.massifdb.txnlayer.deadlock.DeadlockClient;
 import io.massifdb.txnlayer.deadlock.DeadlockServer;
 import io.massifdb.txnlayer.oracle.DrawnTimestamps;
@@ -124,6 +128,8 @@ public final class Node implements ClusterService, AutoCloseable {
   private final ClusterSettings clusterSettings = new ClusterSettings(KnownSettings.all());
   private final StoredSettings storedSettings;
   private final SnapshotClient snapshots;
+  private final ChangeReader changes;
+  private final Holds holds;
   private final DroppedData dropped;
   private final Store store;
   private final ClusterBackends backends;
@@ -221,6 +227,10 @@ public final class Node implements ClusterService, AutoCloseable {
             new KnownClusterFile(seams.disk()),
             () -> ranges.system().descriptor());
     recall(addresses);
+    this.changes =
+        new ChangeReader(
+            sender, transactions, seams.clock(), clusterSettings, this::requireHistory);
+    this.holds = new Holds(sender, changes, this::requireHistory);
     this.store =
         Store.open(
             configuration(self.id(), settings),
@@ -238,7 +248,8 @@ public final class Node implements ClusterService, AutoCloseable {
                 new DeadlockClient(transport, seams.clock(), ranges, deadlockServer),
                 liveTransactions.statusSource(transport, seams.clock()),
                 new ScanProgramEvaluator(),
-                snapshots),
+                snapshots,
+                holds),
             failure);
     localRanges.set(store);
     this.dropped =
@@ -246,6 +257,7 @@ public final class Node implements ClusterService, AutoCloseable {
             transactions,
             sender,
             snapshots,
+            holds,
             localRanges,
             seams.clock(),
             clusterSettings,
@@ -399,6 +411,12 @@ public final class Node implements ClusterService, AutoCloseable {
     return new SqlServices(
         transactions,
         catalog,
+        new History(
+            id(),
+            transactions,
+            catalog,
+            holds,
+            new FeedServices(changes, memory, spill, clusterSettings, seams.clock())),
         new Jobs(id(), transactions, localRanges, seams.clock(), seams.scheduler()),
         new StatementPlanner(SystemTables.standard(), statistics),
         plans,
@@ -611,6 +629,10 @@ public final class Node implements ClusterService, AutoCloseable {
   @Override
   public Optional<NodeDescriptor> admit(NodeDescriptor candidate, Predicate<String> isFresh) {
     return registry.admit(candidate, isFresh);
+  }
+
+  private void requireHistory() {
+    version.require(5, "reading and holding history");
   }
 
   private boolean catalogFormatIsActive() {

@@ -13,6 +13,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.sqlengine.backend.ClusterBackends;
+import io.massifdb.sqlengine.history.History;
 import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.notification.NotificationHub;
 import io.massifdb.sqlengine.plancache.PlanCache;
@@ -29,6 +30,7 @@ import io.massifdb.txnlayer.TransactionCoordinator;
 public record SqlServices(
     TransactionCoordinator transactions,
     CatalogStore catalog,
+    History history,
     Jobs jobs,
     StatementPlanner planner,
     PlanCache plans,
@@ -57,6 +59,7 @@ public record SqlServices(
     return new SqlServices(
         transactions,
         catalog,
+        history,
         jobs,
         planner,
         plans,

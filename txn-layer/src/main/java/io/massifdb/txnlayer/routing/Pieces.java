@@ -30,6 +30,8 @@ final class Pieces {
       case Request.ReleaseLocks release -> new Request.ReleaseLocks(part, release.goesOn());
       case Request.Scan scan -> clipScan(scan, part);
       case Request.MetaScan scan -> new Request.MetaScan(part, scan.reverse(), scan.limit());
+      case Request.Upkeep.KeepHistory keep ->
+          new Request.Upkeep.KeepHistory(part, keep.at(), keep.heldSince());
       case Request.Upkeep.MeasureSpan _ -> new Request.Upkeep.MeasureSpan(part);
       case Request.Upkeep.ClearSpan clear -> new Request.Upkeep.ClearSpan(part, clear.droppedAt());
       case Request.Get _,
@@ -50,6 +52,7 @@ final class Pieces {
           Request.TransferLease _,
           Request.Upkeep.CloseTimestamps _,
           Request.Upkeep.Ingest _,
+          Request.Upkeep.ReadChanges _,
           Request.Upkeep.ReleaseBorder _,
           Request.Upkeep.ChangeVoters _,
           Request.Upkeep.Merging _ ->

@@ -1,0 +1,47 @@
+package io.massifdb.cluster.holds;
+
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.changes.SpanUnion;
+import java.util.List;
+
+/**
+ * Keeps reads of some spans at {@code at}, and of their changes after it, possible. It also keeps
+ * the catalog.
+ *
+ * @param owner who may move or release it
+ * @param lost its bound was passed, and it keeps nothing any more
+ */
+public record Hold(
+    String name, String owner, List<KeySpan> spans, Timestamp at, HoldBound bound, boolean lost) {
+  public Hold {
+    spans = List.copyOf(SpanUnion.of(spans));
+    if (name.isEmpty() || name.indexOf('\0') >= 0) {
+      throw new IllegalArgumentException("no name of a hold");
+    }
+    if (!spans.isEmpty() && spans.getFirst().start().compareTo(Keys.CATALOG_START) < 0) {
+      throw new IllegalArgumentException("the system area and the directory have no history");
+    }
+  }
+
+  public Hold(String name, String owner, List<KeySpan> spans, Timestamp at, HoldBound bound) {
+    this(name, owner, spans, at, bound, false);
+  }
+
+  /** The last millisecond of the hold, unless it is moved. */
+  public long endMillis() {
+    return bound.endMillis(at);
+  }
+
+  Hold asLost() {
+    return new Hold(name, owner, spans, at, bound, true);
+  }
+
+  /** Does it keep all that the other one does? */
+  boolean covers(Hold other) {
+    return !at.isAfter(other.at)
+        && other.spans.stream()
+            .allMatch(span -> spans.stream().anyMatch(own -> own.contains(span)));
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Holds keep history from garbage collection for backups and change streams. Start with {@link
+ * Holds}.
+ */
+@NullMarked
+package io.massifdb.cluster.holds;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,139 @@
+package io.massifdb.rangestore.changes;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.Timestamp;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys at which one lease of a range has laid versions lately, so that a reader who follows the
+ * range need not scan it. A command is listed before it is proposed, so the log may name too much.
+ * When it grows too large it forgets its oldest commands, and no longer answers for their time.
+ * Guarded by {@code lock}.
+ */
+public final class ChangeLog {
+  private static final int ENTRY_BYTES = 112;
+  private static final int KEY_BYTES = 40;
+
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Deque<Entry> entries = new ArrayDeque<>();
+  private final LongSupplier bytesMax;
+  private long bytes;
+
+  /** Every version above it is listed. */
+  private Timestamp floor = Timestamp.ZERO;
+
+  private volatile boolean closed;
+
+  /**
+   * @param at no version of the command is newer
+   * @param reach the same for all commands up to this one, which do not come in timestamp order
+   */
+  private record Entry(List<Key> keys, Timestamp at, Timestamp reach, long bytes) {}
+
+  ChangeLog(LongSupplier bytesMax) {
+    this.bytesMax = bytesMax;
+  }
+
+  /** A command lays versions of the keys, at or below {@code at}. */
+  public void add(List<Key> keys, Timestamp at) {
+    long size = ENTRY_BYTES;
+    for (Key key : keys) {
+      size += KEY_BYTES + key.length();
+    }
+    lock.lock();
+    try {
+      Timestamp reach = entries.isEmpty() ? at : Timestamp.max(at, entries.getLast().reach());
+      entries.addLast(new Entry(List.copyOf(keys), at, reach, size));
+      bytes += size;
+      trim();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Versions at or below {@code at} may exist that are not listed. */
+  public void missesUpTo(Timestamp at) {
+    lock.lock();
+    try {
+      floor = Timestamp.max(floor, at);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * The first keys of the spans that may have versions above {@code from}, ascending; null if the
+   * log does not reach so far back.
+   */
+  public @Nullable List<Key> keysAfter(Timestamp from, KeySpans spans, int countMax) {
+    List<Entry> recent = entriesAfter(from);
+    if (recent == null) {
+      return null;
+    }
+    TreeSet<Key> first = new TreeSet<>();
+    for (Entry entry : recent.reversed()) {
+      for (Key key : entry.keys()) {
+        if ((first.size() < countMax || key.compareTo(first.last()) < 0)
+            && spans.contains(key)
+            && first.add(key)
+            && first.size() > countMax) {
+          first.pollLast();
+        }
+      }
+    }
+    return List.copyOf(first);
+  }
+
+  private @Nullable List<Entry> entriesAfter(Timestamp from) {
+    lock.lock();
+    try {
+      if (closed || from.isBefore(floor)) {
+        return null;
+      }
+      List<Entry> recent = new ArrayList<>();
+      for (Entry entry : entries.reversed()) {
+        if (!entry.reach().isAfter(from)) {
+          break;
+        }
+        if (entry.at().isAfter(from)) {
+          recent.add(entry);
+        }
+      }
+      return recent;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Nobody has read it for a while; it answers nothing any more. */
+  public boolean isClosed() {
+    return closed;
+  }
+
+  void close() {
+    closed = true;
+    trim();
+  }
+
+  void trim() {
+    lock.lock();
+    try {
+      long limit = closed ? 0 : bytesMax.getAsLong();
+      while (bytes > limit) {
+        Entry oldest = entries.removeFirst();
+        bytes -= oldest.bytes();
+        floor = Timestamp.max(floor, oldest.at());
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package io.massifdb.rangestore.replica;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.changes.ChangePage;
+import io.massifdb.kvapi.changes.ChangePosition;
+import io.massifdb.kvapi.changes.ChangeQuery;
+import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.rangestore.changes.ChangeLog;
+import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
+import io.massifdb.rangestore.concurrency.LatchSpan;
+import io.massifdb.rangestore.mvcc.ChangeScan;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves a {@link Request.Upkeep.ReadChanges} at the leaseholder:
+ *
+ * <pre>
+ * under read latches  the timestamp cache covers the spans: nothing new is laid at or below `to`
+ * without latches     intents at or below `to` are resolved, or their transactions pushed above it
+ * on a snapshot       the versions are read, of the logged keys only if the log reaches back
+ * at the end          the lease, the span and the garbage collection threshold are checked again
+ * </pre>
+ *
+ * Writers wait for the first step alone. Confined to the request's thread.
+ */
+final class ChangeExecution {
+  private static final int LOGGED_KEYS_MAX = 10_000;
+
+  private final Replica replica;
+  private final BatchRequest batch;
+  private final Request.Upkeep.ReadChanges request;
+  private final ChangeQuery query;
+  private final Deadline deadline;
+
+  ChangeExecution(
+      Replica replica, BatchRequest batch, Request.Upkeep.ReadChanges request, Deadline deadline) {
+    this.replica = replica;
+    this.batch = batch;
+    this.request = request;
+    this.query = request.query();
+    this.deadline = deadline;
+  }
+
+  BatchResult run() throws InterruptedException {
+    Tenure tenure = replica.tenures().current(deadline.remaining());
+    if (tenure == null) {
+      return replica.notLeaseholder();
+    }
+    BatchResult refusal = seal(tenure);
+    if (refusal != null) {
+      return refusal;
+    }
+    ChangeLog log =
+        tenure.written().log(query.follows() ? replica.services().history().logs() : null);
+    KeySpans settled = new IntentClearance(replica, query.to(), deadline).clear(query.spans());
+    if (settled == null) {
+      return refused(Answer.Reason.DEADLINE, "a transaction is still committing");
+    }
+    ChangePage page = continued(read(tenure, log, query.over(settled)), settled);
+    refusal = unfit(tenure);
+    if (refusal != null) {
+      return refusal;
+    }
+    return Confirmation.of(replica, tenure, new Answer.Changes(page));
+  }
+
+  private @Nullable BatchResult seal(Tenure tenure) throws InterruptedException {
+    List<KeySpan> spans = query.spans().atMost(Request.Scan.GUARDED_MAX);
+    Guard guard =
+        replica
+            .concurrency()
+            .acquire(spans.stream().map(LatchSpan::read).toList(), deadline.remaining());
+    if (guard == null) {
+      return refused(Answer.Reason.DEADLINE, "the deadline passed before a latch");
+    }
+    try {
+      spans.forEach(span -> tenure.cache().add(span, query.to(), null));
+      return unfit(tenure);
+    } finally {
+      guard.release();
+    }
+  }
+
+  private @Nullable BatchResult unfit(Tenure tenure) {
+    BatchResult unfit = Confirmation.unfit(replica, tenure, batch);
+    if (unfit != null || !query.oldestNeeded().isBefore(replica.state().gcThreshold())) {
+      return unfit;
+    }
+    return refused(
+        Answer.Reason.TOO_OLD,
+        "timestamp " + query.oldestNeeded() + " is below the garbage collection threshold");
+  }
+
+  private ChangePage read(Tenure tenure, @Nullable ChangeLog log, ChangeQuery part) {
+    if (!tenure.written().newest().isAfter(part.from())) {
+      return new ChangePage(List.of(), null);
+    }
+    List<Key> keys =
+        log == null ? null : log.keysAfter(part.from(), part.spans(), LOGGED_KEYS_MAX + 1);
+    if (keys != null && keys.isEmpty()) {
+      return new ChangePage(List.of(), null);
+    }
+    try (Engine.Snapshot snapshot = replica.services().engine().snapshot()) {
+      ChangeScan scan =
+          new ChangeScan(snapshot, part, request.newestOfFirst(), request.byteLimit());
+      ChangePage page = keys == null ? scan.walk() : lookUp(scan, keys);
+      replica.services().history().visited().add(scan.visited());
+      return page;
+    }
+  }
+
+  private ChangePage lookUp(ChangeScan scan, List<Key> keys) {
+    if (keys.size() <= LOGGED_KEYS_MAX) {
+      return scan.lookUp(keys);
+    }
+    return orResume(scan.lookUp(keys.subList(0, LOGGED_KEYS_MAX)), keys.getLast());
+  }
+
+  /** A page that reaches the end of the settled part goes on with the rest of the spans. */
+  private ChangePage continued(ChangePage page, KeySpans settled) {
+    Key end = settled.hull().end();
+    return end.equals(request.span().end()) ? page : orResume(page, end);
+  }
+
+  private ChangePage orResume(ChangePage page, Key next) {
+    return page.resume() != null
+        ? page
+        : new ChangePage(page.changes(), new ChangePosition(next, query.to()));
+  }
+
+  private static BatchResult refused(Answer.Reason reason, String message) {
+    return new BatchResult.Answers(List.of(new Answer.Refused(reason, message)));
+  }
+}

@@ -1,0 +1,73 @@
+package io.massifdb.sqlengine.history;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.cluster.holds.Holds;
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.execution.feed.ChangeFeed;
+import io.massifdb.execution.feed.FeedScope;
+import io.massifdb.execution.feed.FeedServices;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.changes.ChangeReader;
+
+/** What a node offers to those who read the past. Thread-safe. */
+public final class History {
+  /** Every DDL commit writes it. */
+  public static final KeySpan CATALOG_VERSION = KeySpan.of(CatalogKeys.VERSION);
+
+  private final NodeId self;
+  private final TransactionCoordinator transactions;
+  private final CatalogStore catalog;
+  private final Holds holds;
+  private final FeedServices feeds;
+
+  public History(
+      NodeId self,
+      TransactionCoordinator transactions,
+      CatalogStore catalog,
+      Holds holds,
+      FeedServices feeds) {
+    this.self = self;
+    this.transactions = transactions;
+    this.catalog = catalog;
+    this.holds = holds;
+    this.feeds = feeds;
+  }
+
+  public ChangeReader changes() {
+    return feeds.reader();
+  }
+
+  public Holds holds() {
+    return holds;
+  }
+
+  /** The transactions that commit after {@code after}. Close it. */
+  public ChangeFeed feed(FeedScope scope, Timestamp after) {
+    return new ChangeFeed(feeds, scope, after);
+  }
+
+  /**
+   * Reads at exactly this timestamp. It is neither committed nor rolled back, and keeps nothing
+   * from garbage collection: take a hold for that.
+   *
+   * @throws IllegalArgumentException if the timestamp lies in the future
+   */
+  public Transaction readAt(Timestamp at) {
+    Timestamp now = transactions.now();
+    if (at.isAfter(now)) {
+      throw new IllegalArgumentException("timestamp " + at + " lies in the future");
+    }
+    return transactions.borrow(new TransactionHeader(new TransactionId(now), null, self, at));
+  }
+
+  public CatalogSnapshot catalogAt(Timestamp at) {
+    return catalog.read(readAt(at));
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Reads the committed versions between two timestamps from the ranges that hold them ({@link
+ * ChangeReader}).
+ */
+@NullMarked
+package io.massifdb.txnlayer.changes;
+
+import org.jspecify.annotations.NullMarked;
