@@ -15,7 +15,9 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.planner.statistics.TableStatistics;
 import io.massifdb.rangestore.RangeLoad;
+import io.massifdb.sqlengine.settings.ClusterSettingCommands;
 import io.massifdb.sqlengine.settings.ShownSettings;
+import io.massifdb.sqlfrontend.system.ClusterSettingRow;
 import io.massifdb.sqlfrontend.system.NodeMetrics;
 import io.massifdb.sqlfrontend.system.RangeActivity;
 import io.massifdb.sqlfrontend.system.SystemState;
@@ -87,6 +89,11 @@ final class NodeSystemState implements SystemState {
                 state(member.id(), report),
                 member.id().equals(node.id())))
         .toList();
+  }
+
+  @Override
+  public List<ClusterSettingRow> clusterSettings() {
+    return ClusterSettingCommands.rows(node.services());
   }
 
   @Override

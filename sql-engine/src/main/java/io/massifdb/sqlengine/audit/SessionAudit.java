@@ -71,6 +71,7 @@ public final class SessionAudit {
       case Statement.Alter alter when alter.actions().stream().anyMatch(SessionAudit::splits) ->
           Kind.ADMIN;
       case Statement.JobStatement job -> job.isShow() ? null : Kind.ADMIN;
+      case Statement.ClusterSettingStatement.Set _ -> Kind.ADMIN;
       case Statement.Grant _,
           Statement.GrantByDefault _,
           Statement.Owned _,

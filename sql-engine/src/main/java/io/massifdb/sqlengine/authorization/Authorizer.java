@@ -178,6 +178,8 @@ public final class Authorizer {
               : Fixed.ANY_ROLE; // the others do nothing
       case Statement.JobStatement job ->
           new Requires(role -> role.superuser("do " + job.command()));
+      case Statement.ClusterSettingStatement _ ->
+          new Requires(role -> role.superuser("show or change cluster settings"));
       case Statement.LockTable lock -> new Requires(role -> role.lock(lock));
       case Statement.Truncate truncate -> new Requires(role -> role.truncate(truncate));
       case Statement.CreateTable create ->

@@ -11,6 +11,7 @@ import io.massifdb.sqlengine.explain.Explainer;
 import io.massifdb.sqlengine.plancache.SessionPlans;
 import io.massifdb.sqlengine.schemachange.ShowJobsCommand;
 import io.massifdb.sqlengine.session.StatementKinds;
+import io.massifdb.sqlengine.settings.ClusterSettingCommands;
 import io.massifdb.sqlengine.settings.SettingCommands;
 import io.massifdb.sqlengine.transaction.TransactionOpener;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
@@ -71,6 +72,7 @@ public final class StatementDescriber {
       case Statement.Show(String name) when name.equals("jobs") -> ShowJobsCommand.columns();
       case Statement.Show(String name) -> SettingCommands.columns(name);
       case Statement.JobStatement job -> JobCommands.columns(job);
+      case Statement.ClusterSettingStatement.Show show -> ClusterSettingCommands.columns(show);
       case Statement.CheckTable _ -> CheckTableCommand.columns();
       case Statement.Explain explain -> List.of(Explainer.column(explain));
       case Statement.Execute execute -> {

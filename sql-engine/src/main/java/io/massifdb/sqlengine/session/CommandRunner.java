@@ -12,6 +12,7 @@ import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.prepared.PreparedCommands;
 import io.massifdb.sqlengine.schemachange.DdlContexts;
 import io.massifdb.sqlengine.schemachange.ShowJobsCommand;
+import io.massifdb.sqlengine.settings.ClusterSettingCommands;
 import io.massifdb.sqlengine.settings.SettingCommands;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.TransactionCommands;
@@ -35,6 +36,7 @@ final class CommandRunner {
   private final MaintenanceCommands maintenance;
   private final ExplainCommand explain;
   private final DiscardCommand discard;
+  private final ClusterSettingCommands clusterSettings;
   private final ShowJobsCommand showJobs;
   private final JobCommands jobs;
   private final CopyRunner copyRunner;
@@ -51,6 +53,7 @@ final class CommandRunner {
       MaintenanceCommands maintenance,
       ExplainCommand explain,
       DiscardCommand discard,
+      ClusterSettingCommands clusterSettings,
       ShowJobsCommand showJobs,
       JobCommands jobs,
       CopyRunner copyRunner) {
@@ -65,6 +68,7 @@ final class CommandRunner {
     this.maintenance = maintenance;
     this.explain = explain;
     this.discard = discard;
+    this.clusterSettings = clusterSettings;
     this.showJobs = showJobs;
     this.jobs = jobs;
     this.copyRunner = copyRunner;
@@ -90,6 +94,7 @@ final class CommandRunner {
       case Statement.Reset(String name) -> settings.reset(name);
       case Statement.Show(String name) when name.equals("jobs") -> showJobs.run(describeRows);
       case Statement.Show(String name) -> settings.show(name, describeRows);
+      case Statement.ClusterSettingStatement setting -> clusterSettings.run(setting, describeRows);
       case Statement.Discard(String what) -> discard.run(what);
       case Statement.Explain statement -> explain.run(statement, parsed, arguments, describeRows);
       case Statement.Prepare prepare -> prepared.prepare(prepare, parsed.sql());

@@ -15,6 +15,7 @@ import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.sequence.SessionSequences;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.ShownSettings;
+import io.massifdb.sqlfrontend.system.ClusterSettingRow;
 import io.massifdb.sqlfrontend.system.NodeMetrics;
 import io.massifdb.sqlfrontend.system.SystemState;
 import io.massifdb.sqlfrontend.system.activity.Activity;
@@ -206,6 +207,11 @@ public final class SessionState implements SystemState {
   @Override
   public List<NodeStatus> nodes() {
     return node.nodes();
+  }
+
+  @Override
+  public List<ClusterSettingRow> clusterSettings() {
+    return node.clusterSettings();
   }
 
   @Override

@@ -21,6 +21,7 @@ import io.massifdb.sqlengine.schemachange.DdlContexts;
 import io.massifdb.sqlengine.schemachange.DdlRunner;
 import io.massifdb.sqlengine.schemachange.ShowJobsCommand;
 import io.massifdb.sqlengine.schemachange.TemporaryTables;
+import io.massifdb.sqlengine.settings.ClusterSettingCommands;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.SettingCommands;
 import io.massifdb.sqlengine.settings.Timeouts;
@@ -180,6 +181,7 @@ final class SessionWiring {
             new ExplainCommand(services, writer, rows, transaction, attempts, executor, commit),
             new DiscardCommand(
                 session, writer, transaction, resources, statements, portals, commit, temporary),
+            new ClusterSettingCommands(services, writer, rows, transaction),
             new ShowJobsCommand(services, writer, rows, session.user()),
             new JobCommands(session, services, writer, transaction, executor),
             copyRunner);

@@ -126,6 +126,9 @@ final class SessionParser {
 
   Statement session(String verb) throws ParseException {
     in.next();
+    if (!verb.equals("discard") && ClusterSettingParser.follows(in)) {
+      return new ClusterSettingParser(statements).statement(verb);
+    }
     return switch (verb) {
       case "set" -> set();
       case "reset" -> {

@@ -132,6 +132,7 @@ final class StandardTables {
         new PgTimezones("pg_timezone_names", true),
         new PgTimezones("pg_timezone_abbrevs", false),
         new MassifHotRanges(),
+        new MassifClusterSettings(),
         new MassifMetrics(),
         new MassifNodes(),
         new MassifRanges());

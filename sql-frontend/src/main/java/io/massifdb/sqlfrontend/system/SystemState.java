@@ -73,6 +73,11 @@ public interface SystemState {
     return List.of();
   }
 
+  /// The cluster settings, by name.
+  default List<ClusterSettingRow> clusterSettings() {
+    return List.of();
+  }
+
   /// The metrics of all members.
   default NodeMetrics metrics() {
     return new NodeMetrics(List.of(), null);

@@ -569,6 +569,15 @@ public sealed interface Statement {
   /// SHOW; `all` for SHOW ALL.
   record Show(String name) implements Statement {}
 
+  /// A statement about cluster settings.
+  sealed interface ClusterSettingStatement extends Statement {
+    /// SET CLUSTER SETTING; a null value for RESET and DEFAULT.
+    record Set(String name, @Nullable String value) implements ClusterSettingStatement {}
+
+    /// SHOW CLUSTER SETTING; a null name for all.
+    record Show(@Nullable String name) implements ClusterSettingStatement {}
+  }
+
   /// DISCARD ALL, PLANS, SEQUENCES or TEMP, in lower case.
   record Discard(String what) implements Statement {}
 

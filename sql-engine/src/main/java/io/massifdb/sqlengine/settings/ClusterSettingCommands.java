@@ -1,0 +1,141 @@
+package io.massifdb.sqlengine.settings;
+
+import io.massifdb.cluster.version.VersionRange;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.settings.ClusterSetting;
+import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.TextRows;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.system.ClusterSettingRow;
+import io.massifdb.sqlfrontend.tree.Statement.ClusterSettingStatement;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * SET, RESET and SHOW CLUSTER SETTING. The active format version is shown as the setting {@code
+ * version}, and setting that finalizes an upgrade.
+ */
+public final class ClusterSettingCommands {
+  private static final String VERSION = "version";
+  private static final String NEWEST = Integer.toString(VersionRange.THIS_BUILD.newest());
+
+  private final SqlServices services;
+  private final MessageWriter writer;
+  private final TextRows rows;
+  private final SessionTransaction transaction;
+
+  public ClusterSettingCommands(
+      SqlServices services, MessageWriter writer, TextRows rows, SessionTransaction transaction) {
+    this.services = services;
+    this.writer = writer;
+    this.rows = rows;
+    this.transaction = transaction;
+  }
+
+  public static List<Column> columns(ClusterSettingStatement.Show show) {
+    String name = show.name();
+    return (name != null
+            ? Stream.of(name)
+            : Stream.of(
+                "variable", "value", "setting_type", "source", "default_value", "description"))
+        .map(TextRows::column)
+        .toList();
+  }
+
+  /** What this node goes by, ordered by name. */
+  public static List<ClusterSettingRow> rows(SqlServices services) {
+    List<ClusterSettingRow> all = new ArrayList<>();
+    services.settings().all().forEach(setting -> all.add(row(setting, services.settings())));
+    all.add(
+        new ClusterSettingRow(
+            VERSION,
+            Integer.toString(services.version().active()),
+            "version",
+            "cluster",
+            NEWEST,
+            null,
+            null,
+            "the active format version; setting it to the newest finalizes an upgrade"));
+    all.sort(Comparator.comparing(ClusterSettingRow::name));
+    return all;
+  }
+
+  private static <T extends Comparable<T>> ClusterSettingRow row(
+      ClusterSetting<T> setting, ClusterSettings settings) {
+    T min = setting.min();
+    T max = setting.max();
+    return new ClusterSettingRow(
+        setting.name(),
+        setting.format(settings.get(setting)),
+        setting.typeName(),
+        settings.source(setting).name().toLowerCase(Locale.ROOT),
+        setting.format(setting.defaultValue()),
+        min == null ? null : setting.format(min),
+        max == null ? null : setting.format(max),
+        setting.description());
+  }
+
+  public void run(ClusterSettingStatement statement, boolean describeRows) {
+    switch (statement) {
+      case ClusterSettingStatement.Set(String name, String value) -> set(name, value);
+      case ClusterSettingStatement.Show show -> show(show, describeRows);
+    }
+  }
+
+  private void set(String name, @Nullable String value) {
+    String command = value == null ? "RESET CLUSTER SETTING" : "SET CLUSTER SETTING";
+    if (transaction.inBlock()) {
+      throw new SqlException(
+          SqlState.ACTIVE_SQL_TRANSACTION, command + " cannot run inside a transaction block");
+    }
+    if (name.equals(VERSION)) {
+      setVersion(value);
+    } else if (value == null) {
+      services.storedSettings().reset(name);
+    } else {
+      services.storedSettings().set(name, value);
+    }
+    writer.commandComplete(command);
+  }
+
+  private void setVersion(@Nullable String value) {
+    if (!NEWEST.equals(value)) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "cluster setting \"version\" can only be set to " + NEWEST,
+          "That is the newest format version of this node. The active version never falls.",
+          null);
+    }
+    services.version().finalizeUpgrade();
+  }
+
+  private void show(ClusterSettingStatement.Show show, boolean describeRows) {
+    String name = show.name();
+    if (name != null && !name.equals(VERSION)) {
+      var _ = services.storedSettings().named(name);
+    }
+    rows.describe(columns(show), describeRows);
+    for (ClusterSettingRow row : rows(services)) {
+      if (name == null) {
+        rows.row(
+            row.name(),
+            row.value(),
+            row.type(),
+            row.source(),
+            row.defaultValue(),
+            row.description());
+      } else if (row.name().equals(name)) {
+        rows.row(row.value());
+      }
+    }
+    writer.commandComplete("SHOW");
+  }
+}
