@@ -9,7 +9,9 @@ import io.massifdb.kvapi.archive.StoredFile;
 import io.massifdb.kvapi.seam.RandomSource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -134,6 +136,17 @@ public final class BackupCollection {
     destination.put(
         INDEX + "/" + manifest.folder() + FileNames.SUFFIX,
         (file + "\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Deletes what failed attempts have left in the folder of a published backup. */
+  public void removeStrayFiles(Manifest manifest) {
+    Set<String> needed = new HashSet<>(List.of(manifestFile(manifest.chain(), manifest.name())));
+    manifest.files().forEach(file -> needed.add(file.name()));
+    for (StoredFile file : destination.list(manifest.folder())) {
+      if (!needed.contains(file.name())) {
+        destination.delete(file.name());
+      }
+    }
   }
 
   /** Removes it from the index newest backup first, so that what is left can be restored. */

@@ -30,7 +30,8 @@ public record Manifest(
     CatalogHistory catalog,
     List<KeyValue> systemEntries,
     List<KeySpan> spans,
-    List<DataFile> files) {
+    List<DataFile> files,
+    List<ObjectSize> sizes) {
 
   public boolean isFull() {
     return parent == null;

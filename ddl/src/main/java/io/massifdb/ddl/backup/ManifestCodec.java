@@ -49,6 +49,7 @@ final class ManifestCodec {
     }
     manifest.spans().forEach(span -> message.addSpans(encode(span)));
     manifest.files().forEach(file -> message.addFiles(ByteString.copyFrom(file.encode())));
+    manifest.sizes().forEach(size -> message.addSizes(encode(size)));
     return message.build().toByteArray();
   }
 
@@ -87,7 +88,8 @@ final class ManifestCodec {
                 it -> new KeyValue(new Key(it.getKey().toByteArray()), it.getValue().toByteArray()))
             .toList(),
         message.getSpansList().stream().map(ManifestCodec::decode).toList(),
-        message.getFilesList().stream().map(it -> DataFile.decode(it.toByteArray())).toList());
+        message.getFilesList().stream().map(it -> DataFile.decode(it.toByteArray())).toList(),
+        message.getSizesList().stream().map(ManifestCodec::decode).toList());
   }
 
   private static CatalogHistory.Revision decode(BackupProto.Revision revision) {
@@ -107,6 +109,18 @@ final class ManifestCodec {
 
   static BackupScope decode(BackupProto.Scope scope) {
     return new BackupScope(BackupScope.Kind.valueOf(scope.getKind()), scope.getIdsList());
+  }
+
+  static BackupProto.Size encode(ObjectSize size) {
+    return BackupProto.Size.newBuilder()
+        .setId(size.id())
+        .setRows(size.rows())
+        .setBytes(size.bytes())
+        .build();
+  }
+
+  static ObjectSize decode(BackupProto.Size size) {
+    return new ObjectSize(size.getId(), size.getRows(), size.getBytes());
   }
 
   static BackupProto.Span encode(KeySpan span) {

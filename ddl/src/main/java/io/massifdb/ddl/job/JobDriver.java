@@ -182,7 +182,7 @@ final class JobDriver {
     if (JobErrors.isTransient(failure) && failures < ATTEMPTS) {
       throw failure;
     }
-    SqlException error = JobErrors.toSql(failure);
+    SqlException error = JobErrors.toFinal(failure);
     LOG.warn("job failed: id={}, sqlstate={}", id, error.state(), failure);
     var _ =
         store.update(

@@ -8,11 +8,13 @@ import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.txnlayer.LockNotAvailableException;
 import io.massifdb.txnlayer.TransactionException;
-import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.routing.RoutingUnavailableException;
 
 /** Says which errors a job gets over by trying again, and what users are told of the others. */
 public final class JobErrors {
+  /** What the transaction layer says of a range that it cannot reach. */
+  private static final SqlState UNAVAILABLE = new SqlState("58000");
+
   private JobErrors() {}
 
   public static boolean isTransient(RuntimeException failure) {
@@ -20,7 +22,6 @@ public final class JobErrors {
       case ArchiveException archive -> archive.isTransient();
       case RoutingUnavailableException _,
           TimestampUnavailableException _,
-          TransactionUnavailableException _,
           LockNotAvailableException _,
           StaleCatalogException _ ->
           true;
@@ -33,8 +34,15 @@ public final class JobErrors {
   private static boolean isTransient(String state) {
     return state.startsWith("08")
         || state.startsWith("40")
+        || state.equals(UNAVAILABLE.code())
         || state.equals(SqlState.CANNOT_CONNECT_NOW.code())
         || state.equals(SqlState.ADMIN_SHUTDOWN.code());
+  }
+
+  /** The SQLSTATE of a transient error would make a client blame its connection, or try again. */
+  static SqlException toFinal(RuntimeException failure) {
+    SqlException error = toSql(failure);
+    return isTransient(error) ? new SqlException(UNAVAILABLE, error.message()) : error;
   }
 
   public static SqlException toSql(RuntimeException failure) {

@@ -35,7 +35,7 @@ public final class CatalogKeys {
   static final Key RELATIONS = Key.of(0x03, 0x12);
   static final Key ROLES = Key.of(0x03, 0x13);
   static final Key CLUSTER = Key.of(0x03, 0x14);
-  static final KeySpan OBJECTS = new KeySpan(DATABASES, Key.of(0x03, 0x15));
+  public static final KeySpan OBJECTS = new KeySpan(DATABASES, Key.of(0x03, 0x15));
   public static final Key DROPPED = Key.of(0x03, 0x20);
   public static final Key LEASES = Key.of(0x01, 0x70);
   public static final Key ROW_IDS = Key.of(0x01, 0x71);
@@ -43,7 +43,7 @@ public final class CatalogKeys {
   public static final Key FENCES = Key.of(0x01, 0x74);
   public static final Key JOBS = Key.of(0x01, 0x76);
   public static final Key LOADS = Key.of(0x01, 0x7A);
-  static final Key LAST_ID = Key.of(0x01, 0x75);
+  public static final Key LAST_ID = Key.of(0x01, 0x75);
 
   private CatalogKeys() {}
 
@@ -64,7 +64,7 @@ public final class CatalogKeys {
   }
 
   /** Of an object's key. */
-  static long idOf(Key object) {
+  public static long idOf(Key object) {
     byte[] bytes = object.bytes();
     return ByteBuffer.wrap(bytes, bytes.length - 8, 8).getLong();
   }

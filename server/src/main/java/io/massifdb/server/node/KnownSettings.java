@@ -5,6 +5,7 @@ import io.massifdb.execution.feed.FeedServices;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.rangestore.StoreSettings;
 import io.massifdb.rangestore.changes.StoreHistory;
+import io.massifdb.sqlengine.backup.BackupSettings;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ public final class KnownSettings {
     all.addAll(FeedServices.SETTINGS);
     all.add(ChangeReader.PAGE_BYTES);
     all.add(StoreHistory.LOG_BYTES);
+    all.addAll(BackupSettings.ALL);
     return all;
   }
 }

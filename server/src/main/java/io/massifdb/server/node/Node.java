@@ -52,9 +52,11 @@ import io.massifdb.server.metrics.AdmissionMetrics;
 import io.massifdb.server.metrics.DiskWatch;
 import io.massifdb.server.metrics.EngineMetrics;
 import io.massifdb.server.metrics.HealthMetrics;
+import io.massifdb.server.metrics.JobMetrics;
 import io.massifdb.server.metrics.RaftMetrics;
 import io.massifdb.server.metrics.ReplicaMetrics;
 import io.massifdb.sqlengine.backend.ClusterBackends;
+import io.massifdb.sqlengine.backup.Backups;
 import io.massifdb.sqlengine.history.History;
 import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.notification.NotificationHub;
@@ -324,6 +326,7 @@ public final class Node implements ClusterService, AutoCloseable {
     this.services = services(metrics, settings, addresses);
     this.statistics = new StatisticsCollection(services);
     this.indexJobs = new IndexJobs(services, localRanges);
+    services.backups().serve(services, self.id(), localRanges, seams.scheduler());
     this.health =
         new HealthMonitor(
             seams.clock(),
@@ -338,6 +341,7 @@ public final class Node implements ClusterService, AutoCloseable {
         () -> store.leaderOf(RangeId.SYSTEM).orElseGet(this::systemLeaderElsewhere);
     this.clusterMetrics = new ClusterMetrics(backends.questions(), metrics);
     metrics.source(diskWatch);
+    metrics.source(new JobMetrics(services.jobs().counts()));
     metrics.source(new AdmissionMetrics(admission));
     metrics.source(new HealthMetrics(self.id(), health, store));
     metrics.source(new ReplicaMetrics(store));
@@ -418,6 +422,13 @@ public final class Node implements ClusterService, AutoCloseable {
             holds,
             new FeedServices(changes, memory, spill, clusterSettings, seams.clock())),
         new Jobs(id(), transactions, localRanges, seams.clock(), seams.scheduler()),
+        new Backups(
+            transactions,
+            catalog,
+            seams.destinations(),
+            clusterSettings,
+            identity.clusterId(),
+            seams.random().split("backups")),
         new StatementPlanner(SystemTables.standard(), statistics),
         plans,
         statistics,

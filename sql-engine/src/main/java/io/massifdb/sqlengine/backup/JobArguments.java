@@ -64,6 +64,14 @@ public final class JobArguments {
     return argument == null ? null : text(argument);
   }
 
+  /** As {@link #option}, for one that must be given a value. */
+  public @Nullable String secret(Map<String, TextArgument> options, String name) {
+    if (TextArgument.PRESENT.equals(options.get(name))) {
+      throw new SqlException(SqlState.SYNTAX_ERROR, name + " requires a value");
+    }
+    return option(options, name);
+  }
+
   public boolean flag(Map<String, TextArgument> options, String name, boolean otherwise) {
     String text = option(options, name);
     return switch (text == null ? Boolean.toString(otherwise) : text.toLowerCase(Locale.ROOT)) {

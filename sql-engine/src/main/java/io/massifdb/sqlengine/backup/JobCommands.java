@@ -44,7 +44,9 @@ public final class JobCommands {
 
   public static List<Column> columns(Statement.JobStatement statement) {
     return switch (statement) {
-      case Statement.Backup _, Statement.ShowBackups _, Statement.ShowBackup _ -> List.of();
+      case Statement.Backup _ -> BackupCommand.COLUMNS;
+      case Statement.ShowBackups _ -> ShowBackupCommand.CHAIN_COLUMNS;
+      case Statement.ShowBackup _ -> ShowBackupCommand.OBJECT_COLUMNS;
       case Statement.Restore _ -> List.of();
       case Statement.ControlJob _ -> List.of();
     };
@@ -70,8 +72,12 @@ public final class JobCommands {
         new JobRows(writer, columns(statement), bound.formats(), evaluation, describeRows);
     try {
       switch (statement) {
-        case Statement.Backup _, Statement.ShowBackups _, Statement.ShowBackup _ ->
-            throw unsupported(statement);
+        case Statement.Backup backup ->
+            new BackupCommand(session, services, this::await).run(backup, arguments, rows);
+        case Statement.ShowBackups show ->
+            new ShowBackupCommand(services.backups(), arguments, rows).chains(show);
+        case Statement.ShowBackup show ->
+            new ShowBackupCommand(services.backups(), arguments, rows).objects(show);
         case Statement.Restore _ -> throw unsupported(statement);
         case Statement.ControlJob control -> control(control, arguments);
       }

@@ -13,6 +13,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.sqlengine.backend.ClusterBackends;
+import io.massifdb.sqlengine.backup.Backups;
 import io.massifdb.sqlengine.history.History;
 import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.notification.NotificationHub;
@@ -32,6 +33,7 @@ public record SqlServices(
     CatalogStore catalog,
     History history,
     Jobs jobs,
+    Backups backups,
     StatementPlanner planner,
     PlanCache plans,
     StatisticsStore statistics,
@@ -61,6 +63,7 @@ public record SqlServices(
         catalog,
         history,
         jobs,
+        backups,
         planner,
         plans,
         statistics,

@@ -121,7 +121,7 @@ final class BackupParser {
     boolean listed = in.accept(LPAREN);
     do {
       String name = statements.word();
-      if (options.put(name, in.accept(EQ) ? optionValue() : TextArgument.of("true")) != null) {
+      if (options.put(name, in.accept(EQ) ? optionValue() : TextArgument.PRESENT) != null) {
         throw StatementParser.conflictingOptions();
       }
     } while (in.accept(COMMA));

@@ -1,0 +1,50 @@
+package io.massifdb.server.metrics;
+
+import io.massifdb.ddl.job.JobCounts;
+import io.massifdb.ddl.job.JobKind;
+import io.massifdb.ddl.job.JobStatus;
+import io.massifdb.sqlengine.metrics.MetricSource;
+import io.massifdb.sqlengine.metrics.Scrape;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** How backups and restores have ended. */
+public record JobMetrics(JobCounts counts) implements MetricSource {
+  /** Reported only by nodes that know of one. */
+  public record LastBackup(long millis) implements MetricSource {
+    @Override
+    public void report(Scrape scrape) {
+      scrape.gauge(
+          "massif_backup_last_success_timestamp_seconds",
+          "When a backup last succeeded; take the greatest of all nodes. Absent before the first",
+          millis / 1000);
+    }
+  }
+
+  @Override
+  public void report(Scrape scrape) {
+    scrape.counters(
+        "massif_jobs_succeeded_total",
+        "Backups and restores that succeeded on this node",
+        "kind",
+        ended(JobStatus.SUCCEEDED));
+    scrape.counters(
+        "massif_jobs_failed_total",
+        "Backups and restores that failed on this node",
+        "kind",
+        ended(JobStatus.FAILED));
+    Long last = counts.lastSuccessMillis(JobKind.BACKUP);
+    if (last != null) {
+      new LastBackup(last).report(scrape);
+    }
+  }
+
+  private Map<String, Long> ended(JobStatus status) {
+    Map<String, Long> byKind = new TreeMap<>();
+    for (JobKind kind : JobKind.values()) {
+      byKind.put(kind.name().toLowerCase(Locale.ROOT), counts.ended(kind, status));
+    }
+    return byKind;
+  }
+}

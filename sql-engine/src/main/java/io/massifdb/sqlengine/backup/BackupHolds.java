@@ -1,0 +1,117 @@
+package io.massifdb.sqlengine.backup;
+
+import io.massifdb.cluster.holds.Hold;
+import io.massifdb.cluster.holds.HoldBound;
+import io.massifdb.cluster.holds.HoldLostException;
+import io.massifdb.cluster.holds.Holds;
+import io.massifdb.ddl.backup.BackupScope;
+import io.massifdb.ddl.backup.BackupSpec;
+import io.massifdb.ddl.job.JobErrors;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.txnlayer.TransactionCoordinator;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The holds on history of backups. A job holds what it exports. A finished backup holds the history
+ * after its end for the next incremental one, in place of the earlier backups of its series.
+ */
+final class BackupHolds {
+  /** So that a job that was paused and forgotten does not fill the disks. */
+  private static final Duration JOB_HOLD = Duration.ofDays(2);
+
+  private static final Duration LAST_STEPS = Duration.ofHours(1);
+  private static final SqlState TOO_OLD = new SqlState("72000");
+
+  private final Holds holds;
+  private final TransactionCoordinator transactions;
+
+  BackupHolds(Holds holds, TransactionCoordinator transactions) {
+    this.holds = holds;
+    this.transactions = transactions;
+  }
+
+  void take(BackupSpec spec) {
+    Timestamp from = spec.parent() == null ? spec.end() : spec.start();
+    holds.create(new Hold(jobHold(spec), jobHold(spec), spans(spec), from, until(JOB_HOLD)));
+  }
+
+  /** Nothing releases the hold of a job that fails after its point of no return. */
+  void shorten(BackupSpec spec) {
+    try {
+      var _ = holds.advance(jobHold(spec), jobHold(spec), Timestamp.ZERO, until(LAST_STEPS));
+    } catch (HoldLostException _) {
+      // The export is complete.
+    }
+  }
+
+  void release(BackupSpec spec) {
+    holds.release(jobHold(spec), jobHold(spec));
+  }
+
+  /** After the backup is published. May be repeated. */
+  void handOver(BackupSpec spec) {
+    if (spec.historyKept().isPositive()) {
+      String name = "after backup " + spec.name();
+      try {
+        holds.create(
+            new Hold(name, spec.series(), spans(spec), spec.end(), until(spec.historyKept())));
+      } catch (RuntimeException e) {
+        // The backup is good even if the job's own hold was lost, and the history with it.
+        if (!isTooOld(e)) {
+          throw e;
+        }
+      }
+    }
+    for (Hold hold : holds.all()) {
+      if (hold.owner().equals(spec.series()) && hold.at().isBefore(spec.end())) {
+        holds.release(hold.name(), hold.owner());
+      }
+    }
+    release(spec);
+  }
+
+  /** Says what to do if the failure is that history is gone. */
+  static RuntimeException explained(RuntimeException failure, BackupSpec spec) {
+    if (!isTooOld(failure)) {
+      return failure;
+    }
+    boolean full = spec.parent() == null;
+    Instant needed = Instant.ofEpochMilli((full ? spec.end() : spec.start()).millis());
+    return new SqlException(
+        TOO_OLD,
+        "the backup needs the history since " + needed + ", which is no longer kept",
+        null,
+        full
+            ? "Make a backup of a later moment."
+            : "Make a full backup. The cluster setting backup.history_retention says how long an"
+                + " incremental one stays possible.");
+  }
+
+  private static boolean isTooOld(RuntimeException failure) {
+    return failure instanceof HoldLostException || JobErrors.toSql(failure).state().equals(TOO_OLD);
+  }
+
+  private static String jobHold(BackupSpec spec) {
+    return "backup " + spec.name();
+  }
+
+  private HoldBound until(Duration length) {
+    return HoldBound.until(Timestamp.ofMillis(transactions.now().millis() + length.toMillis()));
+  }
+
+  /** A database may get tables anywhere in the key space. */
+  private static List<KeySpan> spans(BackupSpec spec) {
+    return spec.scope().kind() != BackupScope.Kind.TABLES
+        ? List.of(Holds.EVERYTHING)
+        : spec.scope().ids().stream()
+            .map(id -> KeySpan.prefix(new Key(KeyCodec.tablePrefix(id))))
+            .toList();
+  }
+}

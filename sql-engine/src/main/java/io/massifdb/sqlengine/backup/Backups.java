@@ -1,0 +1,196 @@
+package io.massifdb.sqlengine.backup;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.cluster.archive.Seal;
+import io.massifdb.ddl.backup.BackupChain;
+import io.massifdb.ddl.backup.BackupCollection;
+import io.massifdb.ddl.backup.BackupJobCodec;
+import io.massifdb.ddl.backup.BackupNames;
+import io.massifdb.ddl.backup.BackupScope;
+import io.massifdb.ddl.backup.BackupSpec;
+import io.massifdb.ddl.backup.Manifest;
+import io.massifdb.ddl.job.JobDefinition;
+import io.massifdb.ddl.job.JobKind;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.archive.Destination;
+import io.massifdb.kvapi.archive.Destinations;
+import io.massifdb.kvapi.port.LeaseView;
+import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionCoordinator;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Plans backups: finds what each continues, and refuses what cannot work. Thread-safe. */
+public final class Backups {
+  private final TransactionCoordinator transactions;
+  private final CatalogStore catalog;
+  private final Destinations destinations;
+  private final ClusterSettings settings;
+  private final String clusterId;
+  private final RandomSource random;
+
+  public Backups(
+      TransactionCoordinator transactions,
+      CatalogStore catalog,
+      Destinations destinations,
+      ClusterSettings settings,
+      String clusterId,
+      RandomSource random) {
+    this.transactions = transactions;
+    this.catalog = catalog;
+    this.destinations = destinations;
+    this.settings = settings;
+    this.clusterId = clusterId;
+    this.random = random;
+  }
+
+  /** Lets this node run backups, and write the files of those that others run. */
+  public void serve(SqlServices services, NodeId self, LeaseView leases, Scheduler scheduler) {
+    ExportCalls calls = new ExportCalls(services, this, self, leases, scheduler);
+    calls.register();
+    services.jobs().register(JobKind.BACKUP, new BackupJob(services, this, calls));
+  }
+
+  public Destinations destinations() {
+    return destinations;
+  }
+
+  public Destination open(String uri) {
+    return destinations.open(uri);
+  }
+
+  String clusterId() {
+    return clusterId;
+  }
+
+  RandomSource random() {
+    return random;
+  }
+
+  /** It reads the collection, and writes nothing. */
+  public PlannedBackup plan(BackupRequest request) {
+    Destination destination = open(request.uri());
+    BackupCollection collection = new BackupCollection(destination);
+    String passphrase = request.passphrase();
+    Seal seal = Seal.NONE;
+    BackupChain chain = null;
+    if (request.incremental()) {
+      String name = collection.resolve(request.chain());
+      seal = collection.seal(name, passphrase);
+      chain = collection.load(name, seal);
+    } else {
+      // The job would try for minutes to reach storage whose address is wrong.
+      var _ = collection.chains();
+      seal = passphrase == null ? seal : Seal.create(passphrase, random);
+    }
+    // Drawn after the parent was found, so that it lies behind the parent's end.
+    Timestamp end =
+        request.end() != null ? request.end() : Timestamp.endOfMillis(transactions.now().millis());
+    BackupScope scope = chain == null ? request.scope() : continued(chain.last(), request, end);
+    long id = catalog.newId();
+    String name = BackupNames.of(end, id);
+    BackupScope first = chain == null ? scope : chain.manifests().getFirst().scope();
+    BackupSpec spec =
+        new BackupSpec(
+            request.uri(),
+            seal,
+            chain == null ? name : chain.name(),
+            name,
+            chain == null ? null : chain.last().name(),
+            chain == null ? Timestamp.ZERO : chain.to(),
+            end,
+            request.revisions(),
+            scope,
+            series(destination, first),
+            Objects.requireNonNullElse(
+                request.historyKept(), settings.get(BackupSettings.HISTORY_RETENTION)));
+    JobDefinition job =
+        new JobDefinition(
+            id,
+            JobKind.BACKUP,
+            request.description(),
+            request.owner(),
+            BackupJobCodec.encode(spec));
+    return new PlannedBackup(job, spec.chain(), name, end);
+  }
+
+  /** A digest, because the holds that bear it are shown to more roles than destinations are. */
+  private static String series(Destination destination, BackupScope scope) {
+    byte[] identity = (destination.location() + " " + scope).getBytes(StandardCharsets.UTF_8);
+    return "backups " + UUID.nameUUIDFromBytes(identity);
+  }
+
+  /** The request's objects, and those of the parent that were dropped since. */
+  private BackupScope continued(Manifest parent, BackupRequest request, Timestamp end) {
+    BackupScope scope = request.scope();
+    if (!parent.clusterId().equals(clusterId)) {
+      throw cannotContinue(parent, "it was made by another cluster");
+    }
+    if (parent.scope().kind() != scope.kind()) {
+      String kind = parent.scope().kind().name().toLowerCase(Locale.ROOT);
+      throw cannotContinue(
+          parent, "it is a backup of " + (kind.equals("cluster") ? "the cluster" : kind));
+    }
+    if (!end.isAfter(parent.end())) {
+      throw cannotContinue(
+          parent,
+          "it already covers the time until " + Instant.ofEpochMilli(parent.end().millis()));
+    }
+    CatalogSnapshot before = parent.catalog().at(parent.end());
+    CatalogSnapshot now = catalogAt(request.end());
+    List<Long> ids = new ArrayList<>(scope.ids());
+    for (long id : parent.scope().ids()) {
+      Descriptor present = find(now, id);
+      if (present != null && !scope.holds(present)) {
+        throw cannotContinue(
+            parent, "it holds \"" + present.name() + "\", which this backup would leave out");
+      }
+      if (find(before, id) != null) {
+        ids.add(id);
+      }
+    }
+    return new BackupScope(scope.kind(), ids);
+  }
+
+  private static @Nullable Descriptor find(CatalogSnapshot catalog, long id) {
+    DatabaseDescriptor database = catalog.database(id).orElse(null);
+    return database != null ? database : catalog.relation(id).orElse(null);
+  }
+
+  /** For null, the newest that this node knows. */
+  CatalogSnapshot catalogAt(@Nullable Timestamp moment) {
+    if (moment == null) {
+      return catalog.latest();
+    }
+    Transaction reader = transactions.beginAsOf(moment.millis());
+    try {
+      return catalog.read(reader);
+    } finally {
+      reader.rollback();
+    }
+  }
+
+  private static SqlException cannotContinue(Manifest parent, String why) {
+    return new SqlException(
+        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+        "cannot add to backup \"%s\": %s".formatted(parent.chain(), why),
+        null,
+        "BACKUP without LATEST IN makes a full backup.");
+  }
+}
