@@ -6,6 +6,7 @@ import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.rangestore.StoreSettings;
 import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.sqlengine.backup.BackupSettings;
+import io.massifdb.sqlengine.restore.RestoreSettings;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class KnownSettings {
     all.add(ChangeReader.PAGE_BYTES);
     all.add(StoreHistory.LOG_BYTES);
     all.addAll(BackupSettings.ALL);
+    all.addAll(RestoreSettings.ALL);
     return all;
   }
 }

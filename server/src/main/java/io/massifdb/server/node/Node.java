@@ -23,6 +23,7 @@ import io.massifdb.cluster.settings.StoredSettings;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.ddl.job.DroppedData;
+import io.massifdb.ddl.job.JobKind;
 import io.massifdb.ddl.job.Jobs;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.store.FirstCatalog;
@@ -62,6 +63,7 @@ import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.notification.NotificationHub;
 import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
+import io.massifdb.sqlengine.restore.RestoreRunner;
 import io.massifdb.sqlengine.schemachange.IndexJobs;
 import io.massifdb.sqlengine.sequence.RowIds;
 import io.massifdb.sqlengine.sequence.SequenceStore;
@@ -326,6 +328,12 @@ public final class Node implements ClusterService, AutoCloseable {
     this.services = services(metrics, settings, addresses);
     this.statistics = new StatisticsCollection(services);
     this.indexJobs = new IndexJobs(services, localRanges);
+    RangePull pull =
+        new RangePull(
+            self.id(), sender, condition, status::gather, seams.random().split("restore"));
+    services
+        .jobs()
+        .register(JobKind.RESTORE, new RestoreRunner(services, pull, seams.scheduler(), self.id()));
     services.backups().serve(services, self.id(), localRanges, seams.scheduler());
     this.health =
         new HealthMonitor(

@@ -12,6 +12,7 @@ import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.prepared.Arguments;
+import io.massifdb.sqlengine.restore.RestoreCommand;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -47,7 +48,7 @@ public final class JobCommands {
       case Statement.Backup _ -> BackupCommand.COLUMNS;
       case Statement.ShowBackups _ -> ShowBackupCommand.CHAIN_COLUMNS;
       case Statement.ShowBackup _ -> ShowBackupCommand.OBJECT_COLUMNS;
-      case Statement.Restore _ -> List.of();
+      case Statement.Restore _ -> RestoreCommand.COLUMNS;
       case Statement.ControlJob _ -> List.of();
     };
   }
@@ -78,18 +79,15 @@ public final class JobCommands {
             new ShowBackupCommand(services.backups(), arguments, rows).chains(show);
         case Statement.ShowBackup show ->
             new ShowBackupCommand(services.backups(), arguments, rows).objects(show);
-        case Statement.Restore _ -> throw unsupported(statement);
+        case Statement.Restore restore ->
+            new RestoreCommand(session, services, restore, arguments)
+                .run(writer, rows, this::await);
         case Statement.ControlJob control -> control(control, arguments);
       }
     } catch (ArchiveException e) {
       throw ArchiveErrors.toSql(e);
     }
     rows.complete(statement.isShow() ? "SHOW" : statement.command());
-  }
-
-  private static SqlException unsupported(Statement.JobStatement statement) {
-    return new SqlException(
-        SqlState.FEATURE_NOT_SUPPORTED, statement.command() + " is not supported");
   }
 
   /**

@@ -8,8 +8,10 @@ import io.massifdb.ddl.backup.BackupChain;
 import io.massifdb.ddl.backup.BackupCollection;
 import io.massifdb.ddl.backup.BackupNames;
 import io.massifdb.ddl.backup.BackupScope;
+import io.massifdb.ddl.job.Job;
 import io.massifdb.ddl.job.JobDefinition;
 import io.massifdb.ddl.job.JobKind;
+import io.massifdb.ddl.job.JobProgress;
 import io.massifdb.ddl.restore.IdAssignment;
 import io.massifdb.ddl.restore.IdMap;
 import io.massifdb.ddl.restore.RestoreCodec;
@@ -24,10 +26,13 @@ import io.massifdb.ddl.store.IdCounter;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.archive.Destination;
-import io.massifdb.kvapi.archive.Destinations;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.sqlengine.backup.JobArguments;
+import io.massifdb.sqlengine.backup.JobRows;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlfrontend.tree.BackupTargets;
@@ -40,6 +45,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +54,14 @@ import org.jspecify.annotations.Nullable;
  * and the catalog tell to be wrong; the job reads every file before it writes.
  */
 public final class RestoreCommand {
+  public static final List<Column> COLUMNS =
+      List.of(
+          JobRows.column("job_id", SqlType.INT8),
+          JobRows.column("status", SqlType.TEXT),
+          JobRows.column("fraction_completed", SqlType.FLOAT8),
+          JobRows.column("rows", SqlType.INT8),
+          JobRows.column("bytes", SqlType.INT8));
+
   private static final String NEW_NAME = "new_db_name";
   private static final String INTO = "into_db";
   private static final String PASSPHRASE = "encryption_passphrase";
@@ -56,38 +70,47 @@ public final class RestoreCommand {
 
   private final SessionContext session;
   private final SqlServices services;
-  private final Destinations destinations;
   private final Statement.Restore statement;
   private final JobArguments arguments;
 
   /**
    * @param remarks what will differ from the backup
    */
-  public record Planned(JobDefinition definition, boolean detached, List<String> remarks) {}
+  private record Planned(JobDefinition definition, List<String> remarks) {}
 
   public RestoreCommand(
       SessionContext session,
       SqlServices services,
-      Destinations destinations,
       Statement.Restore statement,
       JobArguments arguments) {
     this.session = session;
     this.services = services;
-    this.destinations = destinations;
     this.statement = statement;
     this.arguments = arguments;
   }
 
-  public Planned plan() {
-    Set<Skipped> skipped = skipped();
+  /**
+   * @param await returns a job when it has succeeded
+   */
+  public void run(MessageWriter writer, JobRows rows, UnaryOperator<Job> await) {
     boolean detached = arguments.flag(statement.options(), DETACHED, false);
+    Planned planned = plan();
+    planned.remarks().forEach(it -> writer.notice("WARNING", SqlState.WARNING.code(), it));
+    Job started = services.jobs().start(planned.definition());
+    Job job = detached ? started : await.apply(started);
+    JobProgress progress = job.progress();
+    rows.row(job.id(), job.status().text(), progress.fraction(), progress.rows(), progress.bytes());
+  }
+
+  private Planned plan() {
+    Set<Skipped> skipped = skipped();
     String database = database();
     String uri = arguments.text(statement.uri());
-    Destination destination = destinations.open(uri);
+    Destination destination = services.backups().open(uri);
     BackupCollection collection = new BackupCollection(destination);
     TextArgument named = statement.chain();
     String name = collection.resolve(named == null ? null : arguments.text(named));
-    Seal seal = collection.seal(name, arguments.option(statement.options(), PASSPHRASE));
+    Seal seal = collection.seal(name, arguments.secret(statement.options(), PASSPHRASE));
     Timestamp asked = asOf();
     BackupChain whole = load(collection, name, seal, asked);
     Timestamp moment = asked == null ? whole.to() : asked;
@@ -129,7 +152,7 @@ public final class RestoreCommand {
             description(name, destination, moment),
             request.user(),
             RestoreCodec.encode(details.apply(ids.startingAt(first))));
-    return new Planned(definition, detached, remarks);
+    return new Planned(definition, remarks);
   }
 
   private Set<Skipped> skipped() {
@@ -147,8 +170,8 @@ public final class RestoreCommand {
 
   private @Nullable String database() {
     BackupTargets targets = statement.targets();
-    String renamed = arguments.option(statement.options(), NEW_NAME);
-    String into = arguments.option(statement.options(), INTO);
+    String renamed = arguments.secret(statement.options(), NEW_NAME);
+    String into = arguments.secret(statement.options(), INTO);
     if (renamed != null
         && (targets.kind() != BackupTargets.Kind.DATABASES || targets.names().size() > 1)) {
       throw invalid(NEW_NAME + " is for RESTORE DATABASE with one database");

@@ -57,13 +57,9 @@ public final class RestoreRunner implements JobRunner {
 
   /** From now on the node also takes tasks of the restores that run elsewhere. */
   public RestoreRunner(
-      SqlServices services,
-      Destinations destinations,
-      RangeScatter scatter,
-      Scheduler scheduler,
-      NodeId self) {
+      SqlServices services, RangeScatter scatter, Scheduler scheduler, NodeId self) {
     this.services = services;
-    this.destinations = destinations;
+    this.destinations = services.backups().destinations();
     this.scheduler = scheduler;
     this.self = self;
     this.worker = new RestoreWorker(services, destinations, scatter);

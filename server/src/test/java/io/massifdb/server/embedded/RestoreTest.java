@@ -1,0 +1,367 @@
+package io.massifdb.server.embedded;
+
+import static io.massifdb.server.embedded.TestCluster.rows;
+import static io.massifdb.server.embedded.TestCluster.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.massifdb.cluster.archive.DataFile;
+import io.massifdb.cluster.archive.Seal;
+import io.massifdb.ddl.backup.BackupCollection;
+import io.massifdb.ddl.backup.BackupNames;
+import io.massifdb.ddl.job.Job;
+import io.massifdb.ddl.job.JobStatus;
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.archive.ArchiveException;
+import io.massifdb.server.node.Node;
+import io.massifdb.server.seam.archive.NodeDestinations;
+import io.massifdb.sqlengine.restore.RestoreSettings;
+import io.massifdb.testkit.SimulatedDestinations;
+import io.massifdb.testkit.SimulatedDestinations.Operation;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.ScanChunk;
+import io.massifdb.txnlayer.ScanCursor;
+import io.massifdb.txnlayer.ScanSpec;
+import io.massifdb.txnlayer.Transaction;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** RESTORE of databases and tables on three nodes: moments, refusals, and the job. */
+@Timeout(40)
+class RestoreTest {
+  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
+
+  private static final SimulatedDestinations STORAGE = new SimulatedDestinations();
+  private static final AtomicInteger NUMBERS = new AtomicInteger();
+
+  private final String database = "d" + NUMBERS.incrementAndGet();
+  private final String uri = "restoring://" + database;
+  private final String latest = " FROM LATEST IN '" + uri + "'";
+  private final NodeDestinations.Mount mount = NodeDestinations.mount("restoring", STORAGE);
+  private Connection session;
+
+  @BeforeEach
+  void connect() throws SQLException {
+    try (Connection admin = CLUSTER.connect(1)) {
+      run(admin, "CREATE DATABASE " + database);
+    }
+    session = CLUSTER.connect(1, "massif", database);
+  }
+
+  @AfterEach
+  void close() throws SQLException {
+    STORAGE.beforeEach((_, _) -> {});
+    mount.close();
+    session.close();
+  }
+
+  @Test
+  void everyCoveredMomentHasItsRowsAndItsCatalog() throws SQLException {
+    String early = moment();
+    run(
+        session,
+        "CREATE TABLE t (id serial PRIMARY KEY, v text UNIQUE)",
+        "INSERT INTO t (v) VALUES ('a'), ('b')");
+    backUp("");
+    Map<String, List<String>> states = new LinkedHashMap<>();
+    for (String change :
+        List.of(
+            "INSERT INTO t (v) VALUES ('c'), ('d'); DELETE FROM t WHERE v = 'a'",
+            "ALTER TABLE t ADD COLUMN n int DEFAULT 7",
+            "BACKUP",
+            "UPDATE t SET v = 'a' WHERE v = 'b'; INSERT INTO t (v) VALUES ('e')",
+            "ALTER SEQUENCE t_id_seq RESTART; TRUNCATE t",
+            "ALTER TABLE t ALTER n TYPE text")) {
+      if (change.equals("BACKUP")) {
+        backUp("LATEST IN");
+      } else {
+        run(session, change);
+        states.put(moment(), rows(session, "SELECT * FROM t ORDER BY id"));
+      }
+    }
+    run(session, "DROP TABLE t");
+    backUp("LATEST IN");
+
+    for (Map.Entry<String, List<String>> state : states.entrySet()) {
+      run(session, "RESTORE TABLE t" + latest + " AS OF SYSTEM TIME '" + state.getKey() + "'");
+      assertThat(rows(session, "SELECT * FROM t ORDER BY id")).isEqualTo(state.getValue());
+      assertThat(rows(session, "CHECK TABLE t")).isEmpty();
+      assertThat(rows(session, "SELECT nextval('t_id_seq') > coalesce(max(id), 0) FROM t"))
+          .containsExactly("t");
+      run(session, "DROP TABLE t");
+    }
+    refused("42P01", "relation \"t\" is not in the backup", "RESTORE TABLE t" + latest);
+    for (String outside : List.of(early, moment(), "2999-01-01")) {
+      refused(
+          "22023",
+          "It covers 20",
+          "RESTORE TABLE t" + latest + " AS OF SYSTEM TIME '" + outside + "'");
+    }
+  }
+
+  @Test
+  void aTableNeedsWhatItRefersTo() throws SQLException {
+    run(
+        session,
+        "CREATE ROLE leaves",
+        "CREATE ROLE stays",
+        "CREATE SCHEMA s",
+        "CREATE TYPE s.kind AS ENUM ('x', 'y')",
+        "CREATE DOMAIN small AS int CHECK (VALUE < 10)",
+        "CREATE SEQUENCE shared",
+        "CREATE TABLE parent (id int PRIMARY KEY)",
+        "CREATE TABLE child (id int DEFAULT nextval('shared'), p int REFERENCES parent,"
+            + " k s.kind, n small, r regclass)",
+        "CREATE VIEW v AS SELECT id FROM parent",
+        "INSERT INTO parent VALUES (1)",
+        "INSERT INTO child (p, k, n, r) VALUES (1, 'y', 2, 'parent')",
+        "GRANT SELECT ON child TO leaves, stays");
+    backUp("");
+    String child = "RESTORE TABLE child" + latest;
+    String loose = child + " WITH skip_missing_foreign_keys, skip_missing_sequences";
+    refused(
+        "42704", "\"child_p_fkey\" of table \"public.child\" needs table \"public.parent\"", child);
+    refused("42704", "sequence \"public.shared\"", child + " WITH skip_missing_foreign_keys");
+    refused("42704", "view \"public.v\" needs table", "RESTORE TABLE v" + latest);
+    refused("42P07", "\"public.child\" already exists", loose);
+    refused("3D000", "\"nowhere\" does not exist", loose + ", into_db = 'nowhere'");
+    refused("42P04", "already exists", "RESTORE DATABASE " + database + latest);
+    refused("3D000", "is not in the backup", "RESTORE DATABASE postgres" + latest);
+    refused("55000", "not one of a whole cluster", "RESTORE" + latest);
+    refused("22023", "new_db_name is for", child + " WITH new_db_name = 'a'");
+    refused("0A000", "\"fast\"", child + " WITH fast");
+
+    run(session, "DROP TABLE child", "DROP ROLE leaves", "ALTER TYPE s.kind ADD VALUE 'z'");
+    run(session, "ALTER TYPE s.kind RENAME VALUE 'x' TO 'w'");
+    refused("42710", "type \"s.kind\" already exists with another definition", loose);
+    run(session, "ALTER TYPE s.kind RENAME VALUE 'w' TO 'x'");
+    try (Statement statement = session.createStatement()) {
+      statement.execute(loose);
+      List<String> notices = new ArrayList<>();
+      for (SQLWarning it = statement.getWarnings(); it != null; it = it.getNextWarning()) {
+        notices.add(it.getMessage());
+      }
+      assertThat(String.join("\n", notices))
+          .contains("child_p_fkey", "default of column \"id\"", "role \"leaves\" does not exist");
+    }
+    run(session, "INSERT INTO child (p, k) VALUES (99, 'z')");
+    assertThat(rows(session, "TABLE child"))
+        .containsExactly("1|1|y|2|parent", "null|99|z|null|null");
+    assertThat(rows(session, "SELECT has_table_privilege('stays', 'child', 'SELECT')"))
+        .containsExactly("t");
+
+    run(session, "CREATE DATABASE elsewhere");
+    run(session, "RESTORE TABLE " + database + ".*" + latest + " WITH into_db = 'elsewhere'");
+    try (Connection other = CLUSTER.connect(2, "massif", "elsewhere")) {
+      assertThat(rows(other, "INSERT INTO child (k) VALUES ('x') RETURNING id"))
+          .containsExactly("2");
+      assertThat(rows(other, "SELECT v.id, k::s.kind, r FROM v JOIN child ON p = v.id"))
+          .containsExactly("1|y|parent");
+    }
+  }
+
+  @Test
+  void aDamagedBackupIsRefusedBeforeAnythingIsWritten() throws SQLException {
+    run(session, "CREATE TABLE t (id int PRIMARY KEY)", "INSERT INTO t VALUES (1)");
+    String secret = " WITH encryption_passphrase = 'open sesame'";
+    run(session, "BACKUP DATABASE " + database + " INTO '" + uri + "'" + secret);
+    run(session, "INSERT INTO t VALUES (2)");
+    String intact = moment();
+    run(session, "BACKUP DATABASE " + database + " INTO LATEST IN '" + uri + "'" + secret);
+    run(session, "INSERT INTO t VALUES (3)");
+    run(session, "BACKUP DATABASE " + database + " INTO LATEST IN '" + uri + "'" + secret);
+    run(session, "DROP TABLE t");
+    String restore = "RESTORE TABLE t" + latest;
+    refused("28P01", "passphrase", restore);
+    refused("28P01", "passphrase", restore + " WITH encryption_passphrase = 'open barley'");
+
+    String file = dataFiles().getLast();
+    STORAGE.flipBit(uri, file, -400);
+    refused("XX001", file, restore + secret);
+    assertThat(node(0).services().jobs().all().getLast().progress().bytes()).isZero();
+    STORAGE.truncate(uri, file, 70);
+    refused("XX001", file, restore + secret);
+    STORAGE.open(uri).delete(file);
+    refused("58P01", file, restore + secret);
+    refused("42P01", "\"t\" does not exist", "TABLE t");
+
+    run(session, restore + " AS OF SYSTEM TIME '" + intact + "'" + secret);
+    assertThat(rows(session, "TABLE t")).containsExactly("1", "2");
+    assertThat(rows(session, "SHOW JOBS").toString()).contains("RESTORE").doesNotContain("sesame");
+  }
+
+  @Test
+  void piecesGoToAllNodesAndSurviveAPauseAndAnOutage() throws Exception {
+    List<String> before = backUpPieces();
+    List<String> files = dataFiles();
+    Map<String, Integer> reads = new ConcurrentHashMap<>();
+    CountDownLatch release = new CountDownLatch(1);
+    // The second read of a file is that for its load.
+    STORAGE.beforeEach((operation, name) -> {
+      int count = operation == Operation.GET ? reads.merge(name, 1, Integer::sum) : 0;
+      if (count == 2 && name.equals(files.getLast())) {
+        block(release);
+        throw new ArchiveException(ArchiveException.Kind.UNAVAILABLE, "the storage is down");
+      }
+    });
+    long job = start("RESTORE TABLE t" + latest);
+    await(() -> job(job).progress().rows() == 5000);
+    assertThat(job(job).progress().fraction()).isBetween(0.5, 0.95);
+    refused("42P01", "does not exist", "TABLE t");
+    run(session, "PAUSE JOB " + job);
+    release.countDown();
+    run(session, "RESUME JOB " + job);
+    await(() -> job(job).status().isFinished());
+
+    job(job).requireSuccess();
+    assertThat(job(job).progress().rows()).isEqualTo(6000);
+    assertThat(reads.get(files.getFirst())).as("a finished piece is not loaded again").isEqualTo(2);
+    assertThat(rows(session, "SELECT count(*), sum(id), max(v) FROM t")).isEqualTo(before);
+    assertThat(
+            rows(
+                session,
+                "SELECT count(*), count(DISTINCT leaseholder) > 1 FROM massif_ranges_of('t')"))
+        .containsExactly("6|t");
+  }
+
+  @Test
+  void aRestoreThatIsCancelledOrFailsLeavesNothing() throws Exception {
+    backUpPieces();
+    String last = dataFiles().getLast();
+    for (boolean cancel : List.of(true, false)) {
+      AtomicInteger reads = new AtomicInteger();
+      CountDownLatch release = new CountDownLatch(1);
+      STORAGE.beforeEach((_, name) -> {
+        if (name.equals(last) && reads.incrementAndGet() == 2) {
+          block(release);
+        }
+      });
+      long job = start("RESTORE TABLE t" + latest);
+      await(() -> job(job).progress().rows() == 5000);
+      Set<Key> dropped = dropped();
+      run(session, cancel ? "CANCEL JOB " + job : "CREATE VIEW t AS SELECT 1");
+      release.countDown();
+      await(() -> job(job).status().isFinished());
+
+      assertThat(job(job).status()).isEqualTo(cancel ? JobStatus.CANCELED : JobStatus.FAILED);
+      assertThat(job(job).errorState()).isEqualTo(cancel ? "" : "42P07");
+      assertThat(rows(session, "SELECT tablename FROM pg_tables WHERE schemaname = 'public'"))
+          .isEmpty();
+      Set<Key> added = dropped();
+      added.removeAll(dropped);
+      assertThat(added).hasSize(1);
+      byte[] entry = added.iterator().next().bytes();
+      Key table = new Key(Arrays.copyOfRange(entry, CatalogKeys.DROPPED.length(), entry.length));
+      assertThat(keys(table)).as("what waits for its removal").hasSizeGreaterThanOrEqualTo(5000);
+    }
+  }
+
+  /** A table of six files, each of them a piece. Returns a summary of its rows, and drops it. */
+  private List<String> backUpPieces() throws SQLException {
+    for (int i = 0; i < 3; i++) {
+      node(i).settings().override(RestoreSettings.PIECE_SIZE, 16L << 10);
+    }
+    run(
+        session,
+        "CREATE TABLE t (id int PRIMARY KEY, v text)",
+        "ALTER TABLE t SPLIT AT VALUES (1000), (2000), (3000), (4000), (5000)",
+        "INSERT INTO t SELECT g, md5(g::text) FROM generate_series(0, 5999) g");
+    backUp("");
+    List<String> summary = rows(session, "SELECT count(*), sum(id), max(v) FROM t");
+    run(session, "DROP TABLE t");
+    return summary;
+  }
+
+  private void backUp(String where) throws SQLException {
+    run(session, "BACKUP DATABASE " + database + " INTO " + where + " '" + uri + "'");
+  }
+
+  /** Those of the newest backup, in key order. */
+  private List<String> dataFiles() {
+    BackupCollection collection = new BackupCollection(STORAGE.open(uri));
+    String chain = collection.resolve(null);
+    boolean plain =
+        !Seal.isEncrypted(STORAGE.open(uri), BackupNames.folder(chain, chain) + "/manifest.mbk");
+    Seal seal = collection.seal(chain, plain ? null : "open sesame");
+    return collection.load(chain, seal).last().files().stream().map(DataFile::name).toList();
+  }
+
+  private String moment() throws SQLException {
+    return rows(session, "SELECT massif_cluster_time()").getFirst();
+  }
+
+  private long start(String restore) throws SQLException {
+    return Long.parseLong(rows(session, restore + " WITH detached").getFirst().split("\\|", 2)[0]);
+  }
+
+  private void refused(String state, String text, String sql) {
+    assertThatThrownBy(() -> run(session, sql))
+        .hasMessageContaining(text)
+        .isInstanceOfSatisfying(
+            SQLException.class, e -> assertThat(e.getSQLState()).as(sql).isEqualTo(state));
+  }
+
+  private static Node node(int number) {
+    return Objects.requireNonNull(CLUSTER.running().nodes().get(number).node());
+  }
+
+  private static Job job(long id) {
+    return node(0).services().jobs().find(id).orElseThrow();
+  }
+
+  private static Set<Key> dropped() {
+    return keys(CatalogKeys.DROPPED);
+  }
+
+  private static Set<Key> keys(Key prefix) {
+    Set<Key> keys = new TreeSet<>();
+    Transaction reader = node(0).services().transactions().begin(IsolationLevel.SERIALIZABLE, true);
+    try (ScanCursor cursor = reader.scan(ScanSpec.all(KeySpan.prefix(prefix)))) {
+      for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
+        if (chunk instanceof ScanChunk.Pairs(var pairs)) {
+          pairs.forEach(pair -> keys.add(pair.key()));
+        }
+      }
+    } finally {
+      reader.rollback();
+    }
+    return keys;
+  }
+
+  private static void await(BooleanSupplier condition) throws InterruptedException {
+    while (!condition.getAsBoolean()) {
+      Thread.sleep(10);
+    }
+  }
+
+  private static void block(CountDownLatch release) {
+    try (var _ = Work.waiting()) {
+      assertThat(release.await(30, TimeUnit.SECONDS)).isTrue();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
