@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Nodes as processes of their own on loopback, with their data below one directory; so a kill takes
@@ -26,6 +27,7 @@ final class RealNodes implements AutoCloseable {
   private final List<String> rpc;
   private final List<String> http;
   private final List<Process> processes = new ArrayList<>();
+  private @Nullable Path launcher;
 
   private RealNodes(Path directory, int count) throws IOException {
     this.directory = directory;
@@ -37,7 +39,14 @@ final class RealNodes implements AutoCloseable {
 
   /** Starts the nodes and makes a cluster of them. */
   static RealNodes start(Path directory, int count) throws IOException, InterruptedException {
+    return startWith(null, directory, count);
+  }
+
+  /** As {@link #start}, with the launcher of another build; null for this one. */
+  static RealNodes startWith(@Nullable Path launcher, Path directory, int count)
+      throws IOException, InterruptedException {
     RealNodes nodes = new RealNodes(directory, count);
+    nodes.launcher = launcher;
     try {
       for (int i = 0; i < count; i++) {
         nodes.processes.add(nodes.launch(i));
@@ -83,8 +92,13 @@ final class RealNodes implements AutoCloseable {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Main.class.getName()));
+    if (launcher != null) {
+      command = new ArrayList<>(List.of(launcher.toString()));
+    }
     command.addAll(List.of(arguments));
-    return new ProcessBuilder(command)
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().put("MASSIF_JAVA_OPTS", "-Xmx384m -XX:TieredStopAtLevel=1");
+    return builder
         .redirectErrorStream(true)
         .redirectOutput(directory.resolve(log + ".log").toFile())
         .start();
@@ -103,7 +117,7 @@ final class RealNodes implements AutoCloseable {
     }
   }
 
-  private void awaitReady(int node) throws InterruptedException {
+  void awaitReady(int node) throws InterruptedException {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (!log("node" + node).contains("ready node=")) {
       if (!processes.get(node).isAlive() || System.nanoTime() > deadline) {
@@ -124,6 +138,37 @@ final class RealNodes implements AutoCloseable {
   /** The driver's URL with all nodes. */
   String url() {
     return "jdbc:massif://" + String.join(",", sql) + "/massif";
+  }
+
+  /** SIGTERM. */
+  void terminate(int... stopped) throws InterruptedException {
+    for (int node : stopped) {
+      processes.get(node).destroy();
+    }
+    for (int node : stopped) {
+      processes.get(node).waitFor();
+    }
+  }
+
+  /** Starts a stopped node with a build, null for this one. Its last log stays beside the new. */
+  Process relaunch(int node, @Nullable Path build) throws IOException {
+    Path log = directory.resolve("node" + node + ".log");
+    Files.move(log, directory.resolve("node" + node + "-" + processes.get(node).pid() + ".log"));
+    launcher = build;
+    processes.set(node, launch(node));
+    return processes.get(node);
+  }
+
+  String logOf(int node) {
+    return log("node" + node);
+  }
+
+  /** Runs a command of this build against a node; returns the exit code, a blank and the output. */
+  String admin(int node, String... arguments) throws IOException, InterruptedException {
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.addAll(List.of("--rpc", rpc.get(node)));
+    launcher = null;
+    return java("admin", all.toArray(String[]::new)).waitFor() + " " + log("admin");
   }
 
   /** SIGKILL. */

@@ -27,7 +27,13 @@ final class FixtureCluster implements AutoCloseable {
 
   private final List<NodeProcess> nodes = new ArrayList<>();
 
-  private FixtureCluster() {}
+  private final List<String> rpc;
+  private final Path directory;
+
+  private FixtureCluster(Path directory) throws IOException {
+    this.rpc = FreePorts.addresses(NODES);
+    this.directory = directory;
+  }
 
   static void unpack(Path archive, Path directory) throws IOException {
     try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(archive))) {
@@ -43,13 +49,10 @@ final class FixtureCluster implements AutoCloseable {
   }
 
   static FixtureCluster start(Path directory) throws Exception {
-    List<String> rpc = FreePorts.addresses(NODES);
-    FixtureCluster cluster = new FixtureCluster();
+    FixtureCluster cluster = new FixtureCluster(directory);
     try {
       for (int i = 0; i < NODES; i++) {
-        cluster.nodes.add(
-            NodeProcess.start(
-                configuration(directory, i, rpc), node -> Optional.of(rpc.get(node.value() - 1))));
+        cluster.nodes.add(cluster.launch(i));
       }
       for (NodeProcess node : cluster.nodes) {
         node.ready().get(90, TimeUnit.SECONDS);
@@ -59,6 +62,18 @@ final class FixtureCluster implements AutoCloseable {
       cluster.close();
       throw e;
     }
+  }
+
+  private NodeProcess launch(int index) throws IOException {
+    return NodeProcess.start(
+        configuration(directory, index, rpc), node -> Optional.of(rpc.get(node.value() - 1)));
+  }
+
+  /** Starts a node that was closed. */
+  NodeProcess restart(int index) throws Exception {
+    nodes.set(index, launch(index));
+    node(index).ready().get(90, TimeUnit.SECONDS);
+    return node(index);
   }
 
   /** However old the fixture is, the oracle accepts the date and its old versions are kept. */

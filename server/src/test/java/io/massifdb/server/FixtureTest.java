@@ -61,6 +61,10 @@ class FixtureTest {
         write(session);
         checkConstraints(session);
       }
+      // Clusters of older versions have no way back, and finalize by themselves.
+      if (!archive.getFileName().toString().matches("version-[123]\\D.*")) {
+        assertThat(Main.run("node", "finalize", "--rpc", cluster.node(0).rpcAddress())).isZero();
+      }
       awaitActiveVersion(cluster.node(0));
     }
     try (FixtureCluster cluster = FixtureCluster.start(directory);

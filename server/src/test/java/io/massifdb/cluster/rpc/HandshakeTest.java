@@ -17,6 +17,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +58,24 @@ class HandshakeTest {
       server.becomeMember("cluster", new NodeId(1));
       server.followActiveVersion(() -> 99, _ -> {});
       assertFails(call(client, server.port()), "the cluster's active version is 99");
+    }
+  }
+
+  @Test
+  void aRaiseIsToldOnAnOpenConnectionAheadOfTheNextMessage() {
+    try (NettyTransport server = transport("127.0.0.1:0");
+        NettyTransport client = transport("")) {
+      AtomicInteger heard = new AtomicInteger();
+      AtomicInteger ofClient = new AtomicInteger(4);
+      server.becomeMember("cluster", new NodeId(1));
+      server.followActiveVersion(() -> 4, heard::set);
+      server.register(Channel.KV, (_, _, reply) -> reply.ok(new byte[] {heard.byteValue()}));
+      client.becomeMember("cluster", new NodeId(2));
+      client.followActiveVersion(ofClient::get, _ -> {});
+
+      assertThat(call(client, server.port()).join()).containsExactly(4);
+      ofClient.set(5);
+      assertThat(call(client, server.port()).join()).containsExactly(5);
     }
   }
 

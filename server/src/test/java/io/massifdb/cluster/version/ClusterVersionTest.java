@@ -1,6 +1,7 @@
 package io.massifdb.cluster.version;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.kvapi.Keys;
@@ -100,5 +101,34 @@ class ClusterVersionTest {
     start(1, 3, 4);
     assertThat(stops)
         .containsExactly("the active format version of the cluster is 2, and this node speaks 3-4");
+  }
+
+  @Test
+  void fromVersionFourOnTheOperatorFinalizes() {
+    startAll(2, 4);
+    ClusterVersion first = start(1, 2, 5);
+    start(2, 2, 5);
+    assertThatThrownBy(first::finalizeUpgrade).hasMessageEndingWith(": node 3 speaks 2-4");
+
+    start(3, 2, 5);
+    assertThat(first.confirmActive(5)).isFalse();
+    assertThat(first.awaitsFinalizing()).isTrue();
+    start(2, 2, 4);
+    assertThatThrownBy(first::finalizeUpgrade).hasMessageEndingWith(": node 2 speaks 2-4");
+
+    left.add(new NodeId(2));
+    first.finalizeUpgrade();
+    assertThat(first.awaitsFinalizing()).isFalse();
+    assertThat(start(3, 2, 5).active()).isEqualTo(5);
+    assertThat(stops).isEmpty();
+  }
+
+  @Test
+  void aClusterWithoutAnOperatorFinalizesByItself() {
+    startAll(2, 4);
+    startAll(2, 5);
+    ClusterVersion first = start(1, 2, 5);
+    first.finalizeByItself();
+    assertThat(first.confirmActive(5)).isTrue();
   }
 }

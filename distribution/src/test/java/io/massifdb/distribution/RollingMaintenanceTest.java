@@ -1,0 +1,120 @@
+package io.massifdb.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three real processes are restarted and upgraded one at a time under {@link PooledBank}. The
+ * property {@code massif.previous} names the launcher of the last release.
+ */
+@EnabledIfSystemProperty(named = "massif.long", matches = "|true")
+@Timeout(900)
+class RollingMaintenanceTest {
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path directory;
+
+  private final List<String> errors = new ArrayList<>();
+
+  @Test
+  void rollingRestart() throws Exception {
+    try (RealNodes nodes = RealNodes.start(directory, 3);
+        PooledBank bank = new PooledBank(nodes.url())) {
+      report("start", bank);
+      roll(nodes, null, 0, 1, 2);
+      report("restart by SIGTERM", bank);
+      assertThat(nodes.admin(1, "node", "drain", "1")).startsWith("0 node 1 is drained");
+      assertThat(nodes.admin(1, "node", "list")).contains("1 draining");
+      roll(nodes, null, 0);
+      assertThat(nodes.admin(1, "node", "list")).doesNotContain("draining");
+      report("restart after a drain", bank);
+      bank.check();
+      assertThat(errors).isEmpty();
+
+      long began = System.nanoTime();
+      nodes.terminate(0, 1, 2);
+      Duration stop = Duration.ofNanos(System.nanoTime() - began);
+      System.out.println("SIGTERM of all nodes at once: " + stop.toMillis() + " ms");
+      assertThat(stop).isLessThan(Duration.ofSeconds(8));
+    }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
+  void upgradeBackForwardAndFinalize() throws Exception {
+    Path previous = Path.of(System.getProperty("massif.previous"));
+    try (RealNodes nodes = RealNodes.startWith(previous, directory, 3);
+        PooledBank bank = new PooledBank(nodes.url())) {
+      report("start", bank);
+      roll(nodes, null, 0, 1);
+      assertThat(nodes.admin(0, "node", "finalize")).startsWith("1 ").contains("node 3 speaks 2-4");
+      roll(nodes, null, 2);
+      changeSchema(bank, "by_new");
+      assertThat(nodes.admin(0, "node", "status")).contains("is not finalized");
+      assertThat(nodes.logOf(2)).contains("is not finalized");
+      report("upgrade", bank);
+
+      roll(nodes, previous, 0, 1, 2);
+      bank.execute("INSERT INTO by_new (note) VALUES ('old'); CHECK TABLE by_new, accounts");
+      changeSchema(bank, "by_old");
+      report("way back", bank);
+
+      roll(nodes, null, 0, 1, 2);
+      report("upgrade again", bank);
+
+      nodes.terminate(2);
+      assertThat(nodes.admin(0, "node", "finalize")).startsWith("0 format version 5 is active");
+      bank.execute("SET CLUSTER SETTING drain.timeout = '20s'");
+      // Node 3 was down, so its directory is not marked: the cluster turns the old build away.
+      nodes.relaunch(2, previous);
+      while (!nodes.logOf(2).contains("the cluster's active version is 5: upgrade it")) {
+        Thread.sleep(100);
+      }
+      roll(nodes, null, 2);
+      report("finalize", bank);
+      bank.check();
+
+      nodes.terminate(2);
+      assertThat(nodes.relaunch(2, previous).waitFor()).isEqualTo(1);
+      assertThat(nodes.logOf(2))
+          .contains("has format version 5, and this build reads versions up to 4");
+      assertThat(errors).isEmpty();
+    }
+  }
+
+  private static void changeSchema(PooledBank bank, String table) throws SQLException {
+    bank.execute("CREATE TABLE " + table + " (id serial PRIMARY KEY, note text)");
+    bank.execute("INSERT INTO " + table + " (note) SELECT g FROM generate_series(1, 500) g");
+    bank.execute("CREATE INDEX ON " + table + " (note)");
+    bank.execute("CREATE ROLE " + table + " LOGIN");
+    bank.execute("CREATE DATABASE " + table);
+    bank.execute("ALTER TABLE " + table + " SPLIT AT VALUES (250)");
+  }
+
+  private static void roll(RealNodes nodes, @Nullable Path build, int... order) throws Exception {
+    for (int node : order) {
+      long began = System.nanoTime();
+      nodes.terminate(node);
+      System.out.printf(
+          "node %d stopped in %d ms%n", node + 1, (System.nanoTime() - began) / 1_000_000);
+      nodes.relaunch(node, build);
+      nodes.awaitReady(node);
+    }
+  }
+
+  private void report(String step, PooledBank bank) throws InterruptedException {
+    PooledBank.Stretch stretch = bank.look();
+    System.out.println(step + ": " + stretch);
+    errors.addAll(stretch.errors());
+  }
+}

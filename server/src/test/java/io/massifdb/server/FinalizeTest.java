@@ -1,0 +1,59 @@
+package io.massifdb.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.massifdb.cluster.settings.MemberSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The directories of the last release stay as they are until the upgrade is finalized. */
+@Timeout(120)
+class FinalizeTest {
+  @Test
+  void nothingNewIsStoredBeforeAndAnOfflineNodeLearnsOfItAfterwards(@TempDir Path directory)
+      throws Exception {
+    FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-4.zip"), directory);
+    try (FixtureCluster cluster = FixtureCluster.start(directory);
+        Connection session = cluster.connect(0, "massif");
+        Statement statement = session.createStatement()) {
+      assertThatThrownBy(() -> statement.execute("SET CLUSTER SETTING gc.ttl = '9d'"))
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("55000"))
+          .hasMessageContaining("massif node finalize");
+      assertThat(Objects.requireNonNull(cluster.node(1).node()).version().awaitsFinalizing())
+          .isTrue();
+      assertThat(formats(directory)).containsExactly("4", "4", "4");
+
+      cluster.node(2).close();
+      statement.execute("SET CLUSTER SETTING version = '5'");
+      statement.execute("SET CLUSTER SETTING drain.timeout = '9s'");
+      // Node 2 has acknowledged that write, so it has marked its directory before.
+      assertThat(formats(directory)).containsExactly("5", "5", "4");
+      assertThat(Main.run("node", "finalize", "--rpc", cluster.node(1).rpcAddress())).isZero();
+
+      NodeProcess back = cluster.restart(2);
+      assertThat(formats(directory)).containsExactly("5", "5", "5");
+      assertThat(Objects.requireNonNull(back.node()).settings().get(MemberSettings.DRAIN_TIMEOUT))
+          .hasSeconds(9);
+    }
+  }
+
+  private static List<String> formats(Path directory) throws IOException {
+    List<String> formats = new ArrayList<>();
+    for (int node = 1; node <= FixtureCluster.NODES; node++) {
+      formats.add(Files.readString(directory.resolve("node" + node).resolve("format")).strip());
+    }
+    return formats;
+  }
+}

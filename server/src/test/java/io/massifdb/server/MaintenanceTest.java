@@ -1,0 +1,262 @@
+package io.massifdb.server;
+
+import static io.massifdb.server.ThreeNodes.ask;
+import static io.massifdb.server.ThreeNodes.assertFails;
+import static io.massifdb.server.ThreeNodes.eventually;
+import static io.massifdb.server.ThreeNodes.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.massifdb.cluster.membership.ClusterReply;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.settings.ClusterSetting;
+import io.massifdb.server.node.KnownSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Drains, restarts and cluster settings, on one cluster. */
+@Timeout(90)
+class MaintenanceTest {
+  private static final String NODE =
+      "SELECT node_id FROM massif_internal.massif_nodes WHERE is_current";
+  private static ThreeNodes nodes;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) throws Exception {
+    nodes = new ThreeNodes(directory);
+    try (Connection session = nodes.plain(1)) {
+      run(session, "CREATE TABLE t (id int PRIMARY KEY, what text)");
+    }
+  }
+
+  @AfterEach
+  void serveAgain() throws SQLException {
+    assertThat(Main.run("node", "drain", "1", "--undo", "--rpc", nodes.rpc(1))).isZero();
+    try (Connection session = nodes.plain(1)) {
+      run(session, "DELETE FROM t; RESET CLUSTER SETTING drain.timeout");
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    nodes.close();
+  }
+
+  private static CompletableFuture<Integer> drainFirst() {
+    return CompletableFuture.supplyAsync(
+        () -> Main.run("node", "drain", "1", "--rpc", nodes.rpc(2)),
+        task -> new Thread(task).start());
+  }
+
+  /** A connection of our driver at node 1; it avoids that node for a moment after a drain. */
+  private static Connection atFirst(String properties) throws Throwable {
+    List<Connection> found = new ArrayList<>();
+    eventually(() -> {
+      Connection connection = DriverManager.getConnection(nodes.url() + properties);
+      String node = ask(connection, NODE);
+      if (node.equals("1")) {
+        found.add(connection);
+      } else {
+        connection.close();
+      }
+      assertThat(node).isEqualTo("1");
+    });
+    return found.getFirst();
+  }
+
+  @Test
+  void aDrainLetsATransactionFinishAndEndsIdleSessions() throws Throwable {
+    try (Connection idle = nodes.plain(1);
+        Connection busy = nodes.plain(1);
+        Connection other = nodes.plain(2)) {
+      run(other, "SET CLUSTER SETTING drain.timeout = '1m'");
+      eventually(() ->
+          assertThat(nodes.node(1).moveLease(RangeId.SYSTEM.value(), new NodeId(1)))
+              .isInstanceOf(ClusterReply.Done.class));
+      busy.setAutoCommit(false);
+      run(busy, "INSERT INTO t VALUES (1, 'before')");
+      CompletableFuture<Integer> drain = drainFirst();
+
+      eventually(() -> assertThat(nodes.health(1)).startsWith("503").contains("draining"));
+      eventually(() -> assertFails("57P03", () -> nodes.plain(1).close()));
+      assertFails("57P01", () -> ask(idle, "SELECT 1"));
+      eventually(() -> assertThat(nodes.leases(1)).isZero());
+      assertThat(ask(other, "SELECT status FROM massif_internal.massif_nodes WHERE node_id = 1"))
+          .isEqualTo("draining");
+      assertThat(drain).isNotDone();
+      run(busy, "INSERT INTO t VALUES (2, 'during')");
+      busy.commit();
+
+      assertThat(drain.join()).isZero();
+      assertFails("57P01", () -> ask(busy, "SELECT 1"));
+      assertThat(ask(other, "SELECT count(*) FROM t")).isEqualTo("2");
+      assertThat(Main.run("node", "drain", "1", "--undo", "--rpc", nodes.rpc(3))).isZero();
+      assertThat(nodes.health(1)).startsWith("200");
+    }
+  }
+
+  @Test
+  void theLimitEndsWhatIsStillOpen() throws Throwable {
+    try (Connection open = nodes.plain(1);
+        Connection running = nodes.plain(1);
+        Connection other = nodes.plain(2)) {
+      run(other, "SET CLUSTER SETTING drain.timeout = 0");
+      run(open, "BEGIN; INSERT INTO t VALUES (1, 'never committed')");
+      CompletableFuture<Void> sleeper =
+          CompletableFuture.runAsync(
+              () -> assertFails("57P01", () -> run(running, "SELECT pg_sleep(80)")),
+              task -> new Thread(task).start());
+      eventually(() ->
+          assertThat(
+                  ask(
+                      other,
+                      "SELECT count(*) FROM pg_stat_activity WHERE query = 'SELECT pg_sleep(80)'"))
+              .isEqualTo("1"));
+
+      assertThat(drainFirst().join()).isZero();
+      sleeper.join();
+      assertFails("57P01", () -> run(open, "COMMIT"));
+      assertThat(ask(other, "SELECT count(*) FROM t")).isEqualTo("0");
+    }
+  }
+
+  @Test
+  void theDriverTakesStatementsBatchesAndSettingsAlong() throws Throwable {
+    try (Connection single = atFirst("");
+        Connection batch = atFirst("");
+        Connection block = atFirst("");
+        PreparedStatement one =
+            single.prepareStatement("INSERT INTO t VALUES (?, current_setting('app.tag'))");
+        PreparedStatement many = batch.prepareStatement("INSERT INTO t VALUES (?, 'batch')");
+        PreparedStatement inBlock = block.prepareStatement("INSERT INTO t VALUES (?, 'block')")) {
+      run(single, "SET app.tag = 'kept'");
+      block.setAutoCommit(false);
+      one.setInt(1, 1);
+      for (int id = 2; id <= 3; id++) {
+        many.setInt(1, id);
+        many.addBatch();
+        inBlock.setInt(1, 10 + id);
+        inBlock.addBatch();
+      }
+      assertThat(drainFirst().join()).isZero();
+
+      assertThat(one.executeUpdate()).isEqualTo(1);
+      assertThat(many.executeBatch()).hasSize(2);
+      assertThat(inBlock.executeBatch()).hasSize(2);
+      block.commit();
+      assertThat(ask(single, "SELECT string_agg(id || what, ' ' ORDER BY id) FROM t"))
+          .isEqualTo("1kept 2batch 3batch 12block 13block");
+    }
+  }
+
+  /** Without discovery the driver never hears of the drain, so the node ends a busy session. */
+  @Test
+  void aWriteThatMeetsTheEndOfItsSessionRunsOnce() throws Throwable {
+    try (Connection session = atFirst("&massif.discover=false");
+        PreparedStatement insert = session.prepareStatement("INSERT INTO t VALUES (?, 'racing')")) {
+      CompletableFuture<Integer> drain = drainFirst();
+      int rows = 0;
+      do {
+        insert.setInt(1, ++rows);
+        insert.executeUpdate();
+      } while (!drain.isDone());
+
+      assertThat(drain.join()).isZero();
+      assertThat(ask(session, NODE)).isNotEqualTo("1");
+      assertThat(ask(session, "SELECT count(*) FROM t")).isEqualTo(Integer.toString(rows));
+    }
+  }
+
+  @Test
+  void aRestartedNodeWaitsForAMajorityAndThenHasSettingsAndRows() throws Throwable {
+    nodes.process(3).shutDown();
+    try (Connection session = nodes.plain(1)) {
+      run(session, "INSERT INTO t SELECT g, 'missed' FROM generate_series(1, 500) g");
+      run(session, "SET CLUSTER SETTING drain.timeout = '1m'");
+    }
+    long missed = nodes.node(1).store().replicas().getLast().appliedIndex();
+    assertThat(drainFirst().join()).as("node 1 is needed for a majority").isEqualTo(1);
+    nodes.close();
+
+    NodeProcess third = nodes.launch(3);
+    eventually(() ->
+        assertThat(nodes.health(3))
+            .startsWith("503")
+            .contains("waits for a majority")
+            .doesNotContain("initialis"));
+    eventually(() ->
+        assertThatThrownBy(() -> nodes.plain(3).close())
+            .hasMessageContaining("waits for a majority"));
+    List.of(nodes.launch(1), nodes.launch(2), third).forEach(node -> node.ready().join());
+
+    eventually(() -> assertThat(nodes.health(3)).startsWith("200"));
+    assertThat(nodes.node(3).store().replicas().getLast().appliedIndex())
+        .isGreaterThanOrEqualTo(missed);
+    try (Connection session = nodes.plain(3)) {
+      assertThat(ask(session, "SHOW CLUSTER SETTING drain.timeout")).isEqualTo("1m");
+    }
+  }
+
+  @Test
+  void aSettingReachesAllNodesAndWinsOverAFlag() throws Throwable {
+    String source =
+        "SELECT value || ' ' || source FROM massif_internal.massif_cluster_settings WHERE variable"
+            + " = 'gc.ttl'";
+    try (Connection first = nodes.plain(1);
+        Connection third = nodes.plain(3)) {
+      assertThat(ask(first, source)).isEqualTo("4h default");
+      assertThat(ask(third, source)).isEqualTo("7h flag");
+      run(first, "SET CLUSTER SETTING gc.ttl TO '90 minutes'");
+      assertThat(ask(first, source)).isEqualTo("1h30m cluster");
+      eventually(() -> assertThat(ask(third, source)).isEqualTo("1h30m cluster"));
+      run(first, "SET CLUSTER SETTING gc.ttl = DEFAULT");
+      eventually(() -> assertThat(ask(third, source)).isEqualTo("7h flag"));
+    }
+    try (var files = Files.list(nodes.data(1).resolve("audit"))) {
+      StringBuilder audit = new StringBuilder();
+      for (Path file : files.toList()) {
+        audit.append(Files.readString(file));
+      }
+      assertThat(audit.toString()).contains("SET CLUSTER SETTING gc.ttl TO '90 minutes'");
+    }
+  }
+
+  @Test
+  void mistakesChangeNothing() throws SQLException {
+    try (Connection session = nodes.plain(2)) {
+      assertFails("42704", () -> run(session, "SET CLUSTER SETTING no.such = 1"));
+      assertFails("42704", () -> run(session, "SHOW CLUSTER SETTING no.such"));
+      assertFails("42704", () -> run(session, "RESET CLUSTER SETTING no.such"));
+      assertFails("22023", () -> run(session, "SET CLUSTER SETTING gc.ttl = 'soon'"));
+      assertFails("22023", () -> run(session, "SET CLUSTER SETTING range.split_size = '1kB'"));
+      assertFails("22023", () -> run(session, "SET CLUSTER SETTING version = 4"));
+      assertFails("42601", () -> run(session, "SET CLUSTER SETTING"));
+      assertFails("25001", () -> run(session, "BEGIN; SET CLUSTER SETTING gc.ttl = '1h'"));
+      run(session, "ROLLBACK");
+      assertThat(nodes.node(2).storedSettings().list()).isEmpty();
+
+      assertThat(ask(session, "SHOW ALL CLUSTER SETTINGS")).isNotEmpty();
+      for (ClusterSetting<?> setting : KnownSettings.all()) {
+        String shown = ask(session, "SHOW CLUSTER SETTING " + setting.name());
+        assertThat(setting.normalise(shown)).isEqualTo(shown);
+      }
+      run(session, "CREATE ROLE clerk; SET ROLE clerk");
+      assertThat(ask(session, "SELECT count(*) FROM massif_internal.massif_cluster_settings"))
+          .isEqualTo("0");
+    }
+  }
+}
