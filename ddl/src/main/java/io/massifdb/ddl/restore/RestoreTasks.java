@@ -6,6 +6,7 @@ import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -31,6 +32,7 @@ public record RestoreTasks(List<RestoreTask> checks, List<RestoreTask> loads) {
 
     List<RestoreTask> checks = new ArrayList<>();
     List<RestoreTask> loads = new ArrayList<>();
+    Key reached = Key.MIN;
     for (Piece piece : pieces) {
       Key start = piece.span().start();
       Key from = Objects.requireNonNullElse(byPrefix.floorKey(start), start);
@@ -43,11 +45,23 @@ public record RestoreTasks(List<RestoreTask> checks, List<RestoreTask> loads) {
               piece.span(),
               List.copyOf(byPrefix.subMap(from, piece.span().end()).values()),
               details.ids(),
-              first != null && apart ? first.getValue().border(start) : null);
+              first != null && apart
+                  ? border(first.getValue(), start, reached, details.ids())
+                  : null);
+      reached = Collections.max(Each.map(piece.files(), DataFile::last));
       checks.add(new RestoreTask(jobId, details.source(), piece.ownFiles(), null));
       loads.add(new RestoreTask(jobId, details.source(), piece.files(), load));
     }
     return new RestoreTasks(checks, loads);
+  }
+
+  /**
+   * @param reached the last key of the pieces before
+   */
+  private static Key border(EntryRewriter index, Key start, Key reached, IdMap ids) {
+    long owner = KeyCodec.tableId(index.span().start().bytes());
+    boolean beginsTable = reached.compareTo(new Key(KeyCodec.tablePrefix(owner))) < 0;
+    return beginsTable ? new Key(KeyCodec.tablePrefix(ids.storageId(owner))) : index.border(start);
   }
 
   /** All files that the restore reads. */

@@ -190,6 +190,11 @@ public class ScopedEvaluation implements EvaluationContext {
   }
 
   @Override
+  public long clusterMicros() {
+    return session.clusterMicros();
+  }
+
+  @Override
   public String exportSnapshot() {
     return session.exportSnapshot();
   }
