@@ -231,7 +231,7 @@ class MaintenanceTest {
       for (Path file : files.toList()) {
         audit.append(Files.readString(file));
       }
-      assertThat(audit.toString()).contains("SET CLUSTER SETTING gc.ttl TO '90 minutes'");
+      assertThat(audit.toString()).contains("SET CLUSTER SETTING gc.ttl TO", "90 minutes");
     }
   }
 

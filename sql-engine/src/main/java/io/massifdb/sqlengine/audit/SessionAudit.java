@@ -54,6 +54,9 @@ public final class SessionAudit {
       return;
     }
     AuditEvent event = event(kind, parsed.sql());
+    if (parsed.statement() instanceof Statement.ClusterSettingStatement.Set set) {
+      event = event.with("value", set.value()); // No cluster setting is a secret.
+    }
     running = event;
     body.run();
     log.record(event.with("outcome", "executed"));
