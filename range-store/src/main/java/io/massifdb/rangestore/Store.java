@@ -14,6 +14,8 @@ import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.port.RangeService;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.changes.StoreHistory;
+import io.massifdb.rangestore.check.ReplicaChecks;
+import io.massifdb.rangestore.engine.EngineFailure;
 import io.massifdb.rangestore.log.RaftLogStore;
 import io.massifdb.rangestore.loop.LoopSeams;
 import io.massifdb.rangestore.loop.RaftActivity;
@@ -39,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -64,6 +67,8 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
   private final MergeQueue merges;
   private final StrayReplicas strays;
   private final LocalRows localRows;
+  private final ReplicaChecks checks;
+  private final FreedSpace freed;
   private volatile boolean closed;
 
   private Store(
@@ -97,6 +102,8 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
                 configuration.settings()),
             configuration.settings());
     localRows = new LocalRows(ports.programs());
+    checks = new ReplicaChecks(services, replicas::get);
+    freed = new FreedSpace(seams.engine(), seams.scheduler());
     splits = new SplitQueue(services, replicas::values, configuration);
     directory = new DirectoryPublisher(ports.sender(), seams.clock());
     merges =
@@ -154,6 +161,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
       Optional<ReplicaDescriptor> own = range.replicaOn(configuration.node());
       if (own.isEmpty()
           || FirstState.exists(services.engine(), range.id())
+          || loop.withoutState().containsKey(range.id())
           || loop.wasDestroyed(range.id(), own.get().replicaId())) {
         continue;
       }
@@ -186,9 +194,45 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
       return new BatchResult.Unavailable("the node is shutting down");
     }
     Replica replica = replicas.get(request.range());
-    return replica == null
-        ? absent(request.range())
-        : localRows.addTo(replica.execute(request), request);
+    if (replica == null) {
+      return absent(request.range());
+    }
+    try {
+      return localRows.addTo(replica.execute(request), request);
+    } catch (EngineFailure e) {
+      if (!e.isCorruption()
+          || replica.descriptor().filter(it -> it.replicas().size() > 1).isEmpty()) {
+        throw e;
+      }
+      // The node is handing its leases over, so the sender's next try finds a sound replica.
+      String message = "a file of node " + configuration.node() + " is corrupt";
+      return request.isReadOnly()
+          ? new BatchResult.Unavailable(message)
+          : new BatchResult.Ambiguous(message);
+    }
+  }
+
+  public ReplicaChecks checks() {
+    return checks;
+  }
+
+  public FreedSpace freedSpace() {
+    return freed;
+  }
+
+  /** See {@link RaftLoop#pause}. */
+  public void pause(Set<RangeId> ranges) {
+    loop.pause(ranges);
+  }
+
+  /** The ids of the replicas whose state was lost and has not come back. */
+  public Map<RangeId, Long> replicasWithoutState() {
+    return loop.withoutState();
+  }
+
+  /** The caller has made sure that the range does not count on that replica any more. */
+  public void forgetReplicaWithoutState(RangeId range, long replicaId) {
+    loop.forgetWithoutState(range, replicaId);
   }
 
   /** Where to go on when another range took the one that was asked for over. */
@@ -333,6 +377,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    checks.close();
     splits.close();
     upkeep.close();
     merges.close();
@@ -467,6 +512,13 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     public void destroyed(Replica replica) {
       replicas.remove(replica.range(), replica);
       localRows.destroyed(replica);
+      replica.descriptor().ifPresent(range -> freed.add(range.span()));
+    }
+
+    @Override
+    public void cleared(KeySpan span) {
+      checks.cleared(span);
+      freed.add(span);
     }
   }
 }

@@ -36,6 +36,7 @@ import io.massifdb.server.node.Node;
 import io.massifdb.server.node.NodeGauges;
 import io.massifdb.server.node.NodeSeams;
 import io.massifdb.server.node.NodeSettings;
+import io.massifdb.server.repair.StoreRepair;
 import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
 import io.massifdb.server.seam.VirtualThreadScheduler;
@@ -85,6 +86,7 @@ public final class NodeProcess implements AutoCloseable {
   private final AuditLog audit;
   private final FileDisk disk;
   private final StoreFormat format;
+  private final StoreRepair repair;
   private final NettyTransport transport;
   private final SqlServer sql;
   private final Console console;
@@ -115,6 +117,7 @@ public final class NodeProcess implements AutoCloseable {
     Certificates certificates = configuration.certificates();
     PrivateDirectory.prepare(configuration.data());
     this.disk = new FileDisk(configuration.data());
+    this.repair = new StoreRepair(configuration.data(), disk, clock);
     this.format = new StoreFormat(disk, configuration.data().toString());
     format.check();
     this.audit = openAuditLog(configuration, clock, metrics);
@@ -259,6 +262,8 @@ public final class NodeProcess implements AutoCloseable {
       }
 
       member.start();
+      member.repairs().start();
+      scheduler.spawn("store-repair", () -> repair.watch(member, this::fail));
       membership.serve(member, undo -> drainOnRequest(member, undo));
       member.awaitReady();
       member.awaitSettings();
@@ -335,8 +340,7 @@ public final class NodeProcess implements AutoCloseable {
     addresses.learn(identity.founders());
     addresses.learn(List.of(numbered(identity.self())));
     transport.becomeMember(identity.clusterId(), identity.self());
-    Path data = configuration.data().resolve("engine");
-    RocksEngine opened = RocksEngine.open(data, configuration.memory().engine());
+    RocksEngine opened = repair.open(configuration.memory().engine());
     engine = opened;
     tracer = configuration.telemetry().traces().open(identity);
     Node member =
@@ -438,6 +442,11 @@ public final class NodeProcess implements AutoCloseable {
   /** Blocks until the node cannot go on, and tells why. */
   public String awaitFailure() {
     return failure.join();
+  }
+
+  /** Whether the node has met a corrupt file, of which its next run may rid it. */
+  public boolean wantsRestart() {
+    return repair.wantsRestart();
   }
 
   /** Null until it is a member of a cluster. */
@@ -547,6 +556,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   private void release() {
+    repair.close();
     if (drain != null && readiness != null) {
       drain.close();
       readiness.close();
@@ -557,6 +567,7 @@ public final class NodeProcess implements AutoCloseable {
     transport.close();
     loops.close();
     if (engine != null) {
+      repair.awaitReaders(engine);
       close(engine);
     }
     tracer.close();

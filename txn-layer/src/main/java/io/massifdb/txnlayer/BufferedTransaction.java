@@ -261,6 +261,7 @@ final class BufferedTransaction implements Transaction {
   public void put(Key key, byte[] value, @Nullable Timestamp readAt) {
     beforeWrite(key);
     limitRow(key, value);
+    state.gateway.sender().writeGate().pass(key);
     state.buffer.put(key, value, readAt);
     state.reads.written(key, readAt);
     limitBuffer();
@@ -270,6 +271,7 @@ final class BufferedTransaction implements Transaction {
   public void insert(Key key, byte[] value) {
     beforeWrite(key);
     limitRow(key, value);
+    state.gateway.sender().writeGate().pass(key);
     WriteBuffer.Write own = state.buffer.visible(key, Integer.MAX_VALUE);
     if (own == null) {
       if (isLockedAndAbsent(key)) {
@@ -405,6 +407,9 @@ final class BufferedTransaction implements Transaction {
       throw new AssertionError("a write program is the whole of its transaction");
     }
     state.failIfCancelled();
+    if (!state.gateway.sender().writeGate().isOpen(key)) {
+      return new PointWriteResult.Declined(); // the usual way tells a delete from an update
+    }
     PointWriteResult result = new PointWriter(state, key, program).run();
     if (result instanceof PointWriteResult.Done) {
       ended = true;

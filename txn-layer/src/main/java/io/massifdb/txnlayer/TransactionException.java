@@ -18,6 +18,7 @@ public abstract sealed class TransactionException extends RuntimeException
         SnapshotTooOldException,
         WriteBufferFullException,
         MessageTooLargeException,
+        DiskFullException,
         ProgramFailedException {
   private final String sqlState;
   private final Origin origin;

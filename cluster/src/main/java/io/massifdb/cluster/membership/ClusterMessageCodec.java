@@ -74,6 +74,11 @@ public final class ClusterMessageCodec {
       case ClusterRequest.Drain(NodeId node, boolean undo) ->
           message.getDrainBuilder().setNode(node.value()).setUndo(undo);
       case ClusterRequest.Finalize _ -> message.setFinalize(Finalize.getDefaultInstance());
+      case ClusterRequest.CheckRange check ->
+          message
+              .getCheckRangeBuilder()
+              .setRange(check.range())
+              .setTrusted(check.trusted() == null ? 0 : check.trusted().value());
       case ClusterRequest.MoveLease(long range, NodeId to) ->
           message.setMoveLease(MoveLease.newBuilder().setRange(range).setTo(to.value()));
     }
@@ -112,6 +117,11 @@ public final class ClusterMessageCodec {
         case MOVE_LEASE ->
             new ClusterRequest.MoveLease(
                 message.getMoveLease().getRange(), new NodeId(message.getMoveLease().getTo()));
+        case CHECK_RANGE -> {
+          int trusted = message.getCheckRange().getTrusted();
+          yield new ClusterRequest.CheckRange(
+              message.getCheckRange().getRange(), trusted == 0 ? null : new NodeId(trusted));
+        }
         case REQUEST_NOT_SET -> throw new IllegalArgumentException("empty cluster request");
       };
     } catch (InvalidProtocolBufferException e) {
@@ -146,6 +156,8 @@ public final class ClusterMessageCodec {
           message.setInitState(
               InitState.newBuilder().setInitialised(initialised).addAllMissing(missing));
       case ClusterReply.Joined joined -> message.setJoined(joined(joined));
+      case ClusterReply.RangeChecked(String outcome, String detail) ->
+          message.getRangeCheckedBuilder().setOutcome(outcome).setDetail(detail);
       case ClusterReply.Done _ -> message.setDone(Done.getDefaultInstance());
       case ClusterReply.StatusReport report -> message.setStatus(status(report));
       case ClusterReply.Versions versions -> message.setVersions(versions(versions));
@@ -176,6 +188,9 @@ public final class ClusterMessageCodec {
         case DIAGNOSTICS -> new ClusterReply.Diagnostics(message.getDiagnostics().getFilesMap());
         case DONE -> new ClusterReply.Done();
         case REFUSED -> new ClusterReply.Refused(message.getRefused().getMessage());
+        case RANGE_CHECKED ->
+            new ClusterReply.RangeChecked(
+                message.getRangeChecked().getOutcome(), message.getRangeChecked().getDetail());
         case REPLY_NOT_SET -> throw new IllegalArgumentException("empty cluster reply");
       };
     } catch (InvalidProtocolBufferException e) {

@@ -67,6 +67,8 @@ public sealed interface ClusterReply {
   /** Texts by the names of their files. */
   record Diagnostics(Map<String, String> files) implements ClusterReply {}
 
+  record RangeChecked(String outcome, String detail) implements ClusterReply {}
+
   record Done() implements ClusterReply {}
 
   record Refused(String message) implements ClusterReply {}

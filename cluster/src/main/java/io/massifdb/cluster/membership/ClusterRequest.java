@@ -4,6 +4,7 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What nodes and the command line ask a node on the channel CLUSTER. */
 public sealed interface ClusterRequest {
@@ -53,4 +54,7 @@ public sealed interface ClusterRequest {
 
   /** Finalizes an upgrade. */
   record Finalize() implements ClusterRequest {}
+
+  /** Compares the replicas of a range. Without a {@code trusted} node the majority is right. */
+  record CheckRange(long range, @Nullable NodeId trusted) implements ClusterRequest {}
 }

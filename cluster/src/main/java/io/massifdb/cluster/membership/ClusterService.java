@@ -4,6 +4,7 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** What a running member does on behalf of {@link Membership}. */
 public interface ClusterService {
@@ -46,4 +47,7 @@ public interface ClusterService {
 
   /** Members and ranges as this node sees them. Blocks shortly. */
   ClusterReply.StatusReport status();
+
+  /** Blocks until the replicas are compared, and those that differ are replaced. */
+  ClusterReply checkRange(long range, @Nullable NodeId trusted) throws InterruptedException;
 }

@@ -168,6 +168,10 @@ public final class Membership {
       case ClusterRequest.Drain drain -> service.isDone() ? drain(drain) : notRunning();
       case ClusterRequest.Finalize _ ->
           service.isDone() ? service.join().finalizeUpgrade() : notRunning();
+      case ClusterRequest.CheckRange check ->
+          service.isDone()
+              ? service.join().checkRange(check.range(), check.trusted())
+              : notRunning();
       case ClusterRequest.MoveLease(long range, var to) ->
           service.isDone() ? service.join().moveLease(range, to) : notRunning();
     };
@@ -335,6 +339,7 @@ public final class Membership {
             ClusterReply.InitState _,
             ClusterReply.Joined _,
             ClusterReply.Done _,
+            ClusterReply.RangeChecked _,
             ClusterReply.Versions _,
             ClusterReply.Diagnostics _,
             ClusterReply.StatusReport _ ->

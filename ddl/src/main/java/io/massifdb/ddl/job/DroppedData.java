@@ -79,7 +79,7 @@ public final class DroppedData implements AutoCloseable {
     this.ttl = ttl;
     this.catalogLease = catalogLease;
     this.loads = new PendingLoads(new MetaEntries(sender), transactions);
-    this.rounds = new LeaderTask("dropped data", clock, lease, interval, this::round);
+    this.rounds = new LeaderTask("dropped data", clock, lease, interval, () -> round(false));
   }
 
   public void start(Scheduler scheduler) {
@@ -91,7 +91,12 @@ public final class DroppedData implements AutoCloseable {
     rounds.close();
   }
 
-  private void round() {
+  /** A round that does not wait for the retention, because a disk is full. Blocks. */
+  public void hurry() {
+    round(true);
+  }
+
+  private void round(boolean hurried) {
     List<KeyValue> entries = entries();
     List<KeyValue> pending = loads.all();
     Timestamp oldest = entries.isEmpty() && pending.isEmpty() ? null : horizon.oldestNeeded(BUDGET);
@@ -101,6 +106,9 @@ public final class DroppedData implements AutoCloseable {
     pending.forEach(load -> loads.sweep(load, oldest));
     Timestamp now = transactions.now();
     KeptHistory kept = keepers.kept(now, BUDGET);
+    if (hurried && kept != null) {
+      kept = new KeptHistory(kept.knownAt(), (_, _) -> Duration.ZERO, kept.holds());
+    }
     for (KeyValue entry : entries) {
       byte[] value = entry.value();
       if (rounds.isClosed() || value == null) {

@@ -49,6 +49,9 @@ public interface Engine extends EngineReader, AutoCloseable {
    */
   default void dropFiles(byte[] lower, byte[] upper) {}
 
+  /** Rewrites the files of versions in [lower, upper) without what was deleted. Blocks. */
+  default void compact(byte[] lower, byte[] upper) {}
+
   /** Empty for an engine that keeps no files. */
   default Optional<EngineStatistics> statistics() {
     return Optional.empty();

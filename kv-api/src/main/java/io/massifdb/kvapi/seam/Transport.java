@@ -55,7 +55,9 @@ public interface Transport extends AutoCloseable {
     BACKENDS(Lane.KV),
     WALL_CLOCK(Lane.RAFT),
     /** Polls and cancels calls of KV; on their lane, so that it never overtakes them. */
-    KV_CONTROL(Lane.KV);
+    KV_CONTROL(Lane.KV),
+    /** Checksums of replicas, and notices of full disks. */
+    REPAIR(Lane.KV);
 
     private final Lane lane;
 

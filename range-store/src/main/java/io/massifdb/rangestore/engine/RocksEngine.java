@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.LRUCache;
@@ -48,6 +50,9 @@ public final class RocksEngine implements Engine {
   /** A tenth of a second or a little more: calls are short. */
   private static final long CLOSE_SPINS_MAX = 10_000_000;
 
+  /** With a limit RocksDB opens files when it first reads them. */
+  private static final int DAMAGED_FILES_OPEN = 500;
+
   private final Path directory;
   private final List<AutoCloseable> natives;
   private final RocksDB database;
@@ -61,6 +66,10 @@ public final class RocksEngine implements Engine {
   private final AtomicInteger users = new AtomicInteger();
 
   private volatile boolean closed;
+
+  private volatile Consumer<EngineFailure> corruption = _ -> {};
+  private volatile boolean corrupt;
+  private boolean readOnly;
 
   private RocksEngine(
       Path directory,
@@ -77,6 +86,15 @@ public final class RocksEngine implements Engine {
 
   /** Opens or creates; throws {@link EngineFailure} with a message for the operator. */
   public static RocksEngine open(Path directory, RocksSettings settings) {
+    return open(directory, settings, false);
+  }
+
+  /** For reading only. A file that is corrupt or missing fails only the reads that come to it. */
+  public static RocksEngine openDamaged(Path directory, RocksSettings settings) {
+    return open(directory, settings, true);
+  }
+
+  private static RocksEngine open(Path directory, RocksSettings settings, boolean damaged) {
     RocksDB.loadLibrary();
     try {
       Files.createDirectories(directory);
@@ -89,10 +107,20 @@ public final class RocksEngine implements Engine {
     List<ColumnFamilyHandle> opened = new ArrayList<>();
     try {
       List<ColumnFamilyDescriptor> families = descriptors(settings, cache, natives);
-      RocksDB database = RocksDB.open(options, directory.toString(), families, opened);
+      if (damaged) {
+        options
+            .setParanoidChecks(false)
+            .setSkipStatsUpdateOnDbOpen(true)
+            .setMaxOpenFiles(DAMAGED_FILES_OPEN);
+      }
+      RocksDB database =
+          damaged
+              ? RocksDB.openReadOnly(options, directory.toString(), families, opened)
+              : RocksDB.open(options, directory.toString(), families, opened);
       ColumnFamilyOptions data = families.get(Family.DATA.id()).getOptions();
       SstFiles files = keep(natives, new SstFiles(directory.resolve("ingest"), options, data));
       RocksEngine engine = new RocksEngine(directory, natives, database, opened, files);
+      engine.readOnly = damaged;
       engine.checkFamilyIds();
       return engine;
     } catch (RocksDBException e) {
@@ -181,10 +209,29 @@ public final class RocksEngine implements Engine {
     try {
       return database.get(handle(family), options, key);
     } catch (RocksDBException e) {
-      throw new EngineFailure("reading the store failed: " + e.getMessage(), e);
+      throw failure("reading the store failed", e);
     } finally {
       exit();
     }
+  }
+
+  /** The listener is called by whichever thread meets a corrupt file, each time. */
+  public void onCorruption(Consumer<EngineFailure> listener) {
+    corruption = listener;
+  }
+
+  EngineFailure failure(String what, RocksDBException cause) {
+    EngineFailure failure = new EngineFailure(what + ": " + cause.getMessage(), cause);
+    if (failure.isCorruption()) {
+      corrupt = true;
+      corruption.accept(failure);
+    }
+    return failure;
+  }
+
+  /** Whether a call, an iterator or a snapshot would keep {@link #close} from closing the files. */
+  public boolean isInUse() {
+    return users.get() > 0;
   }
 
   /** Whoever is in here keeps the native side open. */
@@ -240,7 +287,7 @@ public final class RocksEngine implements Engine {
     try (org.rocksdb.WriteBatch encoded = new org.rocksdb.WriteBatch(batch.encode())) {
       database.write(writeOptions, encoded);
     } catch (RocksDBException e) {
-      throw new EngineFailure("writing the store failed: " + e.getMessage(), e);
+      throw failure("writing the store failed", e);
     } finally {
       exit();
     }
@@ -287,7 +334,21 @@ public final class RocksEngine implements Engine {
     try (FlushOptions options = new FlushOptions().setWaitForFlush(waits)) {
       database.flush(options, List.of(handles));
     } catch (RocksDBException e) {
-      throw new EngineFailure("flushing the store failed: " + e.getMessage(), e);
+      throw failure("flushing the store failed", e);
+    } finally {
+      exit();
+    }
+  }
+
+  @Override
+  public void compact(byte[] lower, byte[] upper) {
+    enter();
+    try (CompactRangeOptions options =
+        new CompactRangeOptions().setExclusiveManualCompaction(false)) {
+      database.compactRange(handle(Family.DATA), lower, upper, options);
+      database.compactRange(handle(Family.HISTORY), lower, upper, options);
+    } catch (RocksDBException e) {
+      throw failure("compacting the store failed", e);
     } finally {
       exit();
     }
@@ -346,13 +407,35 @@ public final class RocksEngine implements Engine {
     if (closed) {
       return;
     }
-    flush();
+    try {
+      if (!readOnly) {
+        flush();
+      }
+    } finally {
+      closeNatives();
+    }
+  }
+
+  /** Another engine will have this folder's name, and files of the same names. */
+  private void abandonFiles() {
+    database.cancelAllBackgroundWork(true);
+    try {
+      database.disableFileDeletions();
+    } catch (RocksDBException e) {
+      throw new EngineFailure("the damaged store does not let go of its files", e);
+    }
+  }
+
+  private void closeNatives() {
     closed = true;
     for (long i = 0; i < CLOSE_SPINS_MAX && users.get() > 0; i++) {
       Thread.onSpinWait();
     }
     if (users.get() > 0) {
       LOG.warn("store closed with {} open readers in {}", users.get(), directory);
+      if (corrupt) {
+        abandonFiles();
+      }
       return;
     }
     for (BoundedOptions options = pool.poll(); options != null; options = pool.poll()) {

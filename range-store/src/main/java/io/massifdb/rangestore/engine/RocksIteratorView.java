@@ -47,7 +47,7 @@ final class RocksIteratorView implements EngineIterator {
     try {
       iterator.status();
     } catch (RocksDBException e) {
-      throw new EngineFailure("reading the store failed: " + e.getMessage(), e);
+      throw engine.failure("reading the store failed", e);
     }
     return false;
   }

@@ -110,7 +110,7 @@ public final class Absorptions {
     }
   }
 
-  private static byte[] key(RangeId range) {
+  static byte[] key(RangeId range) {
     return ByteBuffer.allocate(KEY_BYTES).put(FIRST_KEY).putLong(range.value()).array();
   }
 }

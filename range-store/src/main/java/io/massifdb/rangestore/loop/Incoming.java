@@ -26,6 +26,11 @@ final class Incoming {
   }
 
   private void step(NodeId from, RaftMessageCodec.Envelope envelope) {
+    if (envelope.message() instanceof Message.AppendEntries append
+        && !append.entries().isEmpty()
+        && loop.isPaused(envelope.range())) {
+      return;
+    }
     Group group = loop.present(envelope.range());
     if (group != null) {
       group.step(from, envelope.message(), envelope.sleep());

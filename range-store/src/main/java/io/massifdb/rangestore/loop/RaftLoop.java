@@ -13,6 +13,7 @@ import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.raft.ConfigurationState;
 import io.massifdb.raft.Entry;
 import io.massifdb.raft.HardState;
+import io.massifdb.rangestore.log.GroupLog;
 import io.massifdb.rangestore.log.RaftLogStore;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -99,6 +100,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private long lastStamp = LeaseTracker.NEVER;
   private volatile boolean closing;
   private volatile boolean neverPromised;
+  private volatile Set<RangeId> paused = Set.of();
 
   /** Prepares; {@link #start} brings it to life. Engine and log are closed by the caller, later. */
   public RaftLoop(
@@ -173,6 +175,38 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   /** This is the store's first run, so it has no forgotten promise to wait out before it votes. */
   public void firstRun() {
     neverPromised = true;
+  }
+
+  /** From now on these ranges alone take no entries and no snapshots, as if they were lost. */
+  public void pause(Set<RangeId> ranges) {
+    paused = Set.copyOf(ranges);
+  }
+
+  boolean isPaused(RangeId range) {
+    return paused.contains(range);
+  }
+
+  /** The ids of the replicas that have a log and wait for their state ({@link LostState}). */
+  public Map<RangeId, Long> withoutState() {
+    Map<RangeId, Long> found = new TreeMap<>();
+    for (GroupLog each : log.groups()) {
+      if (present(each.range()) == null
+          && each.lastIndex() > 0
+          && each.replicaId() > goneReplica(each.range())) {
+        found.put(each.range(), each.replicaId());
+      }
+    }
+    return found;
+  }
+
+  /** Destroys the log of such a replica, which its range has removed. */
+  public void forgetWithoutState(RangeId range, long replicaId) {
+    post(() -> {
+      if (present(range) == null && !opening.lostState().isUnderWay(range)) {
+        leaving.merge(range, replicaId, Math::max);
+        log.destroy(range, replicaId, () -> {});
+      }
+    });
   }
 
   /** Whether a replica with that id was here and must not come back. */

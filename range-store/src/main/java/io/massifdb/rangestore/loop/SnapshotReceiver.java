@@ -89,6 +89,10 @@ final class SnapshotReceiver {
 
   private SnapshotAnswer begin(NodeId from, long transfer, SnapshotPart.Begin begin)
       throws IOException {
+    if (loop.isPaused(begin.range())) {
+      giveUp(from);
+      return new SnapshotAnswer.Refused("the peer's disk is full");
+    }
     if (!loop.call(() -> loop.opening().admits(begin))) {
       giveUp(from);
       return new SnapshotAnswer.Refused(

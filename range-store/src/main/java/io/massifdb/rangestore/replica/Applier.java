@@ -46,6 +46,7 @@ final class Applier implements RangeStateMachine {
   private volatile Timestamp closed = Timestamp.ZERO;
   private volatile MergeState mergeInEngine = new MergeState.None();
   private final AtomicInteger installations = new AtomicInteger();
+  private final StatePin pin = new StatePin();
 
   /** The replica above. Called outside of the engine's write; must not block for long. */
   interface Listener {
@@ -105,6 +106,10 @@ final class Applier implements RangeStateMachine {
     return present;
   }
 
+  StatePin pin() {
+    return pin;
+  }
+
   RangeHistory history() {
     return history;
   }
@@ -143,6 +148,7 @@ final class Applier implements RangeStateMachine {
 
   @Override
   public Application apply(long index, long term, byte[] encoded, WriteBatch into) {
+    pin.pinIfReached(index, engine);
     Command command = Command.decode(encoded);
     RangeState before = state();
     String refusal = refusal(before, command, term);
@@ -225,7 +231,7 @@ final class Applier implements RangeStateMachine {
 
   @Override
   public boolean needsEarlierWrites(byte[] command) {
-    return Command.hasFile(command);
+    return Command.hasFile(command) || pin.isMarker(command);
   }
 
   @Override

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * late publisher of such a range would list it again, while of two entries the newer one stays.
  */
 public final class DirectoryPublisher {
+  /** An offline recovery raises the span epochs of the ranges that it rewrites by this much. */
+  public static final long RECOVERY_EPOCHS = 1_000_000;
+
   private static final Duration BUDGET = Duration.ofSeconds(2);
   private static final int PAGE = 100;
   private static final Duration PAUSE_FIRST = Duration.ofMillis(50);
@@ -62,7 +65,9 @@ public final class DirectoryPublisher {
   /** At the starts of ranges that this one took over, if there are any. */
   private boolean isListedInside(RangeDescriptor descriptor) {
     Key start = descriptor.span().start();
-    if (start.compareTo(Keys.TABLES_START) < 0) {
+    // A recovery may undo a split of the catalog.
+    boolean recovered = descriptor.epoch().span() >= RECOVERY_EPOCHS;
+    if (start.compareTo(recovered ? Keys.CATALOG_START : Keys.TABLES_START) < 0) {
       return true; // only tables' ranges are merged
     }
     Key from = Keys.directoryEntry(start).next();

@@ -168,6 +168,10 @@ public final class Replica {
     return applier.history();
   }
 
+  public StatePin pin() {
+    return applier.pin();
+  }
+
   public HistoryMove historyMove() {
     return historyMove;
   }
@@ -530,6 +534,7 @@ public final class Replica {
 
     @Override
     public void cleared(byte[] lower, byte[] upper) {
+      host.cleared(new KeySpan(new Key(lower), new Key(upper)));
       services
           .scheduler()
           .spawn("give back files of " + range(), () -> services.engine().dropFiles(lower, upper));

@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.replica;
 
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.WriteBatch;
@@ -21,6 +22,9 @@ public interface ReplicaHost {
   void publish(Replica replica, List<RangeDescriptor> descriptors);
 
   void destroyed(Replica replica);
+
+  /** All versions of the span were deleted, and its files are about to be dropped. */
+  default void cleared(KeySpan span) {}
 
   /** The range's statistics have changed, or the replica has got the lease. */
   default void checkSize(Replica replica) {}

@@ -20,7 +20,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code massif node status|list|drain|finalize|decommission|recommission}. */
-@Command(name = "node", description = "Nodes of the cluster.", mixinStandardHelpOptions = true)
+@Command(
+    name = "node",
+    description = "Nodes of the cluster.",
+    subcommands = RecoverCommand.class,
+    mixinStandardHelpOptions = true)
 public final class NodeCommand {
   private static final Duration CALL = Duration.ofSeconds(10);
   private static final int EMPTY_LOOKS = 2;
@@ -178,18 +182,25 @@ public final class NodeCommand {
     }
   }
 
-  /** Ranges that have a replica on the node and that no other live node lacks. */
-  private static List<Long> stuck(NodeId leaver, StatusReport report) {
+  /**
+   * Ranges that have a vote on the node and on every other live node. A learner does not count: one
+   * on the node is removed without a successor, and one elsewhere can become the successor.
+   */
+  static List<Long> stuck(NodeId leaver, StatusReport report) {
     List<NodeId> others =
         report.members().stream()
             .map(NodeDescriptor::id)
             .filter(id -> !id.equals(leaver) && NodeStates.of(id, report).equals(NodeStates.LIVE))
             .toList();
     return report.ranges().stream()
-        .filter(range -> range.replicas().contains(leaver))
-        .filter(range -> range.replicas().containsAll(others))
+        .filter(range -> votes(leaver, range))
+        .filter(range -> others.stream().allMatch(other -> votes(other, range)))
         .map(RangeReport::id)
         .toList();
+  }
+
+  private static boolean votes(NodeId node, RangeReport range) {
+    return range.replicas().contains(node) && !range.learners().contains(node);
   }
 
   private static int awaitEmpty(

@@ -1,18 +1,22 @@
 package io.massifdb.server.command;
 
+import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterRequest;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.server.repair.CheckOutcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code massif range list|move|transfer-lease}. */
+/** {@code massif range list|check|move|transfer-lease}. */
 @Command(name = "range", description = "Ranges of the cluster.", mixinStandardHelpOptions = true)
 public final class RangeCommand {
   private static final Duration MOVE = Duration.ofMinutes(10);
@@ -39,6 +43,51 @@ public final class RangeCommand {
           range.start());
     }
     return 0;
+  }
+
+  /** Prints a line for each range as its check ends. */
+  @Command(
+      name = "check",
+      description = {
+        "Compare the replicas of ranges by checksum, and replace a minority that differs.",
+        "Exit code 0: consistent or repaired; 1: diverged or not compared; 2: bad usage."
+      },
+      mixinStandardHelpOptions = true)
+  int check(
+      @Parameters(paramLabel = "RANGE", arity = "0..1", description = "Its number (default: all).")
+          @Nullable Long range,
+      @Option(
+              names = "--trust",
+              paramLabel = "NODE",
+              description =
+                  "replace the replicas of RANGE that differ from this node's, even a majority")
+          @Nullable Integer trust,
+      @Mixin AdminConnection connection)
+      throws InterruptedException {
+    if (trust != null && (range == null || trust < 1)) {
+      System.err.println("massif: --trust needs a RANGE and the number of a node");
+      return 2;
+    }
+    List<Long> ranges =
+        range == null
+            ? NodeCommand.report(connection).ranges().stream().map(RangeReport::id).toList()
+            : List.of(range);
+    NodeId trusted = trust == null ? null : new NodeId(trust);
+    boolean well = true;
+    System.out.printf("%-7s %-11s %s%n", "range", "outcome", "checksums");
+    for (long id : ranges) {
+      ClusterReply.RangeChecked checked =
+          switch (connection.ask(new ClusterRequest.CheckRange(id, trusted), MOVE)) {
+            case ClusterReply.RangeChecked it -> it;
+            case ClusterReply.Refused(String why) ->
+                new ClusterReply.RangeChecked(CheckOutcome.INCOMPLETE.label(), why);
+            case ClusterReply other ->
+                throw new IllegalStateException("unexpected answer " + other);
+          };
+      System.out.printf("%-7d %-11s %s%n", id, checked.outcome(), checked.detail());
+      well &= CheckOutcome.valueOf(checked.outcome().toUpperCase(Locale.ROOT)).isWell();
+    }
+    return well ? 0 : 1;
   }
 
   /** Moves one replica. */

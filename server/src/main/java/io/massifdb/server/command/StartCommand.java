@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,6 +46,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true)
 public final class StartCommand implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(StartCommand.class);
+
+  /** A disk that keeps corrupting files is to be replaced. */
+  private static final int REPAIRS_MAX = 3;
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -166,10 +170,20 @@ public final class StartCommand implements Callable<Integer> {
   public Integer call() {
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, failure) -> LOG.error("{} ended with a failure", thread.getName(), failure));
-    StartedNode node = start();
-    Runtime.getRuntime().addShutdownHook(new Thread(node::shutDown, "shutdown"));
-    initialiseIfAlone(node.process());
-    throw new IllegalStateException("the node cannot go on: " + node.process().awaitFailure());
+    AtomicReference<StartedNode> running = new AtomicReference<>(start());
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> running.get().shutDown(), "shutdown"));
+    initialiseIfAlone(running.get().process());
+    for (int repairs = 0; ; repairs++) {
+      String failure = running.get().process().awaitFailure();
+      if (!running.get().process().wantsRestart() || repairs == REPAIRS_MAX) {
+        throw new IllegalStateException("the node cannot go on: " + failure);
+      }
+      LOG.warn("the node starts again to repair its engine");
+      StartedNode next = running.get().restarted();
+      next.process().diskQuota(diskQuotaBytes);
+      next.process().drainTimeout(drainTimeout);
+      running.set(next);
+    }
   }
 
   /** Returns once the node listens. */

@@ -8,6 +8,12 @@ record StartedNode(NodeProcess process, DataDirectory directory) implements Auto
   static StartedNode start(NodeConfiguration configuration) {
     DataDirectory directory = DataDirectory.lock(configuration.data());
     try {
+      if (StoppedNode.hasPlan(configuration.data())) {
+        throw new IllegalStateException(
+            "a recovery of "
+                + configuration.data()
+                + " was cut short: run massif node recover again");
+      }
       if (configuration.audit().bytesMax() > 0) {
         DataDirectory.requireWritable(
             "audit directory", configuration.audit().directoryFor(configuration.data()));
@@ -24,6 +30,12 @@ record StartedNode(NodeProcess process, DataDirectory directory) implements Auto
   void shutDown() {
     process.shutDown();
     directory.close();
+  }
+
+  /** The next run in this process, on the same ports. */
+  StartedNode restarted() {
+    process.kill();
+    return new StartedNode(process.restart(), directory);
   }
 
   @Override

@@ -10,11 +10,13 @@ import io.massifdb.sqlengine.audit.AuditLog;
 import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.session.Version;
 import io.netty.handler.ssl.SslContext;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -241,12 +243,21 @@ public final class Console implements AutoCloseable {
       return new Response(503, Response.JSON, body);
     }
     String body =
-        "{\"status\":\"ok\",\"node\":%d,\"cluster\":\"%s\",\"version\":\"%s\"}\n"
+        "{\"status\":\"ok\",\"node\":%d,\"cluster\":\"%s\",\"version\":\"%s\"%s}\n"
             .formatted(
                 view.self().id().value(),
                 view.node().identity().clusterId(),
-                view.self().version());
+                view.self().version(),
+                warnings(view.node().repairs().warnings()));
     return new Response(200, Response.JSON, body);
+  }
+
+  private static String warnings(List<String> all) {
+    return all.isEmpty()
+        ? ""
+        : all.stream()
+            .map(Console::escaped)
+            .collect(Collectors.joining("\",\"", ",\"warnings\":[\"", "\"]"));
   }
 
   private static String escaped(String text) {

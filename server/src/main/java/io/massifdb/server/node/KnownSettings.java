@@ -5,6 +5,7 @@ import io.massifdb.execution.feed.FeedServices;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.rangestore.StoreSettings;
 import io.massifdb.rangestore.changes.StoreHistory;
+import io.massifdb.server.repair.RepairSettings;
 import io.massifdb.sqlengine.backup.BackupSettings;
 import io.massifdb.sqlengine.restore.RestoreSettings;
 import io.massifdb.txnlayer.changes.ChangeReader;
@@ -24,6 +25,7 @@ public final class KnownSettings {
     all.add(StoreHistory.LOG_BYTES);
     all.addAll(BackupSettings.ALL);
     all.addAll(RestoreSettings.ALL);
+    all.addAll(RepairSettings.ALL);
     return all;
   }
 }

@@ -56,6 +56,8 @@ import io.massifdb.server.metrics.HealthMetrics;
 import io.massifdb.server.metrics.JobMetrics;
 import io.massifdb.server.metrics.RaftMetrics;
 import io.massifdb.server.metrics.ReplicaMetrics;
+import io.massifdb.server.repair.RepairParts;
+import io.massifdb.server.repair.Repairs;
 import io.massifdb.sqlengine.backend.ClusterBackends;
 import io.massifdb.sqlengine.backup.Backups;
 import io.massifdb.sqlengine.history.History;
@@ -144,6 +146,7 @@ public final class Node implements ClusterService, AutoCloseable {
   private final Allocator allocator;
   private final HealthMonitor health;
   private final DiskWatch diskWatch;
+  private final Repairs repairs;
   private final ClusterMetrics clusterMetrics;
   private final NodeCondition condition = new NodeCondition();
   private volatile boolean closed;
@@ -348,6 +351,18 @@ public final class Node implements ClusterService, AutoCloseable {
     Supplier<@Nullable NodeId> systemLeader =
         () -> store.leaderOf(RangeId.SYSTEM).orElseGet(this::systemLeaderElsewhere);
     this.clusterMetrics = new ClusterMetrics(backends.questions(), metrics);
+    this.repairs =
+        new Repairs(
+            new RepairParts(
+                seams,
+                store,
+                sender,
+                clusterSettings,
+                addresses,
+                condition,
+                status::gather,
+                dropped));
+    metrics.source(repairs);
     metrics.source(diskWatch);
     metrics.source(new JobMetrics(services.jobs().counts()));
     metrics.source(new AdmissionMetrics(admission));
@@ -550,6 +565,7 @@ public final class Node implements ClusterService, AutoCloseable {
   public void close() {
     closed = true;
     health.close();
+    repairs.close();
     diskWatch.close();
     admission.close();
     registry.close();
@@ -627,6 +643,15 @@ public final class Node implements ClusterService, AutoCloseable {
   /** What the allocator is told of this node. */
   public NodeCondition condition() {
     return condition;
+  }
+
+  public Repairs repairs() {
+    return repairs;
+  }
+
+  @Override
+  public ClusterReply checkRange(long range, @Nullable NodeId trusted) throws InterruptedException {
+    return repairs.check(range, trusted);
   }
 
   public DiskWatch diskWatch() {

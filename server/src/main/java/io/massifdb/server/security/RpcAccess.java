@@ -71,6 +71,8 @@ public final class RpcAccess implements CallerPolicy {
       case ClusterRequest.Drain(var node, boolean undo) ->
           (undo ? "undo drain of node " : "drain node ") + node.value();
       case ClusterRequest.Finalize _ -> "finalize upgrade";
+      case ClusterRequest.CheckRange(long range, var trusted) ->
+          "check range " + range + (trusted == null ? "" : " trusting node " + trusted.value());
       case ClusterRequest.MoveLease(long range, var to) ->
           "move lease of range %d to node %d".formatted(range, to.value());
     };

@@ -11,6 +11,7 @@ import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.DeadlockException;
+import io.massifdb.txnlayer.DiskFullException;
 import io.massifdb.txnlayer.LockNotAvailableException;
 import io.massifdb.txnlayer.MessageTooLargeException;
 import io.massifdb.txnlayer.ProgramFailedException;
@@ -95,6 +96,12 @@ public final class StatementErrors {
           new SqlException(new SqlState("72000"), "snapshot too old", answer.text(), null);
       case WriteBufferFullException _, MessageTooLargeException _ ->
           new SqlException(SqlState.PROGRAM_LIMIT_EXCEEDED, answer.text());
+      case DiskFullException _ ->
+          new SqlException(
+              SqlState.DISK_FULL,
+              answer.text(),
+              null,
+              "Add nodes or disk space, or drop or truncate tables. Writes resume by themselves.");
       case ProgramFailedException program -> SqlFailures.decode(program.error());
     };
   }

@@ -76,6 +76,7 @@ public final class Ingester implements AutoCloseable {
 
   /** The key must lie above all that were added before. */
   public void add(Key key, byte[] value) {
+    sender.writeGate().pass(key);
     long size = (long) key.length() + value.length;
     if (size > limits.onePhaseBytesMax()) {
       throw new WriteBufferFullException(

@@ -57,6 +57,7 @@ public final class RangeSender implements KvSender {
   private final RangeCache cache;
   private final RangeDirectory directory;
   private final Fanout fanout;
+  private final WriteGate writeGate = new WriteGate();
   private final Backoff.Source backoffs;
   private final Map<TransactionId, List<Consumer<RequestCost>>> observers =
       new ConcurrentHashMap<>();
@@ -75,6 +76,10 @@ public final class RangeSender implements KvSender {
     this.fanout = new Fanout(scheduler);
     this.backoffs = new Backoff.Source(clock, random);
     this.directory = new RangeDirectory(cache, clock, this::lastMeta);
+  }
+
+  public WriteGate writeGate() {
+    return writeGate;
   }
 
   public RangeCache cache() {

@@ -1,0 +1,88 @@
+package io.massifdb.rangestore.engine;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The folder {@code engine} of a data directory, and its replacement after damage.
+ *
+ * <pre>
+ * engine/DAMAGED     a checksum has failed: the next start copies what can be read
+ * engine.new         the copy while it is made
+ * engine.whole       the copy once it is complete; a start that finds it finishes the exchange
+ * engine.damaged.N   the old files, until the other nodes have given back what was in them
+ * </pre>
+ */
+public final class EngineFolder {
+  private static final String KEPT = "engine.damaged.";
+
+  private final Path data;
+
+  public EngineFolder(Path data) {
+    this.data = data;
+  }
+
+  public Path path() {
+    return data.resolve("engine");
+  }
+
+  private Path mark() {
+    return path().resolve("DAMAGED");
+  }
+
+  public boolean isMarked() {
+    return Files.exists(mark());
+  }
+
+  public void setMark() throws IOException {
+    Folders.write(mark(), new byte[0]);
+  }
+
+  public void removeMark() throws IOException {
+    Files.deleteIfExists(mark());
+  }
+
+  public long bytes() throws IOException {
+    long bytes = 0;
+    for (Path file : Folders.list(path())) {
+      bytes += Files.size(file);
+    }
+    return bytes;
+  }
+
+  /** Where the copy is to be made; nothing is there. */
+  public Path emptyCopy() throws IOException {
+    Path copy = data.resolve("engine.new");
+    Folders.delete(copy);
+    return copy;
+  }
+
+  /** The copy is closed, and takes the place of the engine. */
+  public void exchange() throws IOException {
+    Folders.move(data.resolve("engine.new"), data.resolve("engine.whole"));
+    finishExchange();
+  }
+
+  public void finishExchange() throws IOException {
+    Path whole = data.resolve("engine.whole");
+    if (Files.exists(whole)) {
+      int number = 1;
+      while (Files.exists(data.resolve(KEPT + number))) {
+        number++;
+      }
+      if (Files.exists(path())) {
+        Folders.move(path(), data.resolve(KEPT + number));
+      }
+      Folders.move(whole, path());
+    }
+  }
+
+  /** The folders of old files. */
+  public List<Path> kept() throws IOException {
+    return Folders.list(data).stream()
+        .filter(entry -> String.valueOf(entry.getFileName()).startsWith(KEPT))
+        .toList();
+  }
+}

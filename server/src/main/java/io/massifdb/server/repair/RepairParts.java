@@ -1,0 +1,50 @@
+package io.massifdb.server.repair;
+
+import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.cluster.membership.ClusterReply.StatusReport;
+import io.massifdb.cluster.membership.NodeAddresses;
+import io.massifdb.cluster.membership.NodeCondition;
+import io.massifdb.ddl.job.DroppedData;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.rangestore.Store;
+import io.massifdb.server.node.NodeSeams;
+import io.massifdb.txnlayer.routing.RangeSender;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * What repairs need of their node.
+ *
+ * @param status asks all nodes; blocks
+ */
+public record RepairParts(
+    NodeSeams seams,
+    Store store,
+    RangeSender sender,
+    ClusterSettings settings,
+    NodeAddresses members,
+    NodeCondition condition,
+    Supplier<StatusReport> status,
+    DroppedData dropped) {
+  /** The format version from which nodes know the channel REPAIR and its system keys. */
+  static final int FORMAT = 5;
+
+  NodeId self() {
+    return seams.transport().self();
+  }
+
+  Clock clock() {
+    return seams.clock();
+  }
+
+  boolean leadsSystemRange() {
+    return store.leaseTerm(RangeId.SYSTEM).isPresent();
+  }
+
+  static List<NodeId> voters(RangeReport range) {
+    return range.replicas().stream().filter(node -> !range.learners().contains(node)).toList();
+  }
+}

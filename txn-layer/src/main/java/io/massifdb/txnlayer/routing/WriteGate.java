@@ -1,0 +1,63 @@
+package io.massifdb.txnlayer.routing;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.txnlayer.DiskFullException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The spans to which this gateway adds no data, because disks are full. A write is refused before
+ * it enters a transaction: a range that refused a commit could not know whether an earlier try of
+ * it had taken effect. Thread-safe.
+ */
+public final class WriteGate {
+  /** Disjoint spans by their start, and why. */
+  private record Closed(NavigableMap<Key, KeySpan> spans, String reason) {}
+
+  private volatile @Nullable Closed closed;
+
+  /** Replaces the closed spans, which may overlap. */
+  public void close(Collection<KeySpan> spans, String reason) {
+    NavigableMap<Key, KeySpan> byStart = new TreeMap<>();
+    union(spans).forEach(span -> byStart.put(span.start(), span));
+    closed = spans.isEmpty() ? null : new Closed(byStart, reason);
+  }
+
+  /** The same keys in as few spans as possible, in order. */
+  public static List<KeySpan> union(Collection<KeySpan> spans) {
+    List<KeySpan> joined = new ArrayList<>();
+    for (KeySpan span : spans.stream().sorted(Comparator.comparing(KeySpan::start)).toList()) {
+      boolean touches = !joined.isEmpty() && joined.getLast().end().compareTo(span.start()) >= 0;
+      joined.add(touches ? joined.removeLast().hull(span) : span);
+    }
+    return joined;
+  }
+
+  public boolean isOpen(Key key) {
+    return refusal(key) == null;
+  }
+
+  /** Throws {@link DiskFullException} if no value may be written under the key. */
+  public void pass(Key key) {
+    String reason = refusal(key);
+    if (reason != null) {
+      throw new DiskFullException(reason);
+    }
+  }
+
+  private @Nullable String refusal(Key key) {
+    Closed now = closed;
+    if (now == null) {
+      return null;
+    }
+    Map.Entry<Key, KeySpan> before = now.spans().floorEntry(key);
+    return before != null && before.getValue().contains(key) ? now.reason() : null;
+  }
+}
