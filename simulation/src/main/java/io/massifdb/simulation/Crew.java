@@ -156,13 +156,13 @@ final class Crew implements World {
   // ---- the world of its actors
 
   @Override
-  public Connection connect(String name) {
+  public Connection connect(String name, String database) {
     SimulatedMachine machine = cluster.machines().get(random.nextInt(cluster.machines().size()));
     SimulatedSqlPort port = machine.sql();
     if (port == null) {
       throw new SqlException(SqlState.CONNECTION_FAILURE, machine.id() + " is down");
     }
-    return SimulatedClient.connect(timeline, clock, name, port);
+    return SimulatedClient.connect(timeline, clock, name, port, database);
   }
 
   @Override

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.simulation.workload.Connection;
 import io.massifdb.testkit.Timeline;
@@ -48,14 +49,19 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
   /** Connects and logs in. */
   static SimulatedClient connect(
       Timeline timeline, Clock clock, String name, SimulatedSqlPort port) {
+    return connect(timeline, clock, name, port, "massif");
+  }
+
+  static SimulatedClient connect(
+      Timeline timeline, Clock clock, String name, SimulatedSqlPort port, String database) {
     SimulatedClient client = new SimulatedClient(timeline, clock, name, port);
-    client.socket.send(startup());
+    client.socket.send(startup(database));
     var _ = client.untilReady("login");
     return client;
   }
 
-  private static byte[] startup() {
-    byte[] parameters = "user\0massif\0database\0massif\0\0".getBytes(UTF_8);
+  private static byte[] startup(String database) {
+    byte[] parameters = ("user\0massif\0database\0" + database + "\0\0").getBytes(UTF_8);
     return ByteBuffer.allocate(8 + parameters.length)
         .putInt(8 + parameters.length)
         .putInt(3 << 16)

@@ -10,6 +10,7 @@ import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.server.node.NodeSettings;
 import io.massifdb.testkit.SeededRandom;
+import io.massifdb.testkit.SimulatedDestinations;
 import io.massifdb.testkit.SimulatedNetwork;
 import io.massifdb.testkit.SimulatedNetwork.Link;
 import io.massifdb.testkit.Timeline;
@@ -25,6 +26,7 @@ final class SimulatedCluster {
 
   private final SimulatedNetwork network;
   private final List<SimulatedMachine> machines = new ArrayList<>();
+  private final SimulatedDestinations destinations = new SimulatedDestinations();
   private int transfers;
 
   SimulatedCluster(
@@ -52,6 +54,7 @@ final class SimulatedCluster {
               limits,
               bug));
     }
+    machines.forEach(machine -> machine.setDestinations(destinations));
   }
 
   /** So many founders with these settings, and clocks that agree. */
@@ -71,6 +74,7 @@ final class SimulatedCluster {
               settings,
               InjectedBug.NONE));
     }
+    machines.forEach(machine -> machine.setDestinations(destinations));
   }
 
   private static NodeDescriptor descriptor(int i) {
@@ -97,6 +101,11 @@ final class SimulatedCluster {
 
   SimulatedNetwork network() {
     return network;
+  }
+
+  /** The storage of backups, which all machines share. */
+  SimulatedDestinations destinations() {
+    return destinations;
   }
 
   boolean isServing() {
@@ -216,12 +225,15 @@ final class SimulatedCluster {
   /** From now on the world is as bad as the plan says. */
   void worsen(FaultPlan plan) {
     network.setUsual(plan.link());
+    destinations.setLatency(Duration.ofMillis(40));
+    destinations.setFailureRate(0.02);
     machines.forEach(machine -> machine.setDisk(plan.syncMax(), plan.stall()));
   }
 
   /** Everything works again. */
   void heal() {
     network.heal();
+    destinations.setFailureRate(0);
     network.setUsual(Link.LAN);
     for (SimulatedMachine machine : machines) {
       machine.setDisk(QUICK_SYNC, 0);

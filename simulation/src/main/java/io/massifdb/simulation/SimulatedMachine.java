@@ -16,6 +16,7 @@ import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.testkit.MemoryEngine;
 import io.massifdb.testkit.RecordingTracer;
 import io.massifdb.testkit.SeededRandom;
+import io.massifdb.testkit.SimulatedDestinations;
 import io.massifdb.testkit.SimulatedDisk;
 import io.massifdb.testkit.SimulatedNetwork;
 import io.massifdb.testkit.SimulatedScheduler;
@@ -47,6 +48,7 @@ final class SimulatedMachine {
   private final NodeSettings settings;
   private final SimulatedDisk disk = new SimulatedDisk();
   private final MemoryEngine engine = new MemoryEngine();
+  private SimulatedDestinations destinations = new SimulatedDestinations();
   private Duration syncMax = Duration.ofNanos(100_000);
   private double stall;
   private Duration wallOffset = Duration.ZERO;
@@ -93,6 +95,11 @@ final class SimulatedMachine {
   void setDisk(Duration newSyncMax, double newStall) {
     syncMax = newSyncMax;
     stall = newStall;
+  }
+
+  /** Where the machine finds backups, from its next start on. */
+  void setDestinations(SimulatedDestinations storage) {
+    destinations = storage;
   }
 
   /** The SQL port of the present life, if the machine runs. */
@@ -241,18 +248,19 @@ final class SimulatedMachine {
     disk.beforeSync(new SyncTime(clock, lifeRandom.split("disk")));
     NodeSeams seams =
         new NodeSeams(
-            clock,
-            lifeRandom.split("node"),
-            scheduler,
-            network.join(descriptor.id(), scheduler, clock),
-            disk,
-            new TracedEngine(
-                engine,
-                timeline,
-                name,
-                bug == InjectedBug.LOST_BATCH && descriptor.id().value() == 1,
-                lifeRandom.split("engine")),
-            tracer);
+                clock,
+                lifeRandom.split("node"),
+                scheduler,
+                network.join(descriptor.id(), scheduler, clock),
+                disk,
+                new TracedEngine(
+                    engine,
+                    timeline,
+                    name,
+                    bug == InjectedBug.LOST_BATCH && descriptor.id().value() == 1,
+                    lifeRandom.split("engine")),
+                tracer)
+            .with(destinations.through(clock, lifeRandom.split("destinations")));
     scheduler.spawn("start", () -> run(started, seams, initialise));
   }
 

@@ -31,6 +31,7 @@ public final class Actor {
   private final SeededRandom random;
   private final Ticks ticks;
   private int thinkMillisMax;
+  private String database = "massif";
   private @Nullable Connection connection;
   private boolean inTransaction;
   private Set<String> tolerated = Set.of();
@@ -59,6 +60,13 @@ public final class Actor {
     this.random = random;
     this.ticks = ticks;
     this.thinkMillisMax = thinkMillisMax;
+  }
+
+  /** The same client on a connection of its own to another database. */
+  Actor in(String otherDatabase) {
+    Actor other = new Actor(world, number, random, ticks, 0);
+    other.database = otherDatabase;
+    return other;
   }
 
   public void stopThinking() {
@@ -253,7 +261,7 @@ public final class Actor {
   private Connection connect() {
     while (true) {
       try {
-        return world.connect(name());
+        return world.connect(name(), database);
       } catch (SqlException _) {
         // The node starts, ends or hangs: another one may serve.
         sleep(RECONNECT);

@@ -56,6 +56,11 @@ final class BankHistory {
     return new TreeSet<>(certain);
   }
 
+  /** The transfers that a read which has ended may have seen. */
+  Set<Long> asked() {
+    return new TreeSet<>(asked.keySet());
+  }
+
   /** Judges a finished read. */
   void check(Set<Long> mustSee, Snapshot snapshot) {
     Set<Long> seen = new TreeSet<>();

@@ -59,6 +59,10 @@ final class BankWorkload implements Workload {
     }
   }
 
+  BankHistory history() {
+    return history;
+  }
+
   // ---- transfers
 
   private void transfer(Actor actor) {
@@ -169,7 +173,7 @@ final class BankWorkload implements Workload {
   }
 
   /** Null when it did not work out. */
-  private @Nullable Snapshot read(Actor actor, String begin) {
+  @Nullable Snapshot read(Actor actor, String begin) {
     Map<Integer, Long> balances = new TreeMap<>();
     List<Transfer> transfers = new ArrayList<>();
     Fate fate =

@@ -10,7 +10,7 @@ public interface World {
    *
    * @throws SqlException when that node cannot be reached now
    */
-  Connection connect(String client);
+  Connection connect(String client, String database);
 
   void sleep(Duration duration);
 }
