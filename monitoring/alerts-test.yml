@@ -153,6 +153,25 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: massif, instance: n1}
             exp_annotations: {summary: "A certificate of n1 expires within 14 days"}
+  - name: a backup that fails, and none that succeeds
+    interval: 1m
+    input_series:
+      - {series: 'massif_jobs_failed_total{job="massif", instance="n1", kind="backup"}', values: '0 1x1600'}
+      - {series: 'massif_backup_last_success_timestamp_seconds{job="massif", instance="n1"}', values: '0x1600'}
+      - {series: 'massif_backup_last_success_timestamp_seconds{job="massif", instance="n2"}', values: '1200x1600'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: MassifBackupFailed
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "A backup has failed within the last hour"}
+      - eval_time: 26h10m
+        alertname: MassifBackupOverdue
+      - eval_time: 26h30m
+        alertname: MassifBackupOverdue
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "No backup has succeeded for 26 hours"}
   - name: slow syncs
     interval: 1m
     input_series:

@@ -95,6 +95,17 @@ groups:
 
   - name: massif-storage
     rules:
+      - alert: MassifBackupFailed
+        expr: sum by (job) (increase(massif_jobs_failed_total{kind="backup"}[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A backup has failed within the last hour"
+      - alert: MassifBackupOverdue
+        expr: time() - max by (job) (massif_backup_last_success_timestamp_seconds) > 26 * 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "No backup has succeeded for 26 hours"
       - alert: MassifSlowDisk
         expr: histogram_quantile(0.99, rate(massif_raft_log_sync_seconds_bucket[5m])) > 0.25
         for: 10m

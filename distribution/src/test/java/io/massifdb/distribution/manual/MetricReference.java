@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.metrics.CertificateMetrics;
+import io.massifdb.server.metrics.JobMetrics;
 import io.massifdb.sqlengine.metrics.MetricValues;
 import io.massifdb.sqlengine.metrics.Metrics;
 import java.time.Instant;
@@ -84,6 +85,7 @@ final class MetricReference {
     try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
       Metrics metrics = requireNonNull(cluster.nodes().getFirst().node()).services().metrics();
       metrics.source(new CertificateMetrics(Instant.EPOCH)); // as a secure node has
+      metrics.source(new JobMetrics.LastBackup(0)); // as one has after a backup
       return metrics.text();
     }
   }

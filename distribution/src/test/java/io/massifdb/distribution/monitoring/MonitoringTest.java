@@ -96,6 +96,7 @@ class MonitoringTest {
   void rulesAndManualNameMetricsAndViewsThatExist() throws Exception {
     List<String> known = new ArrayList<>(matches(METRIC, scrape()));
     known.add("massif_certificate_expiry_timestamp_seconds"); // of secure nodes
+    known.add("massif_backup_last_success_timestamp_seconds"); // after a backup
     assertThat(matches(METRIC, Files.readString(FOLDER.resolve("alerts.yml")))).isSubsetOf(known);
 
     try (Connection connection = connect();

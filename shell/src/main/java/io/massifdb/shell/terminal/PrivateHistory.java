@@ -18,7 +18,7 @@ import org.jline.reader.impl.history.DefaultHistory;
 final class PrivateHistory extends DefaultHistory {
   private static final Pattern IN_COMMAND =
       Pattern.compile(
-          "(?i)://[^/\\s]*:[^/\\s]*@|(passw(or)?d|pwd)\\w*\\s*=|\\\\set(env)?\\s+\\w*(pass|pw|secret)");
+          "(?i)://[^/\\s]*:[^/\\s]*@|(passw(or)?d|pwd|passphrase|secret_access)\\w*\\s*=|\\\\set(env)?\\s+\\w*(pass|pw|secret)");
   private static final Pattern SECRET_NAME = Pattern.compile("(?i).*passw(or)?d.*|crypt");
 
   private final Supplier<String> pending;

@@ -1,18 +1,20 @@
 package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.ddl.job.SchemaJob;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.TextRows;
+import io.massifdb.sqlengine.usage.ShownJobs;
+import io.massifdb.sqlfrontend.system.statistics.StatisticsPort;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** SHOW JOBS: lists the schema change jobs that the user may see. */
+/** SHOW JOBS: lists the jobs that the user may see. */
 public final class ShowJobsCommand {
   private final SqlServices services;
   private final MessageWriter writer;
@@ -37,27 +39,33 @@ public final class ShowJobsCommand {
         TextRows.column("node"),
         TextRows.column("started"),
         TextRows.column("finished"),
-        TextRows.column("error"));
+        TextRows.column("error"),
+        TextRows.column("fraction_completed"));
   }
 
   public void run(boolean describeRows) {
     rows.describe(columns(), describeRows);
     Rights rights = user.rights();
-    for (SchemaJob job : services.catalog().jobs().all()) {
+    for (StatisticsPort.Job job : ShownJobs.all(services)) {
       if (!Authorizer.maySeeJob(rights, job.tableId())) {
         continue;
       }
       rows.row(
           Long.toString(job.id()),
-          job.kind().name().replace('_', ' '),
+          job.kind(),
           job.statement(),
-          job.status().name().toLowerCase(Locale.ROOT),
+          job.status(),
           Long.toString(job.rows()),
-          Integer.toString(job.node().value()),
-          Instant.ofEpochMilli(job.startedMillis()).toString(),
-          job.finishedMillis() == 0 ? "" : Instant.ofEpochMilli(job.finishedMillis()).toString(),
-          job.error());
+          Long.toString(job.nodeId()),
+          time(job.startedMicros()),
+          time(job.finishedMicros()),
+          Objects.toString(job.error(), ""),
+          Objects.toString(job.fraction(), ""));
     }
     writer.commandComplete("SHOW");
+  }
+
+  private static String time(@Nullable Long micros) {
+    return micros == null ? "" : Instant.ofEpochMilli(micros / 1000).toString();
   }
 }

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.usage;
 
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.ddl.job.SchemaJob;
+import io.massifdb.ddl.job.Job;
 import io.massifdb.sqlengine.backend.NodeQuestions;
 import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionContext;
@@ -16,7 +16,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -155,21 +154,6 @@ public final class SessionStatistics implements StatisticsPort {
 
   @Override
   public List<Job> jobs() {
-    return services.catalog().jobs().all().stream().map(SessionStatistics::shown).toList();
-  }
-
-  private static Job shown(SchemaJob job) {
-    return new Job(
-        job.id(),
-        job.kind().name().replace('_', ' '),
-        job.tableId(),
-        job.indexId(),
-        job.statement(),
-        job.status().name().toLowerCase(Locale.ROOT),
-        job.rows(),
-        job.node().value(),
-        job.startedMillis() * 1000,
-        job.finishedMillis() == 0 ? null : (Long) (job.finishedMillis() * 1000),
-        job.error().isEmpty() ? null : job.error());
+    return ShownJobs.all(services);
   }
 }

@@ -72,7 +72,7 @@ final class MassifJobs extends ListedTable {
         .set("statement", job.statement())
         .set("status", job.status())
         .set("rows_done", job.rows())
-        .set("fraction", job.status().equals("succeeded") ? (Object) 1.0 : null)
+        .set("fraction", job.status().equals("succeeded") ? (Object) 1.0 : job.fraction())
         .set("node_id", job.nodeId())
         .set("started", job.startedMicros())
         .set("finished", job.finishedMicros());

@@ -76,8 +76,10 @@ public interface StatisticsPort {
 
   /// Times are microseconds since 1970.
   ///
-  /// @param status `running`, `succeeded` or `failed`
+  /// @param tableId -1 for a job that is not of one table
+  /// @param status as `running`, `succeeded` or `failed`
   /// @param rows dealt with so far
+  /// @param fraction null if the job does not know it
   record Job(
       long id,
       String kind,
@@ -89,5 +91,6 @@ public interface StatisticsPort {
       long nodeId,
       long startedMicros,
       @Nullable Long finishedMicros,
-      @Nullable String error) {}
+      @Nullable String error,
+      @Nullable Double fraction) {}
 }

@@ -7,14 +7,14 @@ import { empty, loaded } from '../parts/states.js';
 import { table } from '../parts/table.js';
 import { h } from '../view.js';
 
-const TONES = { running: 'info', succeeded: 'ok', failed: 'critical' };
+const TONES = { running: 'info', reverting: 'info', succeeded: 'ok', failed: 'critical' };
 
 export function Jobs({ overview }) {
   return poll('jobs', 2000, (answer) => loaded(answer, ({ jobs }) =>
     card({ name: 'jobs', title: 'Running and recent jobs' }, table({
       rows: jobs,
       sortBy: 'Started',
-      whenEmpty: empty('No jobs', 'Index builds and COPY appear here.'),
+      whenEmpty: empty('No jobs', 'Backups, restores, index builds and COPY appear here.'),
       columns: [
         { title: 'Job', value: (job) => job.kind, cell: (job) => twoLines(h('strong', job.kind), target(job)) },
         { title: 'Statement', wide: true, cell: (job) => [sqlExcerpt(job.statement), job.error && h('p.error.small', job.error)] },

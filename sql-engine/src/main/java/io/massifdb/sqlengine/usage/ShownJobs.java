@@ -1,0 +1,63 @@
+package io.massifdb.sqlengine.usage;
+
+import io.massifdb.ddl.job.Job;
+import io.massifdb.ddl.job.SchemaJob;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlfrontend.system.statistics.StatisticsPort;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Schema changes and resumable jobs as one list, for SHOW JOBS and {@code massif_jobs}. */
+public final class ShownJobs {
+  private static final long NO_TABLE = -1;
+
+  private ShownJobs() {}
+
+  /** By id. */
+  public static List<StatisticsPort.Job> all(SqlServices services) {
+    return Stream.concat(
+            services.catalog().jobs().all().stream().map(ShownJobs::shown),
+            services.jobs().all().stream().map(ShownJobs::shown))
+        .sorted(Comparator.comparingLong(StatisticsPort.Job::id))
+        .toList();
+  }
+
+  private static StatisticsPort.Job shown(SchemaJob job) {
+    return new StatisticsPort.Job(
+        job.id(),
+        job.kind().name().replace('_', ' '),
+        job.tableId(),
+        job.indexId(),
+        job.statement(),
+        job.status().name().toLowerCase(Locale.ROOT),
+        job.rows(),
+        job.node().value(),
+        job.startedMillis() * 1000,
+        micros(job.finishedMillis()),
+        job.error().isEmpty() ? null : job.error(),
+        null);
+  }
+
+  private static StatisticsPort.Job shown(Job job) {
+    return new StatisticsPort.Job(
+        job.id(),
+        job.kind().name(),
+        NO_TABLE,
+        0,
+        job.description(),
+        job.status().text(),
+        job.progress().rows(),
+        job.node(),
+        job.startedMillis() * 1000,
+        micros(job.finishedMillis()),
+        job.error().isEmpty() ? null : job.error(),
+        job.progress().fraction());
+  }
+
+  private static @Nullable Long micros(long millis) {
+    return millis == 0 ? null : (Long) (millis * 1000);
+  }
+}
