@@ -197,6 +197,11 @@ public enum PlantedBug {
       "a transaction begins to use a table that has changed since",
       yes("ddl.lease.LeaseBook", "isSame")),
 
+  // ---- backups
+  BACKUP_WITHOUT_REVISIONS(
+      "an incremental backup promises every moment and has only the newest versions",
+      without("sqlengine.backup.PartVersions", "changesOf", "revisions", false)),
+
   // ---- sessions
   FINISHED_PORTAL_RUN_AGAIN(
       "a statement that the server repeats is taken for finished",
@@ -238,6 +243,7 @@ public enum PlantedBug {
         switch (this) {
           case EXPIRY_NOT_CHECKED, CHANGE_DOES_NOT_WAIT, OLD_DEFINITION_USED -> List.of(DDL);
           case SCANNED_ROWS_NOT_GUARDED -> List.of(WorkloadKind.QUEUE);
+          case BACKUP_WITHOUT_REVISIONS -> List.of(WorkloadKind.BACKUP);
           case PARENT_NOT_LOOKED_FOR -> List.of(WorkloadKind.REFERENCES);
           case PLAN_OF_OLD_TABLE -> List.of(DDL, DDL_COLUMNS, TRUNCATE);
           case SCAN_IGNORES_INTENTS -> List.of(RANGES, BANK_INDEX, SETS);

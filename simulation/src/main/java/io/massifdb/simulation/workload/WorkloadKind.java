@@ -40,6 +40,8 @@ public enum WorkloadKind {
   INGESTION,
   /** Values of sequences, taken on all nodes while they are set. */
   SEQUENCES,
+  /** The bank, with backups and restores to chosen moments. */
+  BACKUP,
   /** DDL of all clients at once, on their own objects and on common ones. */
   CATALOG;
 
@@ -69,6 +71,7 @@ public enum WorkloadKind {
       case LARGE -> new LargeTransactionWorkload(random);
       case INGESTION -> new IngestionWorkload();
       case SEQUENCES -> new SequenceWorkload(isolation, random);
+      case BACKUP -> new BackupWorkload(isolation, random);
       case CATALOG -> new CatalogWorkload(isolation);
       case SETS -> new SetWorkload(SetWorkload.Changes.NONE);
       case DDL -> new SetWorkload(SetWorkload.Changes.INDEXES);
