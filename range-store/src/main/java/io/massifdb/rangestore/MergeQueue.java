@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,8 +24,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Merges in the background: neighbours that together are small, as dropped tables leave them, but
- * never over a border that somebody made by hand; and takes merges back that somebody has left half
- * done. Of ranges whose left side's lease this store holds. Safe for all threads.
+ * never over a border that somebody made by hand or that a zone configuration needs, nor soon after
+ * load; and takes merges back that somebody has left half done. Of ranges whose left side's lease
+ * this store holds. Safe for all threads.
  */
 final class MergeQueue {
   private static final Logger LOG = LoggerFactory.getLogger(MergeQueue.class);
@@ -35,6 +37,7 @@ final class MergeQueue {
   private final Supplier<Collection<Replica>> replicas;
   private final long mergeBytes;
   private final Duration interval;
+  private volatile Predicate<Key> isBorder = _ -> false;
   private volatile boolean closed;
   private volatile Clock.@Nullable Timer recoveryTimer;
   private volatile Clock.@Nullable Timer mergeTimer;
@@ -51,6 +54,10 @@ final class MergeQueue {
     this.replicas = replicas;
     this.mergeBytes = mergeBytes;
     this.interval = interval;
+  }
+
+  void keepBorders(Predicate<Key> borders) {
+    isBorder = borders;
   }
 
   void start() {
@@ -149,7 +156,10 @@ final class MergeQueue {
         && !left.isMerging()
         && !right.isMerging()
         && !right.isKeptApart()
-        && isSmall(left.size().statistics().plus(right.size().statistics()));
+        && isSmall(left.size().statistics().plus(right.size().statistics()))
+        && !isBorder.test(range.span().end())
+        && !left.wasBusy()
+        && !right.wasBusy();
   }
 
   private boolean isSmall(RangeStatistics together) {

@@ -9,9 +9,15 @@ import org.jspecify.annotations.Nullable;
  * @param medianKey the middle one of a sample of requested keys, so it lies in the table that gets
  *     most requests if there is one; null without load
  * @param mostlyOneKey more than half of the sample is that very key
+ * @param splitKey divides the load; null if no key does, or the range is not hot
  */
-public record RangeLoad(float reads, float writes, @Nullable Key medianKey, boolean mostlyOneKey) {
-  public static final RangeLoad NONE = new RangeLoad(0, 0, null, false);
+public record RangeLoad(
+    float reads,
+    float writes,
+    @Nullable Key medianKey,
+    boolean mostlyOneKey,
+    @Nullable Key splitKey) {
+  public static final RangeLoad NONE = new RangeLoad(0, 0, null, false, null);
 
   public float requests() {
     return reads + writes;

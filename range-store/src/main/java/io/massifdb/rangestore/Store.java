@@ -143,6 +143,11 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return new Store(configuration, seams, ports, log, failure);
   }
 
+  /** No merge takes a border away at which the test holds. Before {@link #start}. */
+  public void keepBorders(Predicate<Key> borders) {
+    merges.keepBorders(borders);
+  }
+
   /** Starts all replicas that the engine knows. */
   public void start() {
     loop.start();

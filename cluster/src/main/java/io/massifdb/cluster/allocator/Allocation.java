@@ -5,7 +5,8 @@ import java.util.Map;
 
 /**
  * What is to be done next, as a pure function of what is seen and what is under way. At most one
- * thing per range; repair before balance.
+ * thing per range. Placement comes first, then disk use, load and numbers; a later rule never makes
+ * a move that an earlier one would undo, so the whole comes to rest.
  */
 final class Allocation {
   private Allocation() {}
@@ -18,8 +19,11 @@ final class Allocation {
   static List<Move> decide(ClusterView view, AllocatorSettings settings, Map<Long, Move> underWay) {
     Draft draft = new Draft(view, settings, underWay);
     Repair.decide(draft);
+    Leases.place(draft);
+    DiskBalance.decide(draft);
+    LoadBalance.decide(draft);
     Balance.decide(draft);
-    Leases.decide(draft);
+    Leases.balance(draft);
     return draft.decided();
   }
 }

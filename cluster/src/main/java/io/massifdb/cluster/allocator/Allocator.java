@@ -1,14 +1,15 @@
 package io.massifdb.cluster.allocator;
 
-import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.meta.LeaderTask;
+import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.placement.SpanPlacements;
 import io.massifdb.kvapi.port.KvSender;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Clock;
@@ -18,11 +19,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Keeps replicas and leases where they should be, on the node that leads the system range:
  *
  * <pre>
- * ask all nodes -> {@link ClusterView} -> {@link Allocation} -> ChangeVoters, TransferLease to the leaseholders
+ * ask all nodes -> {@link ClusterView} -> {@link Allocation} -> ChangeVoters, TransferLease, Split
  * </pre>
  *
  * <p>Two nodes may do so at once while that lease moves: a change names the voters it was decided
@@ -39,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class Allocator implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Allocator.class);
   private static final Duration CHANGE_BUDGET = Duration.ofMinutes(10);
-  private static final Duration TRANSFER_BUDGET = Duration.ofSeconds(5);
+  private static final Duration STEP_BUDGET = Duration.ofSeconds(5);
   private static final Duration QUIET_PAUSE = Duration.ofSeconds(15);
   private static final int LOOKS_PER_DEATH = 3;
   private static final int LOOKS_LEFT_OUT = 4;
@@ -53,10 +51,13 @@ public final class Allocator implements AutoCloseable {
   private final Silences silences;
   private final Supplier<Map<NodeId, NodeStanding>> standings;
   private final Supplier<DrawnTimestamps> drawn;
+  private final Surroundings surroundings;
+  private final Survey survey;
   private final OracleDemand demand = new OracleDemand();
   private final Duration quietPause;
   private final Map<Long, Move> underWay = new ConcurrentSkipListMap<>();
   private Map<NodeId, NodeStanding> lookedAtStandings = Map.of();
+  private SpanPlacements lookedAtPlacements = SpanPlacements.DEFAULT;
   private boolean quiet;
   private long lookedNanos;
 
@@ -70,6 +71,7 @@ public final class Allocator implements AutoCloseable {
       Supplier<StatusReport> status,
       Supplier<Map<NodeId, NodeStanding>> standings,
       Supplier<DrawnTimestamps> drawn,
+      Surroundings surroundings,
       KvSender sender,
       LeaseView lease,
       Clock clock,
@@ -78,6 +80,8 @@ public final class Allocator implements AutoCloseable {
     this.status = status;
     this.standings = standings;
     this.drawn = drawn;
+    this.surroundings = surroundings;
+    this.survey = new Survey(surroundings);
     this.sender = sender;
     this.clock = clock;
     this.scheduler = scheduler;
@@ -101,19 +105,36 @@ public final class Allocator implements AutoCloseable {
   private void round() {
     long now = clock.monotonicNanos();
     NodeId drawsMost = demand.look(drawn.get(), now);
+    SpanPlacements placements = surroundings.placements().get();
+    if (placements == null) {
+      return;
+    }
     if (quiet
+        && placements.equals(lookedAtPlacements)
         && drawsMost == null
         && now - lookedNanos < quietPause.toNanos()
         && standings.get().equals(lookedAtStandings)) {
       return;
     }
+    if (now - lookedNanos > settings.interval().multipliedBy(LOOKS_LEFT_OUT).toNanos()) {
+      survey.memory().forgetOverloads();
+    }
+    lookedAtPlacements = placements;
     lookedAtStandings = standings.get();
     StatusReport report = status.get();
     lookedNanos = clock.monotonicNanos();
     List<NodeId> members = report.members().stream().map(NodeDescriptor::id).toList();
     silences.round(lookedNanos, members, report.unreachable());
-    List<Move> moves = Allocation.decide(view(report, drawsMost), settings, underWay);
-    quiet = moves.isEmpty() && underWay.isEmpty();
+    Duration deadAfter = surroundings.settings().get(MemberSettings.DEAD_AFTER);
+    ClusterView view =
+        survey.view(
+            report,
+            placements,
+            node -> silences.of(node).compareTo(deadAfter) > 0,
+            drawsMost,
+            lookedNanos);
+    List<Move> moves = Allocation.decide(view, settings, underWay);
+    quiet = moves.isEmpty() && underWay.isEmpty() && !survey.memory().isWatching();
     for (Move move : moves) {
       if (!rounds.isClosed() && underWay.putIfAbsent(move.range(), move) == null) {
         scheduler.spawn("allocator move", () -> carryOut(move));
@@ -121,64 +142,16 @@ public final class Allocator implements AutoCloseable {
     }
   }
 
-  private ClusterView view(StatusReport report, @Nullable NodeId drawsMost) {
-    Map<NodeId, ClusterView.Health> nodes = new TreeMap<>();
-    for (NodeDescriptor member : report.members()) {
-      nodes.put(member.id(), health(member.id(), report));
-    }
-    report
-        .standings()
-        .forEach((node, standing) -> {
-          if (standing == NodeStanding.RETIRED) {
-            nodes.put(node, ClusterView.Health.DEAD);
-          }
-        });
-    return new ClusterView(
-        nodes, report.ranges().stream().map(Allocator::range).toList(), drawsMost);
-  }
-
-  private ClusterView.Health health(NodeId node, StatusReport report) {
-    boolean leaving = report.standings().get(node) == NodeStanding.DECOMMISSIONING;
-    if (!report.unreachable().contains(node)) {
-      if (leaving) {
-        return ClusterView.Health.LEAVING;
-      }
-      return report.stalled().contains(node) ? ClusterView.Health.STALLED : ClusterView.Health.LIVE;
-    }
-    // Who was to leave anyway is not waited for.
-    return leaving || silences.of(node).compareTo(settings.deadAfter()) > 0
-        ? ClusterView.Health.DEAD
-        : ClusterView.Health.SILENT;
-  }
-
-  private static ClusterView.Range range(RangeReport report) {
-    TreeSet<NodeId> voters = new TreeSet<>(report.replicas());
-    report.learners().forEach(voters::remove);
-    return new ClusterView.Range(
-        report.id(),
-        report.start(),
-        voters,
-        new TreeSet<>(report.learners()),
-        report.leaseholder(),
-        report.wantedBy(),
-        report.sizeBytes());
-  }
-
   private void carryOut(Move move) {
     try {
-      Answer answer =
-          switch (move) {
-            case Move.Change change ->
-                sender.send(
-                    new Request.Upkeep.ChangeVoters(
-                        change.start(),
-                        new ArrayList<>(change.present()),
-                        new ArrayList<>(change.wanted())),
-                    CHANGE_BUDGET);
-            case Move.Transfer transfer ->
-                sender.send(
-                    new Request.TransferLease(transfer.start(), transfer.to()), TRANSFER_BUDGET);
-          };
+      Answer answer = new Answer.Done();
+      for (Request step : steps(move)) {
+        if (answer instanceof Answer.Done) {
+          answer =
+              sender.send(
+                  step, step instanceof Request.Upkeep.ChangeVoters ? CHANGE_BUDGET : STEP_BUDGET);
+        }
+      }
       if (answer instanceof Answer.Done) {
         logDone(move);
       } else {
@@ -197,6 +170,29 @@ public final class Allocator implements AutoCloseable {
     }
   }
 
+  private static List<Request> steps(Move move) {
+    return switch (move) {
+      case Move.Change change -> {
+        Request voters =
+            new Request.Upkeep.ChangeVoters(
+                change.start(),
+                new ArrayList<>(change.present()),
+                new ArrayList<>(change.wanted()));
+        NodeId leader = change.leader();
+        yield leader == null
+            ? List.of(voters)
+            : List.of(voters, new Request.TransferLease(change.start(), leader));
+      }
+      case Move.Transfer transfer ->
+          List.of(new Request.TransferLease(transfer.start(), transfer.to()));
+      // From the end, so that the range which is split again and again keeps its leader.
+      case Move.Split split ->
+          split.keys().reversed().stream()
+              .<Request>map(key -> new Request.Split(key, false))
+              .toList();
+    };
+  }
+
   /** Without the range's first key, which is user data. */
   private static void logDone(Move move) {
     RangeId range = new RangeId(move.range());
@@ -208,6 +204,7 @@ public final class Allocator implements AutoCloseable {
               change.present(),
               change.wanted(),
               move.why());
+      case Move.Split _ -> LOG.info("range split: range={} why={}", range, move.why());
       case Move.Transfer transfer ->
           LOG.info("lease moved: range={} to={} why={}", range, transfer.to(), move.why());
     }

@@ -1,87 +1,94 @@
 package io.massifdb.cluster.allocator;
 
+import io.massifdb.cluster.allocator.ClusterView.Health;
+import io.massifdb.cluster.allocator.ClusterView.Range;
+import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evens out the number of replicas, in a whole cluster only: a replica moves from the fullest node
- * to the emptiest as long as they differ by more than the slack. Within the slack nothing moves,
- * and a move never turns the difference around, so that it comes to rest.
+ * Evens out the number of replicas, in a whole cluster only: a replica moves from a full node to an
+ * empty one as long as they differ by more than the slack. Within the slack nothing moves, and a
+ * move never turns the difference around, so that it comes to rest. It undoes nothing that
+ * placement, load or disk use have asked for.
  */
 final class Balance {
+  /** Of the nodes of one locality so many are tried: the others could take the same ranges. */
+  private static final int TAKERS_PER_LOCALITY = 3;
+
   private Balance() {}
 
   static void decide(Draft draft) {
-    boolean whole =
-        draft.view().nodes().values().stream()
-            .noneMatch(health ->
-                health == ClusterView.Health.SILENT || health == ClusterView.Health.STALLED);
-    if (draft.hasChanges() || !whole) {
+    if (draft.hasChanges()
+        || draft.view().nodes().values().stream().anyMatch(Health::isInTrouble)) {
       return;
     }
-    Map<NodeId, List<ClusterView.Range>> byVoter = new HashMap<>();
-    for (ClusterView.Range range : draft.free()) {
-      range
-          .voters()
-          .forEach(node -> byVoter.computeIfAbsent(node, _ -> new ArrayList<>()).add(range));
-    }
-    for (int i = 0; i < draft.live().size(); i++) {
-      Move move = next(draft, byVoter);
+    Map<NodeId, Integer> counts = draft.replicas();
+    int sum = counts.values().stream().mapToInt(Integer::intValue).sum();
+    int slack = Math.max(draft.settings().replicaSlack(), sum / Math.max(1, counts.size()) / 20);
+    List<NodeId> givers = new ArrayList<>(draft.live());
+    while (!givers.isEmpty() && draft.decided().size() < draft.live().size()) {
+      NodeId fullest = Collections.max(givers, Comparator.comparingInt(draft::replicasOn));
+      Move move = from(draft, fullest, draft.replicasOn(fullest) - slack);
       if (move == null) {
-        return;
+        givers.remove(fullest);
+      } else {
+        draft.add(move);
       }
-      draft.add(move);
     }
   }
 
-  private static Move.@Nullable Change next(
-      Draft draft, Map<NodeId, List<ClusterView.Range>> byVoter) {
-    Map<NodeId, Integer> counts = draft.replicas();
-    NodeId fullest =
-        draft.live().stream()
-            .max(Comparator.comparingInt((NodeId node) -> counts.getOrDefault(node, 0)))
-            .orElse(null);
-    NodeId emptiest = draft.roomiest(_ -> true).orElse(null);
-    if (fullest == null || emptiest == null) {
-      return null;
-    }
-    int most = counts.getOrDefault(fullest, 0);
-    if (most - counts.getOrDefault(emptiest, 0) <= slack(draft, counts)) {
+  /** To a node with fewer than {@code below} replicas. */
+  private static @Nullable Move from(Draft draft, NodeId giver, int below) {
+    List<NodeId> takers = takers(draft, below);
+    if (takers.isEmpty()) {
       return null;
     }
     // A lease need not move with the replica, and the first ranges are everybody's first stop.
-    Optional<ClusterView.Range> range =
-        byVoter.getOrDefault(fullest, List.of()).stream()
-            .filter(each -> draft.isFree(each) && each.learners().isEmpty())
-            .filter(each -> !each.isOn(emptiest))
-            .max(
-                Comparator.comparing(
-                        (ClusterView.Range each) -> !fullest.equals(each.leaseholder()))
-                    .thenComparingLong(ClusterView.Range::id));
-    if (range.isEmpty()) {
-      return null;
+    List<Range> ranges =
+        draft.freeOn(giver).stream()
+            .filter(range -> !giver.equals(range.leaseholder()) || !draft.loads().isWarm(range))
+            .sorted(
+                Comparator.comparing((Range range) -> giver.equals(range.leaseholder()))
+                    .thenComparingLong(range -> -range.id()))
+            .toList();
+    for (NodeId taker : takers) {
+      for (Range range : ranges) {
+        Optional<Set<NodeId>> wanted =
+            draft.disks().hasRoom(taker, range)
+                ? draft.exchanged(range, giver, taker)
+                : Optional.empty();
+        if (wanted.isPresent()) {
+          String why = giver + " has " + draft.replicasOn(giver) + " replicas, " + taker + " fewer";
+          return new Move.Change(range.id(), range.start(), range.voters(), wanted.get(), why);
+        }
+      }
     }
-    Set<NodeId> wanted = new TreeSet<>(range.get().voters());
-    wanted.remove(fullest);
-    wanted.add(emptiest);
-    return new Move.Change(
-        range.get().id(),
-        range.get().start(),
-        range.get().voters(),
-        wanted,
-        fullest + " has " + most + " replicas, " + emptiest + " fewer");
+    return null;
   }
 
-  private static int slack(Draft draft, Map<NodeId, Integer> counts) {
-    int sum = counts.values().stream().mapToInt(Integer::intValue).sum();
-    return Math.max(draft.settings().replicaSlack(), sum / Math.max(1, counts.size()) / 20);
+  /** The emptiest first. */
+  private static List<NodeId> takers(Draft draft, int below) {
+    List<NodeId> emptiestFirst =
+        draft.live().stream()
+            .filter(node -> draft.replicasOn(node) < below && draft.mayGetMore(node))
+            .sorted(Comparator.comparingInt(draft::replicasOn))
+            .toList();
+    Map<Locality, Integer> taken = new HashMap<>();
+    List<NodeId> takers = new ArrayList<>();
+    for (NodeId node : emptiestFirst) {
+      if (taken.merge(draft.view().locality(node), 1, Integer::sum) <= TAKERS_PER_LOCALITY) {
+        takers.add(node);
+      }
+    }
+    return takers;
   }
 }

@@ -1,7 +1,10 @@
 package io.massifdb.cluster.allocator;
 
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.placement.Placement;
+import io.massifdb.kvapi.seam.Disk;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,14 +17,30 @@ import org.jspecify.annotations.Nullable;
  * where it is made.
  *
  * @param drawsMost the node that needs the timestamp oracle much more than the one which has it
+ * @param overloaded nodes that have been so for long enough
  */
-record ClusterView(Map<NodeId, Health> nodes, List<Range> ranges, @Nullable NodeId drawsMost) {
+record ClusterView(
+    Map<NodeId, Health> nodes,
+    Map<NodeId, Site> sites,
+    List<Range> ranges,
+    @Nullable NodeId drawsMost,
+    Set<NodeId> overloaded,
+    Thresholds thresholds) {
+  /**
+   * @param disk null if unknown
+   */
+  record Site(Locality locality, Disk.@Nullable Space disk) {}
+
   /** What may be expected of a node. */
   enum Health {
     /** Answers, and may get replicas and leases. */
     LIVE,
     /** Answers and keeps its replicas, but cannot serve: it gets nothing new. */
     STALLED,
+    /** Answers and keeps its replicas, but is to lose its leases: it stops soon, or is damaged. */
+    DRAINING,
+    /** Answers, gets nothing new, and is to lose the replicas that another node can take. */
+    FULL,
     /** Answers, and is to lose what it has. */
     LEAVING,
     /** Does not answer, not for long yet. */
@@ -30,7 +49,12 @@ record ClusterView(Map<NodeId, Health> nodes, List<Range> ranges, @Nullable Node
     DEAD;
 
     boolean answers() {
-      return this == LIVE || this == STALLED || this == LEAVING;
+      return this != SILENT && this != DEAD;
+    }
+
+    /** For the time being, it is hoped. */
+    boolean isInTrouble() {
+      return this == SILENT || this == STALLED;
     }
 
     boolean isToBeLeft() {
@@ -43,6 +67,9 @@ record ClusterView(Map<NodeId, Health> nodes, List<Range> ranges, @Nullable Node
    *
    * @param leaseholder null: unknown, so nothing can be done
    * @param wantedBy the node that nearly all of many requests come from
+   * @param borders between placements, inside the range; {@code placement} is that of its start
+   * @param load requests per second
+   * @param splitKey divides the load; null if no key does, or the range is not hot
    */
   record Range(
       long id,
@@ -51,7 +78,11 @@ record ClusterView(Map<NodeId, Health> nodes, List<Range> ranges, @Nullable Node
       Set<NodeId> learners,
       @Nullable NodeId leaseholder,
       @Nullable NodeId wantedBy,
-      long bytes) {
+      long bytes,
+      Placement placement,
+      List<Key> borders,
+      double load,
+      @Nullable Key splitKey) {
     Range {
       voters = Set.copyOf(voters);
       learners = Set.copyOf(learners);
@@ -70,6 +101,15 @@ record ClusterView(Map<NodeId, Health> nodes, List<Range> ranges, @Nullable Node
 
   Health health(NodeId node) {
     return nodes.getOrDefault(node, Health.SILENT);
+  }
+
+  Locality locality(NodeId node) {
+    Site site = sites.get(node);
+    return site == null ? Locality.NONE : site.locality();
+  }
+
+  ClusterView withOverloaded(Set<NodeId> lasting) {
+    return new ClusterView(nodes, sites, ranges, drawsMost, lasting, thresholds);
   }
 
   /** In the order of their numbers. */

@@ -1,29 +1,41 @@
 package io.massifdb.cluster.allocator;
 
+import io.massifdb.cluster.allocator.ClusterView.Health;
+import io.massifdb.cluster.allocator.ClusterView.Range;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.placement.Placement;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** A round's decision while it is made: what is under way, and what was decided already. */
 final class Draft {
+  /** Leases that must move may be so many times more than those that had better. */
+  private static final int HASTE = 8;
+
   private final ClusterView view;
   private final AllocatorSettings settings;
   private final Map<Long, Move> moves;
   private final List<Move> decided = new ArrayList<>();
   private final List<NodeId> live;
-  private final Map<Long, ClusterView.Range> ranges = new HashMap<>();
+  private final Map<Long, Range> ranges = new HashMap<>();
+
+  /** Ranges with a leaseholder and a quorum. */
+  private final List<Range> workable;
+
+  private final Map<NodeId, List<Range>> workableByVoter = new HashMap<>();
 
   // Kept up to date by each move: counted anew for each range, a round would be quadratic.
   private final Map<NodeId, Integer> leases;
   private final Map<NodeId, Integer> replicas;
   private final Map<NodeId, Integer> coming = new HashMap<>();
+  private final Loads loads;
+  private final Disks disks;
   private int transfers;
 
   Draft(ClusterView view, AllocatorSettings settings, Map<Long, Move> underWay) {
@@ -33,7 +45,16 @@ final class Draft {
     this.leases = view.leases();
     this.replicas = view.replicas(moves);
     this.live = view.live();
+    this.loads = new Loads(view);
+    this.disks = new Disks(view);
+    this.workable = view.ranges().stream().filter(view::hasQuorum).toList();
     view.ranges().forEach(range -> ranges.put(range.id(), range));
+    for (Range range : workable) {
+      range
+          .voters()
+          .forEach(
+              node -> workableByVoter.computeIfAbsent(node, _ -> new ArrayList<>()).add(range));
+    }
     moves.values().forEach(this::countComing);
   }
 
@@ -46,38 +67,67 @@ final class Draft {
   }
 
   /** Ranges with which nothing is under way and something could be done. */
-  List<ClusterView.Range> free() {
-    return view.ranges().stream().filter(this::isFree).toList();
+  List<Range> free() {
+    return workable.stream().filter(this::isFree).toList();
   }
 
-  boolean isFree(ClusterView.Range range) {
-    return !moves.containsKey(range.id()) && view.hasQuorum(range);
+  List<Range> freeOn(NodeId voter) {
+    return workableByVoter.getOrDefault(voter, List.of()).stream().filter(this::isFree).toList();
+  }
+
+  boolean isFree(Range range) {
+    return !moves.containsKey(range.id());
   }
 
   Map<NodeId, Integer> replicas() {
     return replicas;
   }
 
+  int replicasOn(NodeId node) {
+    return replicas.getOrDefault(node, 0);
+  }
+
   Map<NodeId, Integer> leases() {
     return leases;
+  }
+
+  Loads loads() {
+    return loads;
+  }
+
+  Disks disks() {
+    return disks;
   }
 
   void add(Move move) {
     moves.put(move.range(), move);
     decided.add(move);
-    ClusterView.Range range = Objects.requireNonNull(ranges.get(move.range()));
+    Range range = Objects.requireNonNull(ranges.get(move.range()));
     switch (move) {
-      case Move.Transfer transfer -> {
-        transfers++;
-        leases.merge(transfer.to(), 1, Integer::sum);
-        leases.merge(Objects.requireNonNull(range.leaseholder()), -1, Integer::sum);
-      }
+      case Move.Transfer transfer -> moveLease(range, transfer.to());
+      case Move.Split _ -> {}
       case Move.Change change -> {
-        range.members().forEach(node -> replicas.merge(node, -1, Integer::sum));
-        change.wanted().forEach(node -> replicas.merge(node, 1, Integer::sum));
+        range.members().forEach(node -> count(node, range, -1));
+        change.wanted().forEach(node -> count(node, range, 1));
         countComing(change);
+        if (change.leader() != null) {
+          moveLease(range, change.leader());
+        }
       }
     }
+  }
+
+  private void count(NodeId node, Range range, int sign) {
+    replicas.merge(node, sign, Integer::sum);
+    disks.add(node, sign * range.bytes());
+  }
+
+  private void moveLease(Range range, NodeId to) {
+    NodeId from = Objects.requireNonNull(range.leaseholder());
+    transfers++;
+    leases.merge(to, 1, Integer::sum);
+    leases.merge(from, -1, Integer::sum);
+    loads.move(from, to, range.load());
   }
 
   private void countComing(Move move) {
@@ -100,21 +150,52 @@ final class Draft {
     return moves.values().stream().anyMatch(Move.Change.class::isInstance);
   }
 
-  long transfers() {
-    return transfers;
+  boolean movesWarmRange() {
+    return moves.keySet().stream()
+        .map(ranges::get)
+        .anyMatch(range -> range != null && loads.isWarm(range));
   }
 
-  /** The live node with the fewest replicas that may get one more. */
-  Optional<NodeId> roomiest(Predicate<NodeId> fits) {
-    return live.stream()
-        .filter(this::mayGetMore)
-        .filter(fits)
-        .min(
-            Comparator.comparingInt((NodeId node) -> replicas.getOrDefault(node, 0))
-                .thenComparing(Comparator.naturalOrder()));
+  boolean mayTransfer() {
+    return transfers < transfersMax();
+  }
+
+  boolean mayTransferInHaste() {
+    return transfers < HASTE * transfersMax();
+  }
+
+  private int transfersMax() {
+    return Math.max(1, live.size() / 3) * settings.transfersPerRound();
   }
 
   boolean mayGetMore(NodeId node) {
     return coming.getOrDefault(node, 0) < settings.movesPerNode();
+  }
+
+  int leaseRank(NodeId node, Range range) {
+    return range.placement().leaseRank(view.locality(node));
+  }
+
+  /** Whether the lease preferences like the node as much as the leaseholder. */
+  boolean mayLead(NodeId node, Range range) {
+    return leaseRank(node, range) <= leaseRank(Objects.requireNonNull(range.leaseholder()), range);
+  }
+
+  /** The voters with one exchanged for the sake of balance; empty if they would fit worse. */
+  Optional<Set<NodeId>> exchanged(Range range, NodeId leaver, NodeId newcomer) {
+    Placement placement = range.placement();
+    if (range.isOn(newcomer)
+        || range.voters().size() == 1
+        || !mayGetMore(newcomer)
+        || !placement.admits(view.locality(newcomer))
+        || range.voters().stream()
+            .map(view::health)
+            .anyMatch(it -> it.isInTrouble() || it == Health.DRAINING)) {
+      return Optional.empty();
+    }
+    Set<NodeId> wanted = VoterSearch.with(VoterSearch.without(range.voters(), leaver), newcomer);
+    boolean worse =
+        Fit.of(view, placement, range.voters()).isBetterThan(Fit.of(view, placement, wanted));
+    return worse ? Optional.empty() : Optional.of(wanted);
   }
 }

@@ -1,82 +1,91 @@
 package io.massifdb.cluster.allocator;
 
+import io.massifdb.cluster.allocator.ClusterView.Health;
+import io.massifdb.cluster.allocator.ClusterView.Range;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leases go from nodes that are leaving; to the node from which nearly all requests come; and from
- * the one with the most to one with fewer while they differ by more than the slack. That of the
- * system range, with which the oracle moves, follows the timestamps that are drawn instead.
+ * Where leases go, each rule within what the earlier ones allow: away from nodes that are leaving
+ * or draining; to the best lease preference; to the node from which nearly all requests come; and,
+ * after {@link LoadBalance}, from a node with many to one with fewer while they differ by more than
+ * the slack. The lease of the system range, with which the oracle moves, follows the timestamps
+ * that are drawn instead of requests and numbers.
  */
 final class Leases {
   private Leases() {}
 
-  static void decide(Draft draft) {
-    for (ClusterView.Range range : draft.free()) {
-      NodeId holder = range.leaseholder();
-      if (holder != null && draft.view().health(holder) == ClusterView.Health.LEAVING) {
-        heir(draft, range)
-            .filter(_ -> mayTransfer(draft))
+  static void place(Draft draft) {
+    for (Range range : draft.free()) {
+      NodeId holder = Objects.requireNonNull(range.leaseholder());
+      Health health = draft.view().health(holder);
+      boolean leaves = health == Health.LEAVING || health == Health.DRAINING;
+      if ((leaves || draft.leaseRank(holder, range) > 0) && draft.mayTransferInHaste()) {
+        heir(
+                draft,
+                range,
+                node -> leaves || draft.leaseRank(node, range) < draft.leaseRank(holder, range))
             .ifPresent(heir ->
-                draft.add(
-                    new Move.Transfer(range.id(), range.start(), heir, holder + " is leaving")));
+                transfer(
+                    draft,
+                    range,
+                    heir,
+                    leaves
+                        ? holder + " is " + health.name().toLowerCase(Locale.ROOT)
+                        : "the lease preferences"));
       }
     }
-    for (ClusterView.Range range : draft.free()) {
+    for (Range range : draft.free()) {
       NodeId home = home(draft, range);
-      if (home != null
-          && !home.equals(range.leaseholder())
-          && range.voters().contains(home)
-          && draft.view().health(home) == ClusterView.Health.LIVE
-          && mayTransfer(draft)) {
-        draft.add(
-            new Move.Transfer(
-                range.id(), range.start(), home, "nearly all requests come from " + home));
+      if (home != null && draft.mayTransfer() && draft.mayLead(home, range)) {
+        heir(draft, range, home::equals)
+            .ifPresent(_ -> transfer(draft, range, home, "nearly all requests come from " + home));
       }
     }
-    balance(draft);
   }
 
   /** Where requests to the range cost the fewest messages; null: anywhere. */
-  private static @Nullable NodeId home(Draft draft, ClusterView.Range range) {
+  private static @Nullable NodeId home(Draft draft, Range range) {
     return range.id() == RangeId.SYSTEM.value() ? draft.view().drawsMost() : range.wantedBy();
   }
 
-  private static boolean mayTransfer(Draft draft) {
-    int triples = Math.max(1, draft.live().size() / 3);
-    return draft.transfers() < (long) triples * draft.settings().transfersPerRound();
-  }
-
-  /** The live voter with the fewest leases. */
-  private static Optional<NodeId> heir(Draft draft, ClusterView.Range range) {
+  /** Of the other live voters the most preferred, and then the one with the fewest leases. */
+  private static Optional<NodeId> heir(Draft draft, Range range, Predicate<NodeId> fits) {
     return range.voters().stream()
-        .filter(node -> draft.view().health(node) == ClusterView.Health.LIVE)
-        .filter(node -> !node.equals(range.leaseholder()))
-        .sorted()
-        .min(Comparator.comparingInt(node -> draft.leases().getOrDefault(node, 0)));
+        .filter(
+            node -> !node.equals(range.leaseholder()) && draft.view().health(node) == Health.LIVE)
+        .filter(fits)
+        .min(
+            Comparator.comparingInt((NodeId node) -> draft.leaseRank(node, range))
+                .thenComparingInt(node -> draft.leases().getOrDefault(node, 0))
+                .thenComparing(Comparator.naturalOrder()));
   }
 
-  private static void balance(Draft draft) {
+  static void balance(Draft draft) {
     Map<NodeId, Integer> counts = draft.leases();
     int sum = counts.values().stream().mapToInt(Integer::intValue).sum();
     int slack = Math.max(draft.settings().leaseSlack(), sum / Math.max(1, counts.size()) / 10);
-    for (ClusterView.Range range : draft.free()) {
-      NodeId holder = range.leaseholder();
-      NodeId heir = heir(draft, range).orElse(null);
-      if (mayTransfer(draft)
-          && holder != null
-          && heir != null
+    for (Range range : draft.free()) {
+      NodeId holder = Objects.requireNonNull(range.leaseholder());
+      if (draft.mayTransfer()
           && range.id() != RangeId.SYSTEM.value()
-          && !holder.equals(range.wantedBy())
-          && counts.getOrDefault(holder, 0) - counts.getOrDefault(heir, 0) > slack) {
-        draft.add(
-            new Move.Transfer(
-                range.id(), range.start(), heir, holder + " has more leases than " + heir));
+          && !holder.equals(range.wantedBy())) {
+        heir(draft, range, node -> draft.mayLead(node, range) && draft.loads().hasRoom(node, range))
+            .filter(heir -> counts.getOrDefault(holder, 0) - counts.getOrDefault(heir, 0) > slack)
+            .ifPresent(
+                heir -> transfer(draft, range, heir, holder + " has more leases than " + heir));
       }
     }
+  }
+
+  private static void transfer(Draft draft, Range range, NodeId to, String why) {
+    draft.add(new Move.Transfer(range.id(), range.start(), to, why));
   }
 }

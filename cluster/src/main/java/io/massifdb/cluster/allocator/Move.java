@@ -3,8 +3,10 @@ package io.massifdb.cluster.allocator;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeId;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** One thing that the allocator wants done with a range. */
 sealed interface Move {
@@ -14,9 +16,23 @@ sealed interface Move {
 
   String why();
 
-  /** The range gets other voters; learners that are none of them go. */
-  record Change(long range, Key start, Set<NodeId> present, Set<NodeId> wanted, String why)
+  /**
+   * The range gets other voters; learners that are none of them go.
+   *
+   * @param leader is to get the lease afterwards
+   */
+  record Change(
+      long range,
+      Key start,
+      Set<NodeId> present,
+      Set<NodeId> wanted,
+      @Nullable NodeId leader,
+      String why)
       implements Move {
+    Change(long range, Key start, Set<NodeId> present, Set<NodeId> wanted, String why) {
+      this(range, start, present, wanted, null, why);
+    }
+
     /** Sorted: they go into a message, and a simulated cluster sends the same in each process. */
     public Change {
       present = Collections.unmodifiableSortedSet(new TreeSet<>(present));
@@ -27,6 +43,9 @@ sealed interface Move {
       return wanted.contains(node) && !present.contains(node);
     }
   }
+
+  /** Each of the keys starts a range. */
+  record Split(long range, Key start, List<Key> keys, String why) implements Move {}
 
   /** Another voter leads. */
   record Transfer(long range, Key start, NodeId to, String why) implements Move {}

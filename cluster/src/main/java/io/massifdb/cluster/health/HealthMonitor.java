@@ -5,10 +5,11 @@ import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.admission.Load;
+import io.massifdb.kvapi.placement.SpanPlacements;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
-import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.rangestore.Store;
+import io.massifdb.txnlayer.peers.PeerWatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,21 +50,23 @@ public final class HealthMonitor implements AutoCloseable {
 
   public HealthMonitor(
       Clock clock,
-      Transport transport,
+      NodeId self,
+      PeerWatch watch,
       Store store,
       SqlProbe probe,
       NodeAddresses members,
       Supplier<Map<NodeId, NodeStanding>> standings,
       Supplier<Load> load,
-      int replicas) {
-    this.replication = new Replication(replicas);
+      int replicas,
+      Supplier<SpanPlacements> placements) {
+    this.replication = new Replication(replicas, placements);
     this.clock = clock;
     this.store = store;
     this.probe = probe;
     this.members = members;
     this.standings = standings;
     this.load = load;
-    this.peers = new Peers(transport);
+    this.peers = new Peers(self, watch);
   }
 
   /** The probe blocks while there is no quorum, so it has a thread of its own. */

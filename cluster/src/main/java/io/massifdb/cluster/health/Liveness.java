@@ -3,6 +3,7 @@ package io.massifdb.cluster.health;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.ReplicaDescriptor;
+import io.massifdb.kvapi.placement.SpanPlacements;
 import java.util.List;
 import java.util.Set;
 
@@ -23,8 +24,8 @@ public record Liveness(Set<NodeId> down, int lostPeers, int wantedVoters) {
    * Counts the ranges of which {@code self} is the live voter with the lowest number. So the sum
    * over the nodes has each range once, whether or not it has a leader.
    */
-  public RangeCounts count(NodeId self, List<RangeDescriptor> ranges) {
-    RangeHealth health = new RangeHealth(List.copyOf(down), wantedVoters);
+  public RangeCounts count(NodeId self, List<RangeDescriptor> ranges, SpanPlacements placements) {
+    RangeHealth health = new RangeHealth(List.copyOf(down), wantedVoters, placements);
     int counted = 0;
     int underReplicated = 0;
     int unavailable = 0;
@@ -37,7 +38,7 @@ public record Liveness(Set<NodeId> down, int lostPeers, int wantedVoters) {
       List<NodeId> live = voters.stream().filter(node -> !down.contains(node)).sorted().toList();
       if (!live.isEmpty() && live.getFirst().equals(self)) {
         counted++;
-        RangeHealth.State state = health.state(voters, List.of());
+        RangeHealth.State state = health.state(range.span().start(), voters, List.of());
         underReplicated += state == RangeHealth.State.UNDER_REPLICATED ? 1 : 0;
         unavailable += state == RangeHealth.State.UNAVAILABLE ? 1 : 0;
       }

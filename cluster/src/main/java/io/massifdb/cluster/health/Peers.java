@@ -3,7 +3,7 @@ package io.massifdb.cluster.health;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.txnlayer.peers.PeerWatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** Pings the other members and logs who is lost and who is back. Confined to one thread. */
 final class Peers {
-  private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final int MISSES_MAX = 3;
 
   /** A peer that has never answered may still be starting. */
@@ -32,11 +31,13 @@ final class Peers {
     }
   }
 
-  private final Transport transport;
+  private final NodeId self;
+  private final PeerWatch watch;
   private final Map<NodeId, Peer> peers = new TreeMap<>();
 
-  Peers(Transport transport) {
-    this.transport = transport;
+  Peers(NodeId self, PeerWatch watch) {
+    this.self = self;
+    this.watch = watch;
   }
 
   /**
@@ -50,8 +51,8 @@ final class Peers {
       NodeStanding standing = standings.get(id);
       if (standing == NodeStanding.RETIRED) {
         down.add(id);
-      } else if (!id.equals(transport.self())) {
-        Peer peer = peers.computeIfAbsent(id, _ -> new Peer(id, ping(id)));
+      } else if (!id.equals(self)) {
+        Peer peer = peers.computeIfAbsent(id, _ -> new Peer(id, watch.ping(id)));
         collect(id, peer);
         boolean lost = peer.missesLeft == 0;
         if (lost) {
@@ -75,11 +76,6 @@ final class Peers {
     } else {
       peer.missesLeft = MISSES_MAX;
     }
-    peer.ping = ping(id);
-  }
-
-  /** A network thread answers this channel, on a lane that carries no statements. */
-  private CompletableFuture<byte[]> ping(NodeId id) {
-    return transport.call(id, Transport.Channel.WALL_CLOCK, new byte[0], TIMEOUT);
+    peer.ping = watch.ping(id);
   }
 }

@@ -3,7 +3,9 @@ package io.massifdb.cluster.health;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.InitialRanges;
 import io.massifdb.cluster.membership.NodeStanding;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.placement.SpanPlacements;
 import java.util.List;
 import java.util.Locale;
 
@@ -12,7 +14,7 @@ import java.util.Locale;
  *
  * @param votersWanted 0 while the cluster is too small for the allocator to add voters
  */
-public record RangeHealth(List<NodeId> unreachable, int votersWanted) {
+public record RangeHealth(List<NodeId> unreachable, int votersWanted, SpanPlacements placements) {
   /** How a range stands. One without a quorum is not counted as under-replicated too. */
   public enum State {
     OK,
@@ -24,17 +26,22 @@ public record RangeHealth(List<NodeId> unreachable, int votersWanted) {
     }
   }
 
-  public static RangeHealth of(StatusReport report) {
+  public static RangeHealth of(StatusReport report, SpanPlacements placements) {
     long active =
         report.members().stream()
             .map(member -> report.standings().getOrDefault(member.id(), NodeStanding.ACTIVE))
             .filter(standing -> standing == NodeStanding.ACTIVE)
             .count();
     int wanted = InitialRanges.REPLICATION_FACTOR;
-    return new RangeHealth(report.unreachable(), active >= wanted ? wanted : 0);
+    return new RangeHealth(report.unreachable(), active >= wanted ? wanted : 0, placements);
   }
 
-  public State state(List<NodeId> replicas, List<NodeId> learners) {
+  /** For the range that starts at the key. */
+  int votersWanted(Key start) {
+    return votersWanted == 0 ? 0 : placements.at(start).replicas();
+  }
+
+  public State state(Key start, List<NodeId> replicas, List<NodeId> learners) {
     int voters = 0;
     int live = 0;
     for (NodeId replica : replicas) {
@@ -46,6 +53,6 @@ public record RangeHealth(List<NodeId> unreachable, int votersWanted) {
     if (live * 2 <= voters) {
       return State.UNAVAILABLE;
     }
-    return live < Math.max(voters, votersWanted) ? State.UNDER_REPLICATED : State.OK;
+    return live < Math.max(voters, votersWanted(start)) ? State.UNDER_REPLICATED : State.OK;
   }
 }

@@ -308,11 +308,13 @@ public final class ClusterMessageCodec {
 
   private static Range.Load load(RangeLoad load) {
     Key median = load.medianKey();
+    Key split = load.splitKey();
     return Range.Load.newBuilder()
         .setReadsPerSecond(load.reads())
         .setWritesPerSecond(load.writes())
         .setMedianKey(median == null ? ByteString.EMPTY : ByteString.copyFrom(median.bytes()))
         .setMostlyOneKey(load.mostlyOneKey())
+        .setSplitKey(split == null ? ByteString.EMPTY : ByteString.copyFrom(split.bytes()))
         .build();
   }
 
@@ -321,7 +323,8 @@ public final class ClusterMessageCodec {
         load.getReadsPerSecond(),
         load.getWritesPerSecond(),
         load.getMedianKey().isEmpty() ? null : new Key(load.getMedianKey().toByteArray()),
-        load.getMostlyOneKey());
+        load.getMostlyOneKey(),
+        load.getSplitKey().isEmpty() ? null : new Key(load.getSplitKey().toByteArray()));
   }
 
   private static ClusterReply status(StatusReply reply) {

@@ -1,6 +1,7 @@
 package io.massifdb.cluster.membership;
 
 import io.massifdb.cluster.rpc.AddressBook;
+import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import java.util.Collection;
@@ -37,6 +38,11 @@ public final class NodeAddresses implements AddressBook {
 
   public Optional<NodeDescriptor> find(NodeId node) {
     return Optional.ofNullable(members.get(node));
+  }
+
+  public Locality locality(NodeId node) {
+    NodeDescriptor member = members.get(node);
+    return member == null ? Locality.NONE : member.locality();
   }
 
   public void learn(Collection<NodeDescriptor> nodes) {

@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.RangeClient;
 import io.massifdb.kvapi.port.RangeService;
@@ -14,6 +15,7 @@ import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.seam.TransportException;
 import io.massifdb.kvapi.trace.Span;
 import io.massifdb.kvapi.trace.TraceParent;
+import io.massifdb.txnlayer.peers.PeerWatch;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends batches to other nodes over the transport, and to this node by a plain call. While an
  * answer is outstanding it polls the other node, and waits beyond the timeout for as long as the
- * batch makes progress. When it gives up, it cancels the batch. Thread-safe.
+ * batch makes progress, but not for a silent node that has a successor. When it gives up, it
+ * cancels the batch. Thread-safe.
  */
 public final class TransportRangeClient implements RangeClient {
   static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -43,11 +46,13 @@ public final class TransportRangeClient implements RangeClient {
   private final Transport transport;
   private final RangeService local;
   private final Clock clock;
+  private final PeerWatch peers;
   private final AtomicLong batchIds;
   private final LongAdder requests = new LongAdder();
 
   public TransportRangeClient(
-      Transport transport, RangeService local, Clock clock, RandomSource random) {
+      Transport transport, RangeService local, Clock clock, RandomSource random, PeerWatch peers) {
+    this.peers = peers;
     this.transport = transport;
     this.local = new AdmittedRanges(local);
     this.clock = clock;
@@ -76,6 +81,12 @@ public final class TransportRangeClient implements RangeClient {
 
     @Override
     public BatchResult send(NodeId node, BatchRequest request, Duration timeout) {
+      return send(node, request, timeout, null);
+    }
+
+    @Override
+    public BatchResult send(
+        NodeId node, BatchRequest request, Duration timeout, @Nullable RangeDescriptor range) {
       requests.increment();
       if (node.equals(transport.self())) {
         try (Span span = Span.child(BatchSpan.EXECUTE)) {
@@ -84,12 +95,17 @@ public final class TransportRangeClient implements RangeClient {
       }
       try (Span span = Span.call(BatchSpan.SEND)) {
         span.set("massif.peer.node.id", node.value());
-        return BatchSpan.describe(span, request, call(node, request, span.context(), timeout));
+        return BatchSpan.describe(
+            span, request, call(node, request, span.context(), timeout, range));
       }
     }
 
     private BatchResult call(
-        NodeId node, BatchRequest request, @Nullable TraceParent trace, Duration timeout) {
+        NodeId node,
+        BatchRequest request,
+        @Nullable TraceParent trace,
+        Duration timeout,
+        @Nullable RangeDescriptor range) {
       CallId id =
           last == null
               ? new CallId(batchIds.incrementAndGet(), 0)
@@ -102,7 +118,7 @@ public final class TransportRangeClient implements RangeClient {
       long sentNanos = clock.monotonicNanos();
       CompletableFuture<byte[]> answer = transport.call(node, Channel.KV, call, CALL_TIMEOUT);
       try {
-        if (!awaitWhileProgressing(node, id, answer, timeout)) {
+        if (!awaitWhileProgressing(node, id, answer, timeout, range)) {
           silent.add(node);
           return giveUp(node, id, answer, "no answer from " + node);
         }
@@ -127,14 +143,35 @@ public final class TransportRangeClient implements RangeClient {
   }
 
   private boolean awaitWhileProgressing(
-      NodeId node, CallId id, CompletableFuture<byte[]> answer, Duration timeout)
+      NodeId node,
+      CallId id,
+      CompletableFuture<byte[]> answer,
+      Duration timeout,
+      @Nullable RangeDescriptor range)
       throws InterruptedException {
     AtomicLong giveUpNanos = new AtomicLong(clock.monotonicNanos() + timeout.toNanos());
     long leftNanos = timeout.toNanos();
-    while (!clock.await(answer, Duration.ofNanos(Math.min(leftNanos, POLL_INTERVAL.toNanos())))) {
+    Successors successors = null;
+    long stepNanos = PeerWatch.STEP.toNanos();
+    for (int steps = 1;
+        !clock.await(answer, Duration.ofNanos(Math.min(leftNanos, stepNanos)));
+        steps++) {
       leftNanos = giveUpNanos.get() - clock.monotonicNanos();
       if (leftNanos <= 0) {
         return false;
+      }
+      if (range != null && peers.isSilent(node)) {
+        if (successors == null) {
+          successors =
+              new Successors(
+                  transport, local, () -> new CallId(batchIds.incrementAndGet(), 0), range, node);
+        }
+        if (successors.ask()) {
+          return false;
+        }
+      }
+      if (steps % (POLL_INTERVAL.toNanos() / stepNanos) != 0) {
+        continue;
       }
       var _ =
           transport

@@ -6,6 +6,8 @@ import io.massifdb.cluster.allocator.ClusterView.Health;
 import io.massifdb.cluster.allocator.ClusterView.Range;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.placement.Placement;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -54,11 +56,25 @@ class AllocationTest {
             set(learners),
             new NodeId(voters[0]),
             wantedBy,
-            1_000));
+            1_000,
+            Placement.DEFAULT,
+            List.of(),
+            0,
+            null));
+  }
+
+  private ClusterView view(Map<NodeId, Health> health) {
+    return new ClusterView(
+        health,
+        Map.of(),
+        ranges,
+        drawsMost,
+        Set.of(),
+        Thresholds.of(ClusterSettings.standalone(), 2));
   }
 
   private List<Move> decide() {
-    return Allocation.decide(new ClusterView(nodes, ranges, drawsMost), SETTINGS, underWay);
+    return Allocation.decide(view(nodes), SETTINGS, underWay);
   }
 
   private Move.Change onlyChange() {
@@ -92,7 +108,7 @@ class AllocationTest {
           return a.compareTo(b);
         });
     counted.putAll(nodes);
-    assertThat(Allocation.decide(new ClusterView(counted, ranges, null), SETTINGS, underWay))
+    assertThat(Allocation.decide(view(counted), SETTINGS, underWay))
         .hasSizeGreaterThanOrEqualTo(20);
     assertThat(looks[0] / count).isLessThan(500);
   }
@@ -320,8 +336,13 @@ class AllocationTest {
                         ? holder
                         : change.wanted().stream().sorted().findFirst().orElseThrow(),
                     range.wantedBy(),
-                    range.bytes());
+                    range.bytes(),
+                    range.placement(),
+                    List.of(),
+                    0,
+                    null);
               }
+              case Move.Split _ -> throw new AssertionError(move);
               case Move.Transfer transfer ->
                   new Range(
                       range.id(),
@@ -330,14 +351,18 @@ class AllocationTest {
                       Set.of(),
                       transfer.to(),
                       range.wantedBy(),
-                      range.bytes());
+                      range.bytes(),
+                      range.placement(),
+                      List.of(),
+                      0,
+                      null);
             });
       }
     }
   }
 
   private void judge(int seed) {
-    ClusterView view = new ClusterView(nodes, ranges, drawsMost);
+    ClusterView view = view(nodes);
     Map<NodeId, Integer> replicas = view.replicas(Map.of());
     List<Integer> live = view.live().stream().map(replicas::get).sorted().toList();
     assertThat(live.getLast() - live.getFirst())

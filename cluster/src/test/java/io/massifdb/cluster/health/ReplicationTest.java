@@ -8,6 +8,7 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.ReplicaDescriptor;
+import io.massifdb.kvapi.placement.SpanPlacements;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class ReplicationTest {
   private final Logger episodes = Logger.getLogger(Episode.class.getName());
   private final List<String> log = new ArrayList<>();
-  private final Replication replication = new Replication(3);
+  private final Replication replication = new Replication(3, () -> SpanPlacements.DEFAULT);
 
   @BeforeEach
   void listen() {

@@ -26,6 +26,7 @@ import io.massifdb.testkit.SimulatedNetwork;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
 import io.massifdb.testkit.VirtualClock;
+import io.massifdb.txnlayer.peers.PeerWatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,10 @@ class RangeCallsTest {
     VirtualClock far = new VirtualClock(timeline, receiver);
     gateway = new Admission(SETTINGS, near, sender);
     Transport transport = network.join(N1, sender, near);
-    tries = new TransportRangeClient(transport, this::execute, near, new SeededRandom(3)).tries();
+    tries =
+        new TransportRangeClient(
+                transport, this::execute, near, new SeededRandom(3), new PeerWatch(transport, near))
+            .tries();
     new RangeCallServer(
             this::execute, new Admission(SETTINGS, far, receiver), far, receiver, Tracer.OFF)
         .register(network.join(N2, receiver, far));

@@ -36,6 +36,18 @@ public record Placement(
     return rank;
   }
 
+  /** Whether a replica may lie there at all: it can count for a constraint, or needs none. */
+  public boolean admits(Locality locality) {
+    int constrained = 0;
+    for (Requirement each : constraints) {
+      if (each.allows(locality)) {
+        return true;
+      }
+      constrained += each.replicas() == Requirement.ALL ? replicas : each.replicas();
+    }
+    return constrained < replicas;
+  }
+
   /** How many of the constrained replicas cannot be had on these nodes, one on each. */
   public int unmet(List<Locality> nodes) {
     if (constraints.isEmpty()) {

@@ -3,6 +3,7 @@ package io.massifdb.kvapi.port;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeDescriptor;
 import java.time.Duration;
 import java.util.List;
 
@@ -25,6 +26,12 @@ public interface RangeClient {
   interface Tries {
     /** As {@link RangeClient#send}; may outlast the timeout while the batch makes progress. */
     BatchResult send(NodeId node, BatchRequest request, Duration timeout);
+
+    /** The same for a batch that another replica can take over if the node has lost the lease. */
+    default BatchResult send(
+        NodeId node, BatchRequest request, Duration timeout, RangeDescriptor range) {
+      return send(node, request, timeout);
+    }
 
     /** The nodes that did not answer when they were last tried, as far as the client knows. */
     default List<NodeId> silentNodes() {

@@ -9,4 +9,9 @@ import io.massifdb.kvapi.TransactionId;
 public interface TransactionStatusSource {
   /** In doubt a transaction is alive. */
   CoordinatorStanding standing(NodeId gateway, TransactionId transaction);
+
+  /** Whether the gateway is known to answer nothing any more. Does not block. */
+  default boolean isLost(NodeId gateway) {
+    return false;
+  }
 }

@@ -2,7 +2,10 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.RangeLoad;
+import io.massifdb.rangestore.load.LoadSettings;
+import io.massifdb.rangestore.load.SplitFinder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -26,6 +29,11 @@ final class LoadMeter {
 
   private static final int SAMPLE_KEYS = 16;
 
+  /** Two ranges below this part of the load that splits are together still far from a split. */
+  private static final int BUSY_PART = 8;
+
+  private final ClusterSettings settings;
+  private final SplitFinder finder;
   private final LongAdder reads = new LongAdder();
   private final LongAdder writes = new LongAdder();
   private final ReentrantLock lock = new ReentrantLock();
@@ -38,16 +46,50 @@ final class LoadMeter {
   private long sinceNanos;
   private RangeLoad load = RangeLoad.NONE;
 
-  LoadMeter(long nowNanos) {
-    sinceNanos = nowNanos;
+  /** How much of the average rests on measurements; less than 1 for a while after a restart. */
+  private double weight = 1;
+
+  private @Nullable Long busyNanos;
+
+  LoadMeter(long nowNanos, ClusterSettings settings, SplitFinder finder) {
+    this.sinceNanos = nowNanos;
+    this.settings = settings;
+    this.finder = finder;
   }
 
-  void note(Request first, boolean readOnly) {
+  /** The lease has come or the range was split: what was counted before would mislead. */
+  void restart(long nowNanos) {
+    lock.lock();
+    try {
+      reads.reset();
+      writes.reset();
+      weight = 0;
+      sinceNanos = nowNanos;
+      load = next(0, 0, nowNanos);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Whether it has had much load lately, as far as anybody looked. */
+  boolean wasBusy(long nowNanos) {
+    lock.lock();
+    try {
+      var _ = read(nowNanos);
+      return busyNanos != null
+          && nowNanos - busyNanos < settings.get(LoadSettings.MERGE_DELAY).toNanos();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  void note(List<Request> batch, boolean readOnly) {
     (readOnly ? reads : writes).increment();
     if (--untilSample < 0 && lock.tryLock()) {
       try {
         untilSample = SAMPLE_EVERY - 1;
-        sample[sampled] = first.span().start();
+        sample[sampled] = batch.getFirst().span().start();
+        finder.sample(batch, !readOnly);
         sampled = (sampled + 1) % SAMPLE_KEYS;
       } finally {
         lock.unlock();
@@ -61,7 +103,13 @@ final class LoadMeter {
       double seconds = (nowNanos - sinceNanos) / 1e9;
       if (seconds >= STEP_SECONDS_MIN) {
         sinceNanos = nowNanos;
-        load = next(average(load.reads(), reads, seconds), average(load.writes(), writes, seconds));
+        double fresh = 1 - StrictMath.exp(-seconds / MEMORY_SECONDS);
+        weight += (1 - weight) * fresh;
+        load =
+            next(
+                average(load.reads(), reads, seconds, fresh / weight),
+                average(load.writes(), writes, seconds, fresh / weight),
+                nowNanos);
       }
       return load;
     } finally {
@@ -69,17 +117,22 @@ final class LoadMeter {
     }
   }
 
-  private static float average(float before, LongAdder counted, double seconds) {
+  private static float average(float before, LongAdder counted, double seconds, double share) {
     long count = counted.sumThenReset();
     if (count == 0 && before == 0) {
       return 0;
     }
-    double kept = StrictMath.exp(-seconds / MEMORY_SECONDS);
-    double rate = before * kept + count / seconds * (1 - kept);
+    double rate = before * (1 - share) + count / seconds * share;
     return rate < RATE_MIN ? 0 : (float) rate;
   }
 
-  private RangeLoad next(float readRate, float writeRate) {
+  private RangeLoad next(float readRate, float writeRate, long nowNanos) {
+    double ofSplitLoad =
+        (readRate + writeRate) / settings.get(LoadSettings.SPLIT_LOAD).doubleValue();
+    if (ofSplitLoad * BUSY_PART >= 1) {
+      busyNanos = nowNanos;
+    }
+    Key splitKey = finder.look(ofSplitLoad >= 1, nowNanos);
     if (readRate == 0 && writeRate == 0) {
       Arrays.fill(sample, null);
       untilSample = 0;
@@ -87,10 +140,10 @@ final class LoadMeter {
     }
     List<Key> keys = Arrays.stream(sample).filter(Objects::nonNull).sorted().toList();
     if (keys.isEmpty()) {
-      return new RangeLoad(readRate, writeRate, null, false);
+      return new RangeLoad(readRate, writeRate, null, false, null);
     }
     Key median = keys.get(keys.size() / 2);
     long hits = keys.stream().filter(median::equals).count();
-    return new RangeLoad(readRate, writeRate, median, hits > SAMPLE_KEYS / 2);
+    return new RangeLoad(readRate, writeRate, median, hits > SAMPLE_KEYS / 2, splitKey);
   }
 }

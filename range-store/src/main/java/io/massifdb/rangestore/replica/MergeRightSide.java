@@ -36,11 +36,19 @@ final class MergeRightSide {
       return refused("the right side is another range");
     }
     return switch (asked.step()) {
-      case PROBE -> isThere(state) ? done() : refused("the left side is not here");
+      case PROBE -> probe(state);
       case CONFIRM -> confirm();
       case FREEZE -> freeze();
       case THAW -> thaw();
     };
+  }
+
+  /** Every replica is asked, so the one that serves the load is among them. */
+  private BatchResult probe(RangeState state) {
+    if (replica.wasBusy()) {
+      return refused("the right side is busy");
+    }
+    return isThere(state) ? done() : refused("the left side is not here");
   }
 
   private boolean isThere(RangeState state) {

@@ -296,16 +296,27 @@ final class ObstacleWait {
         : null;
   }
 
+  private static @Nullable NodeId gatewayOf(Blocker blocker) {
+    Intent intent = blocker.intent();
+    return intent != null ? intent.gateway() : blocker.gateway();
+  }
+
+  private boolean isOfLostGateway(Blocker blocker) {
+    NodeId gateway = gatewayOf(blocker);
+    return gateway != null && services.statuses().isLost(gateway);
+  }
+
   private void askHolders(List<Blocker> blockers) {
     long now = services.clock().monotonicNanos();
-    if (now - askedNanos < settings.holderInquiry().toNanos()) {
+    if (now - askedNanos < settings.holderInquiry().toNanos()
+        && !isOfLostGateway(blockers.getFirst())) {
       return;
     }
     askedNanos = now;
     // Who holds comes first; those who only wait before this request are asked when they hold.
     for (Blocker blocker : blockers.subList(0, Math.min(ASKED_AT_ONCE, blockers.size()))) {
       Intent intent = blocker.intent();
-      NodeId gateway = intent != null ? intent.gateway() : blocker.gateway();
+      NodeId gateway = gatewayOf(blocker);
       if (gateway == null) {
         continue;
       }

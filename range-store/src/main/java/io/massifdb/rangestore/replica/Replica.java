@@ -5,6 +5,7 @@ import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.MergeStep;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -16,14 +17,17 @@ import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
+import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.RangeLoad;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
+import io.massifdb.rangestore.load.SplitFinder;
 import io.massifdb.rangestore.loop.RangeStateMachine;
 import io.massifdb.rangestore.loop.ReplicaGroup;
 import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.RangeHistory;
+import io.massifdb.rangestore.mvcc.StatisticsScan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,7 +114,9 @@ public final class Replica {
     historyMove = new HistoryMove(this, sweeper);
     size = new RangeSize(this, applier);
     origins = new RequestOrigins(services.clock().monotonicNanos());
-    load = new LoadMeter(services.clock().monotonicNanos());
+    load =
+        new LoadMeter(
+            services.clock().monotonicNanos(), services.settings(), new SplitFinder(this::rowFrom));
   }
 
   public RangeStateMachine stateMachine() {
@@ -147,6 +153,21 @@ public final class Replica {
 
   public RangeLoad load() {
     return load.read(services.clock().monotonicNanos());
+  }
+
+  /** Whether it has had so much load lately that it should not be merged. */
+  public boolean wasBusy() {
+    return load.wasBusy(services.clock().monotonicNanos());
+  }
+
+  private @Nullable Key rowFrom(Key key) {
+    RangeState state = applier.stateOrNull();
+    if (state == null || key.compareTo(Keys.TABLES_START) < 0) {
+      return null;
+    }
+    try (Engine.Snapshot snapshot = services.engine().snapshot()) {
+      return StatisticsScan.firstRow(snapshot, key, state.span().end());
+    }
   }
 
   public RangeSize size() {
@@ -220,7 +241,7 @@ public final class Replica {
       TransactionHeader header = batch.transaction();
       if (header != null) {
         origins.note(header.gateway());
-        load.note(first, batch.isReadOnly());
+        load.note(batch.requests(), batch.isReadOnly());
         if (header.isBeginning()) {
           return begin(batch, header, deadline);
         }
@@ -283,7 +304,7 @@ public final class Replica {
     }
     batches.increment();
     origins.note(Objects.requireNonNull(batch.transaction()).gateway());
-    load.note(batch.requests().getFirst(), true);
+    load.note(batch.requests(), true);
     Deadline deadline = Deadline.after(services.clock(), Duration.ofMillis(batch.budgetMillis()));
     return BatchExecution.beginning(this, batch, deadline).run() instanceof BatchResult.Answers read
         ? read.answers()
@@ -548,6 +569,7 @@ public final class Replica {
     @Override
     public void split(RangeDescriptor left, RangeDescriptor right) {
       concurrency.retainLocks(left.span());
+      load.restart(services.clock().monotonicNanos());
       host.split(left, right);
       publishIfLeaseholder(List.of(right, left));
     }
@@ -606,6 +628,7 @@ public final class Replica {
   }
 
   private void beginTenure() {
+    load.restart(services.clock().monotonicNanos());
     try {
       tenures.current(settings.proposalWait());
     } catch (TimestampUnavailableException unavailable) {

@@ -4,20 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.RangeLoad;
+import io.massifdb.rangestore.load.SplitFinder;
+import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 class LoadMeterTest {
   private static final long SECOND = 1_000_000_000L;
 
-  private final LoadMeter meter = new LoadMeter(0);
+  private final LoadMeter meter =
+      new LoadMeter(0, ClusterSettings.standalone(), new SplitFinder(key -> key));
   private long now;
 
   /** 300 reads and 100 writes a second. */
   private RangeLoad run(int seconds, IntFunction<Key> keys) {
     for (int i = 0; i < seconds * 400; i++) {
-      meter.note(new Request.Get(keys.apply(i)), i % 4 != 0);
+      meter.note(List.of(new Request.Get(keys.apply(i))), i % 4 != 0);
     }
     now += seconds * SECOND;
     return meter.read(now);
@@ -46,5 +50,19 @@ class LoadMeterTest {
     RangeLoad skewed = run(1, i -> i % 5 == 0 ? Key.of(4, i % 200) : Key.of(5, 7));
     assertThat(skewed.mostlyOneKey()).isTrue();
     assertThat(skewed.medianKey()).isEqualTo(Key.of(5, 7));
+  }
+
+  @Test
+  void aNewLeaseholderKnowsItsLoadAfterASecond() {
+    meter.restart(now);
+    assertThat(run(1, i -> Key.of(5, i % 200)).requests()).isBetween(399f, 401f);
+  }
+
+  @Test
+  void aRangeCountsAsBusyForMinutesAfterItsLoad() {
+    assertThat(meter.wasBusy(now)).isFalse();
+    run(30, i -> Key.of(5, i % 200));
+    assertThat(meter.wasBusy(now + 290 * SECOND)).isTrue();
+    assertThat(meter.wasBusy(now + 310 * SECOND)).isFalse();
   }
 }

@@ -7,6 +7,7 @@ import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.ClusterRequest;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.placement.SpanPlacements;
 import io.massifdb.kvapi.seam.TransportException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,13 +61,14 @@ final class MaintenanceCalls {
   private static List<Long> rangesThatNeed(NodeId node, StatusReport report) {
     List<NodeId> down = new ArrayList<>(report.unreachable());
     down.add(node);
-    RangeHealth without = new RangeHealth(down, 0);
+    RangeHealth without = new RangeHealth(down, 0, SpanPlacements.DEFAULT);
     return report.ranges().stream()
         .filter(range ->
             range.replicas().contains(node)
                 && range.replicas().size() - range.learners().size() >= 3)
         .filter(range ->
-            without.state(range.replicas(), range.learners()) == RangeHealth.State.UNAVAILABLE)
+            without.state(range.start(), range.replicas(), range.learners())
+                == RangeHealth.State.UNAVAILABLE)
         .map(RangeReport::id)
         .toList();
   }

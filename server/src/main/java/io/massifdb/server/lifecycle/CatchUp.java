@@ -4,6 +4,7 @@ import io.massifdb.cluster.health.RangeHealth;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.placement.SpanPlacements;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ public final class CatchUp {
 
   /** The first report sets the goals; later ones drop ranges that have merged or left the node. */
   public void note(StatusReport report) {
-    RangeHealth health = RangeHealth.of(report);
+    RangeHealth health = RangeHealth.of(report, SpanPlacements.DEFAULT);
     Map<Long, Long> before = goals;
     Map<Long, Long> now = new TreeMap<>();
     for (RangeReport range : report.ranges()) {
@@ -31,7 +32,8 @@ public final class CatchUp {
       Long goal = before == null ? Long.valueOf(range.appliedIndex()) : before.get(range.id());
       if (votes
           && goal != null
-          && health.state(range.replicas(), range.learners()) != RangeHealth.State.UNAVAILABLE) {
+          && health.state(range.start(), range.replicas(), range.learners())
+              != RangeHealth.State.UNAVAILABLE) {
         now.put(range.id(), goal);
       }
     }

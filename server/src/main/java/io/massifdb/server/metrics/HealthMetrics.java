@@ -4,11 +4,13 @@ import io.massifdb.cluster.health.HealthMonitor;
 import io.massifdb.cluster.health.Liveness;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.rangestore.Store;
+import io.massifdb.server.placement.CatalogPlacements;
 import io.massifdb.sqlengine.metrics.MetricSource;
 import io.massifdb.sqlengine.metrics.Scrape;
 
 /** What the last health check found, of the node and of its ranges. */
-public record HealthMetrics(NodeId self, HealthMonitor health, Store store)
+public record HealthMetrics(
+    NodeId self, HealthMonitor health, Store store, CatalogPlacements placements)
     implements MetricSource {
   @Override
   public void report(Scrape scrape) {
@@ -22,7 +24,8 @@ public record HealthMetrics(NodeId self, HealthMonitor health, Store store)
     scrape.gauge(
         "massif_peers_down", "Active members that do not answer this node", liveness.lostPeers());
     if (scrape.wants("massif_ranges")) {
-      Liveness.RangeCounts counts = liveness.count(self, store.descriptors());
+      Liveness.RangeCounts counts =
+          liveness.count(self, store.descriptors(), placements.currentOrDefault());
       scrape.gauge(
           "massif_ranges",
           "Ranges whose first live voter is on this node; the sum over the nodes has each once",

@@ -1,5 +1,6 @@
 package io.massifdb.server.node;
 
+import io.massifdb.cluster.allocator.Thresholds;
 import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.execution.feed.FeedServices;
 import io.massifdb.kvapi.settings.ClusterSetting;
@@ -26,6 +27,7 @@ public final class KnownSettings {
     all.addAll(BackupSettings.ALL);
     all.addAll(RestoreSettings.ALL);
     all.addAll(RepairSettings.ALL);
+    all.addAll(Thresholds.SETTINGS);
     return all;
   }
 }

@@ -2,6 +2,7 @@ package io.massifdb.server.node;
 
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.cluster.allocator.Allocator;
+import io.massifdb.cluster.allocator.Surroundings;
 import io.massifdb.cluster.health.HealthMonitor;
 import io.massifdb.cluster.health.SqlProbe;
 import io.massifdb.cluster.holds.Holds;
@@ -16,6 +17,7 @@ import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.membership.NodeCondition;
 import io.massifdb.cluster.membership.NodeDirectory;
 import io.massifdb.cluster.membership.NodeStanding;
+import io.massifdb.cluster.placement.Conformance;
 import io.massifdb.cluster.rangecall.RangeCallServer;
 import io.massifdb.cluster.rangecall.TransportRangeClient;
 import io.massifdb.cluster.settings.MemberSettings;
@@ -39,6 +41,7 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.admission.Admission;
 import io.massifdb.kvapi.archive.Destinations;
+import io.massifdb.kvapi.placement.Placement;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.settings.ClusterSettings;
@@ -56,6 +59,8 @@ import io.massifdb.server.metrics.HealthMetrics;
 import io.massifdb.server.metrics.JobMetrics;
 import io.massifdb.server.metrics.RaftMetrics;
 import io.massifdb.server.metrics.ReplicaMetrics;
+import io.massifdb.server.placement.CatalogPlacements;
+import io.massifdb.server.placement.PlacementMetrics;
 import io.massifdb.server.repair.RepairParts;
 import io.massifdb.server.repair.Repairs;
 import io.massifdb.sqlengine.backend.ClusterBackends;
@@ -85,6 +90,9 @@ import io.massifdb.txnlayer.oracle.DrawnTimestamps;
 import io.massifdb.txnlayer.oracle.OracleClient;
 import io.massifdb.txnlayer.oracle.OracleServer;
 import io.massifdb.txnlayer.oracle.VoterClocks;
+import io.massifdb.txnlayer.peers.NearestReplica;
+import io.massifdb.txnlayer.peers.PeerWatch;
+import io.massifdb.txnlayer.peers.WatchedGateways;
 import io.massifdb.txnlayer.routing.RangeCache;
 import io.massifdb.txnlayer.routing.RangeSender;
 import io.massifdb.txnlayer.snapshots.SnapshotClient;
@@ -143,6 +151,7 @@ public final class Node implements ClusterService, AutoCloseable {
   private final StatisticsCollection statistics;
   private final IndexJobs indexJobs;
   private final RangeMoves moves;
+  private final CatalogPlacements placements;
   private final Allocator allocator;
   private final HealthMonitor health;
   private final DiskWatch diskWatch;
@@ -175,9 +184,10 @@ public final class Node implements ClusterService, AutoCloseable {
     this.ranges = new RangeCache(first.getFirst());
     this.localRanges = new LocalRanges(ranges);
     Transport transport = seams.transport();
+    PeerWatch peers = new PeerWatch(transport, seams.clock());
     TransportRangeClient nodes =
         new TransportRangeClient(
-            transport, localRanges, seams.clock(), seams.random().split("calls"));
+            transport, localRanges, seams.clock(), seams.random().split("calls"), peers);
     this.sender =
         new RangeSender(
             self.id(),
@@ -185,7 +195,8 @@ public final class Node implements ClusterService, AutoCloseable {
             seams.clock(),
             seams.scheduler(),
             seams.random().split("sender"),
-            ranges);
+            ranges,
+            new NearestReplica(self, addresses::locality, peers, seams.clock()));
     VoterClocks clocks = new VoterClocks(transport, seams.clock(), localRanges::systemVoters);
     this.oracleServer =
         new OracleServer(localRanges, sender, seams.clock(), clocks, seams.scheduler());
@@ -253,12 +264,15 @@ public final class Node implements ClusterService, AutoCloseable {
                 nodes,
                 oracle,
                 new DeadlockClient(transport, seams.clock(), ranges, deadlockServer),
-                liveTransactions.statusSource(transport, seams.clock()),
+                new WatchedGateways(liveTransactions.statusSource(transport, seams.clock()), peers),
                 new ScanProgramEvaluator(),
                 snapshots,
                 holds),
             failure);
     localRanges.set(store);
+    this.placements = new CatalogPlacements(catalog::latest);
+    store.keepBorders(placements::isBorder);
+    holds.retainBy(placements::retention);
     this.dropped =
         new DroppedData(
             transactions,
@@ -308,6 +322,7 @@ public final class Node implements ClusterService, AutoCloseable {
             status::gather,
             registry::standings,
             oracleServer::drawn,
+            new Surroundings(placements::current, clusterSettings, addresses::hosts),
             sender,
             localRanges,
             seams.clock(),
@@ -341,13 +356,15 @@ public final class Node implements ClusterService, AutoCloseable {
     this.health =
         new HealthMonitor(
             seams.clock(),
-            transport,
+            self.id(),
+            peers,
             store,
             new SqlProbe(sender, oracle),
             addresses,
             registry::standings,
             admission::load,
-            settings.allocator().replicas());
+            Placement.DEFAULT.replicas(),
+            placements::currentOrDefault);
     Supplier<@Nullable NodeId> systemLeader =
         () -> store.leaderOf(RangeId.SYSTEM).orElseGet(this::systemLeaderElsewhere);
     this.clusterMetrics = new ClusterMetrics(backends.questions(), metrics);
@@ -366,7 +383,13 @@ public final class Node implements ClusterService, AutoCloseable {
     metrics.source(diskWatch);
     metrics.source(new JobMetrics(services.jobs().counts()));
     metrics.source(new AdmissionMetrics(admission));
-    metrics.source(new HealthMetrics(self.id(), health, store));
+    metrics.source(new HealthMetrics(self.id(), health, store, placements));
+    metrics.source(
+        new PlacementMetrics(
+            store,
+            () ->
+                new Conformance(
+                    placements.currentOrDefault(), addresses.all(), registry.standings())));
     metrics.source(new ReplicaMetrics(store));
     metrics.source(new RaftMetrics(store, metrics));
     metrics.source(new EngineMetrics(seams.engine()));
@@ -462,7 +485,7 @@ public final class Node implements ClusterService, AutoCloseable {
         new NotificationHub(
             transactions, seams.clock(), seams.scheduler(), this::tellOfNotifications),
         backends,
-        new RangeBorders(sender),
+        new RangeBorders(sender, status::gather),
         new NodeSystemState(this, new RelationSizes(sender), seams.clock().wallMillis() * 1000),
         metrics,
         memory,
@@ -652,6 +675,10 @@ public final class Node implements ClusterService, AutoCloseable {
   @Override
   public ClusterReply checkRange(long range, @Nullable NodeId trusted) throws InterruptedException {
     return repairs.check(range, trusted);
+  }
+
+  public CatalogPlacements placements() {
+    return placements;
   }
 
   public DiskWatch diskWatch() {

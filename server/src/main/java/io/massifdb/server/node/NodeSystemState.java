@@ -12,18 +12,24 @@ import io.massifdb.cluster.membership.Presence;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Locality;
+import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.planner.statistics.TableStatistics;
 import io.massifdb.rangestore.RangeLoad;
+import io.massifdb.rangestore.StoreSettings;
+import io.massifdb.server.placement.NodePlacementState;
 import io.massifdb.sqlengine.settings.ClusterSettingCommands;
 import io.massifdb.sqlengine.settings.ShownSettings;
 import io.massifdb.sqlfrontend.system.ClusterSettingRow;
 import io.massifdb.sqlfrontend.system.NodeMetrics;
 import io.massifdb.sqlfrontend.system.RangeActivity;
 import io.massifdb.sqlfrontend.system.SystemState;
+import io.massifdb.sqlfrontend.system.placement.PlacementState;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What system tables show of the running node. */
@@ -84,7 +90,7 @@ final class NodeSystemState implements SystemState {
                 member.sqlAddress(),
                 member.rpcAddress(),
                 member.httpAddress(),
-                zone(member.id()),
+                locality(member),
                 member.version(),
                 state(member.id(), report),
                 member.id().equals(node.id())))
@@ -101,9 +107,22 @@ final class NodeSystemState implements SystemState {
     return node.clusterMetrics().table();
   }
 
-  private String zone(NodeId member) {
-    Presence presence = node.directory().presence(member);
-    return presence == null ? "" : presence.zone();
+  @Override
+  public Optional<PlacementState> placement() {
+    return Optional.of(
+        new NodePlacementState(
+            node::status,
+            node.services().catalog()::latest,
+            node.placements(),
+            () -> node.settings().get(StoreSettings.GC_TTL)));
+  }
+
+  /** A node of an earlier release registers no locality, but tells its zone. */
+  private Locality locality(NodeDescriptor member) {
+    Presence presence = node.directory().presence(member.id());
+    return presence == null || !member.locality().equals(Locality.NONE)
+        ? member.locality()
+        : new Locality("", presence.zone());
   }
 
   private String state(NodeId member, StatusReport report) {
@@ -121,7 +140,7 @@ final class NodeSystemState implements SystemState {
   public List<RangeStatus> ranges() {
     CatalogSnapshot catalog = node.services().catalog().latest();
     StatusReport report = node.status();
-    RangeHealth health = RangeHealth.of(report);
+    RangeHealth health = RangeHealth.of(report, node.placements().currentOrDefault());
     return report.ranges().stream().map(range -> status(range, catalog, health)).toList();
   }
 
@@ -136,7 +155,7 @@ final class NodeSystemState implements SystemState {
         leaseholder == null ? null : (long) leaseholder.value(),
         range.replicas().stream().map(replica -> (long) replica.value()).toList(),
         Objects.requireNonNullElse(range.knownBytes(), -1L),
-        health.state(range.replicas(), range.learners()).label(),
+        health.state(range.start(), range.replicas(), range.learners()).label(),
         activity(range.load()));
   }
 

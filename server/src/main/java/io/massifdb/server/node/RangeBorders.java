@@ -1,5 +1,7 @@
 package io.massifdb.server.node;
 
+import io.massifdb.cluster.membership.ClusterReply.StatusReport;
+import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Answer;
@@ -7,6 +9,8 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.Locality;
+import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.KvSender;
 import io.massifdb.sqlengine.session.RangeAdministration;
@@ -14,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Borders of ranges made by hand, and released. */
 final class RangeBorders implements RangeAdministration {
@@ -21,9 +26,21 @@ final class RangeBorders implements RangeAdministration {
   private static final int PAGE = 1_000;
 
   private final KvSender sender;
+  private final Supplier<StatusReport> status;
 
-  RangeBorders(KvSender sender) {
+  RangeBorders(KvSender sender, Supplier<StatusReport> status) {
     this.sender = sender;
+    this.status = status;
+  }
+
+  @Override
+  public List<Locality> localities() {
+    StatusReport report = status.get();
+    return report.members().stream()
+        .filter(it ->
+            report.standings().getOrDefault(it.id(), NodeStanding.ACTIVE) == NodeStanding.ACTIVE)
+        .map(NodeDescriptor::locality)
+        .toList();
   }
 
   @Override

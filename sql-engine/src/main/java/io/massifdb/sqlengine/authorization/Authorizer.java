@@ -204,6 +204,7 @@ public final class Authorizer {
       case Statement.DefineType define -> new Requires(role -> role.defineType(define.change()));
       case Statement.DefinePublication define ->
           new Requires(role -> role.publications().check(define.change()));
+      case Statement.ConfigureZone zone -> new Requires(role -> role.configureZone(zone));
       case Statement.Comment comment -> new Requires(role -> role.comment(comment));
       case Statement.Grant grant -> new Requires(role -> role.grant(grant)); // and grantAuthority
       case Statement.CreateRole create ->

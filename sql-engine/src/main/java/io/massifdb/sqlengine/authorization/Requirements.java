@@ -201,6 +201,14 @@ final class Requirements {
     check.run();
   }
 
+  void configureZone(Statement.ConfigureZone zone) {
+    switch (zone.target()) {
+      case RANGE -> superuser("configure the default zone");
+      case DATABASE -> ownDatabase(zone.name());
+      case TABLE -> ownRelation(zone.name());
+    }
+  }
+
   private void alterDatabase(SqlIdentifier name, List<AlterAction> actions) {
     ownDatabase(name);
     if (catalog.database(last(name)).isEmpty()) {

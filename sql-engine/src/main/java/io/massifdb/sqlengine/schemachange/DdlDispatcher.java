@@ -5,15 +5,16 @@ import io.massifdb.ddl.DdlStatements;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.Reindexing;
 import io.massifdb.ddl.publication.Publications;
+import io.massifdb.ddl.zone.ZoneChanges;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.pgwire.auth.Passwords;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.prepared.Arguments;
+import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.settings.DefaultSettings;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
@@ -25,12 +26,12 @@ import java.util.function.UnaryOperator;
 final class DdlDispatcher {
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
-  private final RandomSource random;
+  private final SqlServices services;
 
-  DdlDispatcher(SessionTransaction transaction, PlanExecutor executor, RandomSource random) {
+  DdlDispatcher(SessionTransaction transaction, PlanExecutor executor, SqlServices services) {
     this.transaction = transaction;
     this.executor = executor;
-    this.random = random;
+    this.services = services;
   }
 
   SchemaChange change(Statement statement, Arguments arguments, DdlContext context) {
@@ -58,6 +59,10 @@ final class DdlDispatcher {
         yield DdlStatements.createDatabase(create, context);
       }
       case Statement.CreateSequence create -> DdlStatements.createSequence(create, context);
+      case Statement.ConfigureZone zone -> {
+        services.version().require(5, "CONFIGURE ZONE");
+        yield ZoneChanges.configure(zone, context, services.ranges()::localities);
+      }
       case Statement.Comment comment -> DdlStatements.comment(comment, context);
       case Statement.AlterSequence alter -> DdlStatements.alterSequence(alter, context);
       case Statement.CreateRole create -> DdlStatements.createRole(create, context, verifier);
@@ -83,7 +88,7 @@ final class DdlDispatcher {
 
   private String verifier(String password) {
     byte[] salt = new byte[Passwords.SALT_BYTES];
-    random.nextBytes(salt);
+    services.random().nextBytes(salt);
     return Passwords.verifier(password, salt);
   }
 

@@ -78,7 +78,7 @@ public final class DdlRunner {
     this.attempts = attempts;
     this.executor = executor;
     this.contexts = contexts;
-    this.dispatcher = new DdlDispatcher(transaction, executor, services.random());
+    this.dispatcher = new DdlDispatcher(transaction, executor, services);
     this.fences = new DdlFences(session, transaction);
     this.rows = new DdlRows(services, transaction, executor, contexts);
     this.databaseUse =

@@ -31,6 +31,7 @@ final class DdlTags {
       case Statement.Alter alter -> "ALTER " + alter.kind().name().replace('_', ' ');
       case Statement.Truncate _ -> "TRUNCATE TABLE";
       case Statement.Reindex _ -> "REINDEX";
+      case Statement.ConfigureZone _ -> "CONFIGURE ZONE";
       case Statement.Comment _ -> "COMMENT";
       case Statement.Grant grant -> grant.revoke() ? "REVOKE" : "GRANT";
       case Statement.GrantRole grant -> grant.revoke() ? "REVOKE ROLE" : "GRANT ROLE";

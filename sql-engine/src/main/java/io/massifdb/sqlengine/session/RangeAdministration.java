@@ -2,6 +2,8 @@ package io.massifdb.sqlengine.session;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Locality;
+import java.util.List;
 
 /** What SQL can ask of ranges. */
 public interface RangeAdministration {
@@ -13,4 +15,7 @@ public interface RangeAdministration {
 
   /** The same for all borders in the span. */
   void unsplitAll(KeySpan span);
+
+  /** Where the members that may get replicas stand. Asks them. */
+  List<Locality> localities();
 }

@@ -19,11 +19,13 @@ import io.massifdb.sqlfrontend.system.ClusterSettingRow;
 import io.massifdb.sqlfrontend.system.NodeMetrics;
 import io.massifdb.sqlfrontend.system.SystemState;
 import io.massifdb.sqlfrontend.system.activity.Activity;
+import io.massifdb.sqlfrontend.system.placement.PlacementState;
 import io.massifdb.sqlfrontend.system.statistics.StatisticsPort;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -212,6 +214,11 @@ public final class SessionState implements SystemState {
   @Override
   public List<ClusterSettingRow> clusterSettings() {
     return node.clusterSettings();
+  }
+
+  @Override
+  public Optional<PlacementState> placement() {
+    return node.placement();
   }
 
   @Override

@@ -39,6 +39,7 @@ public final class StatementKinds {
           Statement.Truncate _,
           Statement.Reindex _,
           Statement.Comment _,
+          Statement.ConfigureZone _,
           Statement.Grant _,
           Statement.GrantRole _,
           Statement.GrantByDefault _,

@@ -44,6 +44,7 @@ final class AlterParser {
       }
       case "schema" -> table(ObjectKind.SCHEMA);
       case "database" -> database();
+      case "range" -> new ZoneParser(statements).alterRange();
       case "sequence" -> sequence();
       case "publication" -> new PublicationParser(statements).alter();
       case "role", "user", "group" -> new RoleParser(statements).alter();
@@ -72,6 +73,10 @@ final class AlterParser {
 
   private Statement database() throws ParseException {
     SqlIdentifier name = in.SimpleIdentifier();
+    ZoneParser zones = new ZoneParser(statements);
+    if (zones.isAhead()) {
+      return zones.configure(Statement.ConfigureZone.ZoneOwner.DATABASE, name, false);
+    }
     if (in.word(1, "reset") || (in.word(1, "set") && !in.word(2, "tablespace"))) {
       return new SessionParser(statements).defaultSetting(ObjectKind.DATABASE, null, name);
     }
@@ -113,6 +118,10 @@ final class AlterParser {
     in.accept(ONLY);
     SqlIdentifier name = statements.name();
     in.accept(STAR);
+    ZoneParser zones = new ZoneParser(statements);
+    if (zones.isAhead()) {
+      return zones.alterRelation(kind, name, ifExists);
+    }
     List<AlterAction> actions = new ArrayList<>();
     do {
       actions.add(action());

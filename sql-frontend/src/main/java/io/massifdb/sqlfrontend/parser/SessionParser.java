@@ -138,6 +138,10 @@ final class SessionParser {
         yield new Statement.Reset(variable());
       }
       case "show" -> {
+        ZoneParser zones = new ZoneParser(statements);
+        if (zones.isShowAhead()) {
+          yield zones.show();
+        }
         if (BackupParser.isShown(in)) {
           yield new BackupParser(statements).show();
         }

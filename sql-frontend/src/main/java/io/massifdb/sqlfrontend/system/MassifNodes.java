@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.kvapi.Locality;
 import io.massifdb.sqlfrontend.system.SystemState.NodeStatus;
 import java.util.Map;
 
@@ -16,12 +17,15 @@ final class MassifNodes extends ListedTable {
     Map<Long, Long> sessions =
         rows.isWanted("connections") ? database.state().statistics().sessionsByNode() : Map.of();
     for (NodeStatus node : database.state().nodes()) {
+      Locality place = node.locality();
       rows.add()
           .set("node_id", node.nodeId())
           .set("sql_address", node.sqlAddress())
           .set("rpc_address", node.rpcAddress())
           .set("http_address", node.httpAddress())
-          .set("locality", node.locality())
+          .set("locality", place.region().isEmpty() ? place.zone() : place.toString())
+          .set("region", place.region())
+          .set("zone", place.zone())
           .set("version", node.version())
           .set("status", node.status())
           .set("connections", sessions.get(node.nodeId()))

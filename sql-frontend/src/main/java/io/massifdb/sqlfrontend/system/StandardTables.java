@@ -61,6 +61,8 @@ import io.massifdb.sqlfrontend.system.pgcatalog.PgTimezones;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgType;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgUser;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgViews;
+import io.massifdb.sqlfrontend.system.placement.MassifPlacementViolations;
+import io.massifdb.sqlfrontend.system.placement.MassifZones;
 import io.massifdb.sqlfrontend.system.replication.PgReplicationSlots;
 import io.massifdb.sqlfrontend.system.replication.PgStatReplication;
 import io.massifdb.sqlfrontend.system.replication.PublicationCatalog;
@@ -132,6 +134,8 @@ final class StandardTables {
         new PgTimezones("pg_timezone_names", true),
         new PgTimezones("pg_timezone_abbrevs", false),
         new MassifHotRanges(),
+        new MassifZones(),
+        new MassifPlacementViolations(),
         new MassifClusterSettings(),
         new MassifMetrics(),
         new MassifNodes(),

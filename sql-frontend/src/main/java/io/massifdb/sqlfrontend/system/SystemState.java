@@ -9,11 +9,14 @@ import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Locality;
 import io.massifdb.sqlfrontend.system.activity.Activity;
+import io.massifdb.sqlfrontend.system.placement.PlacementState;
 import io.massifdb.sqlfrontend.system.replication.SlotStatus;
 import io.massifdb.sqlfrontend.system.statistics.StatisticsPort;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// What system tables show beside the catalog: the running server. A port; the server implements
@@ -76,6 +79,11 @@ public interface SystemState {
   /// The cluster settings, by name.
   default List<ClusterSettingRow> clusterSettings() {
     return List.of();
+  }
+
+  /// Empty without a running node.
+  default Optional<PlacementState> placement() {
+    return Optional.empty();
   }
 
   /// The metrics of all members.
@@ -148,7 +156,7 @@ public interface SystemState {
       String sqlAddress,
       String rpcAddress,
       String httpAddress,
-      String locality,
+      Locality locality,
       String version,
       String status,
       boolean current) {}

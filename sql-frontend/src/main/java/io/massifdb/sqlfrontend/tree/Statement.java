@@ -463,6 +463,22 @@ public sealed interface Statement {
   record Comment(String objectKind, SqlIdentifier name, @Nullable String text)
       implements Statement {}
 
+  /// ALTER ... CONFIGURE ZONE.
+  ///
+  /// @param values none for DISCARD
+  record ConfigureZone(
+      ZoneOwner target, SqlIdentifier name, boolean ifExists, List<ZoneValue> values)
+      implements Statement {
+    public enum ZoneOwner {
+      RANGE,
+      DATABASE,
+      TABLE
+    }
+  }
+
+  /// @param text null for DEFAULT, which inherits again, and for COPY FROM PARENT
+  record ZoneValue(String field, @Nullable String text, boolean fromParent) {}
+
   /// GRANT or REVOKE of privileges on objects.
   ///
   /// @param optionOnly REVOKE GRANT OPTION FOR

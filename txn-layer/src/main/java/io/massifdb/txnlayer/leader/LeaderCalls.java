@@ -6,6 +6,7 @@ import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.codec.MalformedMessageException;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.txnlayer.peers.PeerWatch;
 import io.massifdb.txnlayer.routing.Deadline;
 import io.massifdb.txnlayer.routing.RangeCache;
 import io.massifdb.txnlayer.routing.RangeLocation;
@@ -30,6 +31,7 @@ public final class LeaderCalls {
   private final Clock clock;
   private final RangeCache cache;
   private final Local local;
+  private final PeerWatch peers;
   private final AtomicInteger turn = new AtomicInteger();
 
   /** The own node's service; answers NotLeader when the lease is elsewhere. */
@@ -44,6 +46,7 @@ public final class LeaderCalls {
     this.clock = clock;
     this.cache = cache;
     this.local = local;
+    this.peers = new PeerWatch(transport, clock);
   }
 
   /** The leader's reply; NotLeader or Unavailable only when the deadline passed. Blocks. */
@@ -103,7 +106,7 @@ public final class LeaderCalls {
     }
     Duration timeout = deadline.remainingUpTo(CALL_MAX);
     CompletableFuture<byte[]> future = transport.call(node, channel, request, timeout);
-    if (!clock.await(future, timeout)) {
+    if (!awaitUnlessSilent(node, future, Deadline.in(clock, timeout))) {
       return new LeaderReply.Unavailable(node + " did not answer");
     }
     byte @Nullable [] bytes;
@@ -118,5 +121,16 @@ public final class LeaderCalls {
     } catch (MalformedMessageException e) {
       return new LeaderReply.Unavailable(node + ": " + e.getMessage());
     }
+  }
+
+  /** Every transaction waits for these calls, and to repeat one elsewhere costs little. */
+  private boolean awaitUnlessSilent(NodeId node, CompletableFuture<byte[]> answer, Deadline until)
+      throws InterruptedException {
+    while (!clock.await(answer, until.remainingUpTo(PeerWatch.STEP))) {
+      if (until.hasPassed() || peers.isSilent(node)) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -16,6 +16,7 @@ import io.massifdb.kvapi.port.RangeClient;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.txnlayer.peers.ReplicaChoice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,6 +56,7 @@ public final class RangeSender implements KvSender {
   private final RangeClient client;
   private final Clock clock;
   private final RangeCache cache;
+  private final ReplicaChoice choice;
   private final RangeDirectory directory;
   private final Fanout fanout;
   private final WriteGate writeGate = new WriteGate();
@@ -69,6 +71,18 @@ public final class RangeSender implements KvSender {
       Scheduler scheduler,
       RandomSource random,
       RangeCache cache) {
+    this(self, client, clock, scheduler, random, cache, ReplicaChoice.own(self));
+  }
+
+  public RangeSender(
+      NodeId self,
+      RangeClient client,
+      Clock clock,
+      Scheduler scheduler,
+      RandomSource random,
+      RangeCache cache,
+      ReplicaChoice choice) {
+    this.choice = choice;
     this.self = self;
     this.client = client;
     this.clock = clock;
@@ -260,8 +274,8 @@ public final class RangeSender implements KvSender {
     private String trouble = "no reply";
     private int replicaTurn;
 
-    /** A read of a chosen past: the own replica may serve it, whoever holds the lease. */
-    private boolean readsHere;
+    /** A read of a chosen past: the nearest replica may serve it, whoever holds the lease. */
+    private boolean readsNear;
 
     OneBatch(
         @Nullable TransactionHeader transaction,
@@ -273,7 +287,7 @@ public final class RangeSender implements KvSender {
       this.deadline = deadline;
       this.cancellation = cancellation;
       this.idempotent = areIdempotent(requests);
-      this.readsHere =
+      this.readsNear =
           transaction != null
               && transaction.readTimestamp().isChosen()
               && transaction.anchor() == null;
@@ -350,7 +364,8 @@ public final class RangeSender implements KvSender {
     private @Nullable SendOutcome oneTry(RangeLocation location) {
       RangeDescriptor range = location.descriptor();
       lastRange = range;
-      NodeId node = target(location);
+      NodeId near = readsNear ? choice.nearest(range, location.leaseholder()) : null;
+      NodeId node = near != null ? near : target(location);
       if (node == null) {
         trouble = "range " + range.id() + " lists no replica";
         cache.evict(range);
@@ -361,7 +376,12 @@ public final class RangeSender implements KvSender {
       BatchRequest batch =
           new BatchRequest(
               range.id(), range.epoch(), transaction, requests, Math.max(1, wait.toMillis()));
-      BatchResult result = WaitReports.send(tries, node, batch, wait.plus(REPLY_MARGIN), clock);
+      long sentNanos = near == null ? 0 : clock.monotonicNanos();
+      BatchResult result =
+          WaitReports.send(tries, node, batch, range, wait.plus(REPLY_MARGIN), clock);
+      if (near != null && result instanceof BatchResult.NotLeaseholder) {
+        choice.declined(near, Duration.ofNanos(clock.monotonicNanos() - sentNanos));
+      }
       List<Consumer<RequestCost>> watching =
           transaction == null ? null : observers.get(transaction.id());
       if (watching != null) {
@@ -369,11 +389,10 @@ public final class RangeSender implements KvSender {
         watching.forEach(observer -> observer.accept(cost));
       }
       waitedInRange = false;
-      boolean servedHere = readsHere && node.equals(self);
-      readsHere = false; // what it does not serve goes the usual way
+      readsNear = false; // what it does not serve goes the usual way
       return switch (result) {
         case BatchResult.Answers answers ->
-            answered(range, servedHere ? location.leaseholder() : node, answers);
+            answered(range, near != null ? location.leaseholder() : node, answers);
         case BatchResult.NotLeaseholder moved -> {
           redirect(range, node, moved);
           yield null;
@@ -477,11 +496,8 @@ public final class RangeSender implements KvSender {
       }
     }
 
-    /** The leaseholder if known, else the replicas in turn, the own node's first. */
+    /** The leaseholder if known, else the replicas that answer in turn, the own node's first. */
     private @Nullable NodeId target(RangeLocation location) {
-      if (readsHere && location.descriptor().replicaOn(self).isPresent()) {
-        return self;
-      }
       NodeId hint = location.leaseholder();
       if (hint != null && location.descriptor().replicaOn(hint).isPresent()) {
         return hint;
@@ -495,6 +511,9 @@ public final class RangeSender implements KvSender {
               candidates.add(replica.node().equals(self) ? 0 : candidates.size(), replica.node());
             }
           });
+      if (!candidates.stream().allMatch(choice::seemsSilent)) {
+        candidates.removeIf(choice::seemsSilent);
+      }
       return candidates.isEmpty() ? null : candidates.get(replicaTurn % candidates.size());
     }
   }

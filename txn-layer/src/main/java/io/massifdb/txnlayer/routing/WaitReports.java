@@ -6,6 +6,7 @@ import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.admission.WaitAccount;
@@ -22,14 +23,19 @@ final class WaitReports {
 
   /** Sends one try of a batch. */
   static BatchResult send(
-      RangeClient.Tries tries, NodeId node, BatchRequest batch, Duration timeout, Clock clock) {
+      RangeClient.Tries tries,
+      NodeId node,
+      BatchRequest batch,
+      RangeDescriptor range,
+      Duration timeout,
+      Clock clock) {
     WaitAccount account = Work.waits();
     WaitEvent event = batch.isReadOnly() ? WaitEvent.RANGE_READ : WaitEvent.RANGE_WRITE;
     long begun = account.begin(event);
     long sentNanos = clock.monotonicNanos();
     Waits spent = Waits.NONE;
     try {
-      BatchResult result = tries.send(node, batch, timeout);
+      BatchResult result = tries.send(node, batch, timeout, range);
       boolean waitsOn = false;
       if (result instanceof BatchResult.Answers answers) {
         spent = within(answers.waits(), sentNanos, clock);

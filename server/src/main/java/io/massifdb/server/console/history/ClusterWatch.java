@@ -113,7 +113,12 @@ public final class ClusterWatch implements AutoCloseable {
     if (!viewpoint.get().equals(node)) {
       return before; // The demo has just stopped that node.
     }
-    RangeMap map = RangeMap.of(time, report, before == null ? null : before.map());
+    RangeMap map =
+        RangeMap.of(
+            time,
+            report,
+            node.placements().currentOrDefault(),
+            before == null ? null : before.map());
     ranges.add(map);
     charts.add(
         new ChartHistory.Sample(

@@ -7,6 +7,7 @@ import io.massifdb.cluster.membership.NodeStates;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.placement.SpanPlacements;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,7 +29,8 @@ public record RangeMap(
   public static final String STALLED = "stalled";
 
   /** A range that no answering node has is taken over from {@code before}. */
-  static RangeMap of(long time, StatusReport report, @Nullable RangeMap before) {
+  static RangeMap of(
+      long time, StatusReport report, SpanPlacements placements, @Nullable RangeMap before) {
     SortedMap<NodeId, String> nodes = new TreeMap<>();
     for (NodeDescriptor member : report.members()) {
       String state = NodeStates.of(member.id(), report);
@@ -44,7 +46,8 @@ public record RangeMap(
     if (before != null) {
       before.ranges.forEach(range -> place(range.lost(), ranges));
     }
-    return new RangeMap(time, nodes, RangeHealth.of(report), List.copyOf(ranges.values()));
+    return new RangeMap(
+        time, nodes, RangeHealth.of(report, placements), List.copyOf(ranges.values()));
   }
 
   /** Unless its first key is taken. */
@@ -69,7 +72,7 @@ public record RangeMap(
   }
 
   public RangeHealth.State state(MappedRange range) {
-    return health.state(range.replicas(), range.learners());
+    return health.state(range.span().start(), range.replicas(), range.learners());
   }
 
   public int count(RangeHealth.State state) {

@@ -8,6 +8,7 @@ import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.placement.SpanPlacements;
 import io.massifdb.rangestore.RangeLoad;
 import java.util.Arrays;
 import java.util.List;
@@ -44,13 +45,16 @@ class RangeHistoryTest {
         1000,
         1,
         null,
-        new RangeLoad(load, 0, null, false));
+        new RangeLoad(load, 0, null, false, null));
   }
 
   private void see(long second, List<NodeId> down, List<RangeReport> ranges) {
     last =
         RangeMap.of(
-            second * 1000, new StatusReport(MEMBERS, ranges, down, Map.of(), List.of()), last);
+            second * 1000,
+            new StatusReport(MEMBERS, ranges, down, Map.of(), List.of()),
+            SpanPlacements.DEFAULT,
+            last);
     history.add(last);
   }
 

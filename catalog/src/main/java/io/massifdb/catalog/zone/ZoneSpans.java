@@ -1,0 +1,77 @@
+package io.massifdb.catalog.zone;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.placement.Placement;
+import io.massifdb.kvapi.placement.SpanPlacements;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/// Lays the zone configurations of a catalog over the key space.
+///
+/// The keys between two tables hold what was dropped, and tables that are still to be made. They
+/// follow the database of the table before them, so that its tables need no borders between them.
+/// Where another database may come next, they do so only if that costs no replicas and no history.
+public final class ZoneSpans {
+  private ZoneSpans() {}
+
+  /// A table, or a database with its large objects.
+  private record Owner(long databaseId, Placement own, Placement database) {}
+
+  public static SpanPlacements of(CatalogSnapshot catalog) {
+    Placement usual = Zones.ofCluster(catalog);
+    NavigableMap<Long, Owner> owners = owners(catalog);
+    Map<Key, Placement> starts = new HashMap<>(Map.of(Keys.TABLES_START, usual));
+    int replicas = usual.replicas();
+    for (Map.Entry<Long, Owner> entry : owners.entrySet()) {
+      Owner owner = entry.getValue();
+      Map.Entry<Long, Owner> next = owners.higherEntry(entry.getKey());
+      boolean staysInDatabase =
+          (next != null && next.getValue().databaseId == owner.databaseId)
+              || (owner.database.replicas() >= usual.replicas()
+                  && Objects.equals(owner.database.gcTtl(), usual.gcTtl()));
+      starts.put(start(entry.getKey()), owner.own);
+      starts.put(start(entry.getKey() + 1), staysInDatabase ? owner.database : usual);
+      replicas = Math.max(replicas, owner.own.replicas());
+    }
+    return SpanPlacements.of(ofSystem(usual, replicas), starts);
+  }
+
+  /// Every table needs the system's ranges, so those must survive what the safest table survives.
+  private static Placement ofSystem(Placement usual, int mostReplicas) {
+    int replicas = usual.constraints().isEmpty() ? mostReplicas : usual.replicas();
+    return new Placement(
+        Math.max(replicas, Placement.DEFAULT.replicas()),
+        usual.constraints(),
+        usual.leasePreferences(),
+        usual.gcTtl());
+  }
+
+  private static NavigableMap<Long, Owner> owners(CatalogSnapshot catalog) {
+    NavigableMap<Long, Owner> owners = new TreeMap<>();
+    for (DatabaseDescriptor database : catalog.databases()) {
+      Placement placement = Zones.of(catalog, database);
+      owners.put(database.id(), new Owner(database.id(), placement, placement));
+    }
+    for (Relation relation : catalog.relations()) {
+      Owner database = owners.get(relation.databaseId());
+      if (relation instanceof TableDescriptor table && !table.isView() && database != null) {
+        Placement own = table.properties().zone().under(database.own);
+        owners.put(table.id(), new Owner(table.databaseId(), own, database.own));
+      }
+    }
+    return owners;
+  }
+
+  private static Key start(long id) {
+    return new Key(KeyCodec.tablePrefix(id));
+  }
+}

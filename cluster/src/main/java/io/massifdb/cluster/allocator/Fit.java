@@ -1,0 +1,47 @@
+package io.massifdb.cluster.allocator;
+
+import io.massifdb.cluster.allocator.ClusterView.Health;
+import io.massifdb.cluster.placement.Spread;
+import io.massifdb.kvapi.Locality;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.placement.Placement;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * How well some nodes would serve as the voters of a range. Less is better, and each part beats all
+ * later ones. {@link Repair} improves it, and no rule that balances makes it worse.
+ *
+ * @param leaseRank of the best lease preference that a voter meets
+ */
+record Fit(int dead, int leaving, Spread spread, int full, int leaseRank)
+    implements Comparable<Fit> {
+  private static final Comparator<Fit> ORDER =
+      Comparator.comparingInt(Fit::dead)
+          .thenComparingInt(Fit::leaving)
+          .thenComparing(Fit::spread)
+          .thenComparingInt(Fit::full)
+          .thenComparingInt(Fit::leaseRank);
+
+  static Fit of(ClusterView view, Placement placement, Collection<NodeId> voters) {
+    List<Health> health = voters.stream().map(view::health).toList();
+    List<Locality> places = voters.stream().map(view::locality).toList();
+    return new Fit(
+        Collections.frequency(health, Health.DEAD),
+        Collections.frequency(health, Health.LEAVING),
+        Spread.of(placement, places),
+        Collections.frequency(health, Health.FULL),
+        places.stream().mapToInt(placement::leaseRank).min().orElse(0));
+  }
+
+  boolean isBetterThan(Fit other) {
+    return compareTo(other) < 0;
+  }
+
+  @Override
+  public int compareTo(Fit other) {
+    return ORDER.compare(this, other);
+  }
+}

@@ -1,0 +1,59 @@
+package io.massifdb.cluster.allocator;
+
+import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.kvapi.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the allocator remembers of load from round to round, so that a burst or a share near a
+ * threshold moves nothing. Confined to the allocator's thread.
+ */
+final class LoadMemory {
+  private static final long WANTED_NANOS = Duration.ofSeconds(30).toNanos();
+
+  private record Wish(NodeId gateway, long nanos) {}
+
+  private final Map<Long, Wish> wishes = new HashMap<>();
+  private final Map<NodeId, Long> overloadedSince = new TreeMap<>();
+
+  /** The range's main gateway; if it has none now, the leaseholder if that lately was. */
+  @Nullable NodeId wantedBy(RangeReport range, long nowNanos) {
+    NodeId gateway = range.wantedBy();
+    if (gateway != null) {
+      wishes.put(range.id(), new Wish(gateway, nowNanos));
+      return gateway;
+    }
+    Wish wish = wishes.get(range.id());
+    return wish != null && wish.gateway.equals(range.leaseholder()) ? wish.gateway : null;
+  }
+
+  /** Returns those of the nodes that have been overloaded in every round for so long. */
+  Set<NodeId> round(List<NodeId> overloaded, Duration patience, long nowNanos) {
+    wishes.values().removeIf(wish -> nowNanos - wish.nanos > WANTED_NANOS);
+    overloadedSince.keySet().retainAll(overloaded);
+    Set<NodeId> lasting = new TreeSet<>();
+    for (NodeId node : overloaded) {
+      if (nowNanos - overloadedSince.computeIfAbsent(node, _ -> nowNanos) >= patience.toNanos()) {
+        lasting.add(node);
+      }
+    }
+    return lasting;
+  }
+
+  /** Whether the next round may decide otherwise although nothing changes. */
+  boolean isWatching() {
+    return !overloadedSince.isEmpty();
+  }
+
+  /** Rounds were left out, so nobody knows whether an overload lasted. */
+  void forgetOverloads() {
+    overloadedSince.clear();
+  }
+}

@@ -1,0 +1,16 @@
+package io.massifdb.cluster.allocator;
+
+import io.massifdb.kvapi.placement.SpanPlacements;
+import io.massifdb.kvapi.settings.ClusterSettings;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the allocator knows without asking other nodes.
+ *
+ * @param placements null until the node has read the catalog
+ * @param hosts how many machines the members run on
+ */
+public record Surroundings(
+    Supplier<@Nullable SpanPlacements> placements, ClusterSettings settings, IntSupplier hosts) {}

@@ -1,0 +1,122 @@
+package io.massifdb.rangestore.load;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Request;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the key that divides the load of a hot range. It chooses a key from one window of sampled
+ * batches and offers it only if the next window confirms it. So it offers none for a single hot
+ * key, for a tail that moves on, or where many batches would reach across the border: those would
+ * become commits in two phases. It takes samples only while the range is hot. Not thread-safe.
+ */
+public final class SplitFinder {
+  private static final long WINDOW_NANOS = Duration.ofSeconds(2).toNanos();
+  private static final int SAMPLES_MIN = 64;
+  private static final int SAMPLES_MAX = 128;
+  private static final int CANDIDATES = 8;
+
+  /** Each side gets at least one batch in so many. */
+  private static final int SIDE_PART = 4;
+
+  /** At most one batch, and one write, in so many may have keys on both sides. */
+  private static final int CROSSING_PART = 10;
+
+  private record Sample(Key start, Key end, boolean writes) {}
+
+  private final Deque<Sample> samples = new ArrayDeque<>(0);
+  private final Function<Key, @Nullable Key> rowFrom;
+  private boolean hot;
+  private long sinceNanos;
+  private @Nullable Key candidate;
+  private @Nullable Key confirmed;
+
+  /**
+   * @param rowFrom the first stored row at or after a key, since a scan may start inside a row
+   */
+  public SplitFinder(Function<Key, @Nullable Key> rowFrom) {
+    this.rowFrom = rowFrom;
+  }
+
+  public void sample(List<Request> batch, boolean writes) {
+    if (!hot) {
+      return;
+    }
+    Key start = Key.MAX;
+    Key end = Key.MIN;
+    for (Request request : batch) {
+      KeySpan span = request.span();
+      start = span.start().compareTo(start) < 0 ? span.start() : start;
+      end = span.end().compareTo(end) > 0 ? span.end() : end;
+    }
+    if (samples.size() == SAMPLES_MAX) {
+      samples.removeFirst();
+    }
+    samples.addLast(new Sample(start, end, writes));
+  }
+
+  /** Returns the confirmed key, or null. */
+  public @Nullable Key look(boolean isHot, long nowNanos) {
+    if (isHot != hot) {
+      hot = isHot;
+      candidate = null;
+      confirmed = null;
+      nextWindow(nowNanos);
+    } else if (samples.size() >= SAMPLES_MIN && nowNanos - sinceNanos >= WINDOW_NANOS) {
+      confirmed = candidate != null && smallerSide(candidate) > 0 ? candidate : null;
+      candidate = confirmed != null ? confirmed : best();
+      nextWindow(nowNanos);
+    }
+    return confirmed;
+  }
+
+  private void nextWindow(long nowNanos) {
+    samples.clear();
+    sinceNanos = nowNanos;
+  }
+
+  private @Nullable Key best() {
+    List<Key> starts = samples.stream().map(Sample::start).sorted().toList();
+    Key best = null;
+    int most = 0;
+    for (int i = 1; i < CANDIDATES; i++) {
+      Key key = starts.get(starts.size() * i / CANDIDATES);
+      int side = smallerSide(key);
+      if (side > most) {
+        best = key;
+        most = side;
+      }
+    }
+    return best == null ? null : rowFrom.apply(best);
+  }
+
+  /** How many samples the smaller side gets; 0 if the key is of no use. */
+  private int smallerSide(Key key) {
+    int left = 0;
+    int right = 0;
+    int writes = 0;
+    int crossingWrites = 0;
+    for (Sample sample : samples) {
+      writes += sample.writes ? 1 : 0;
+      if (sample.start.compareTo(key) >= 0) {
+        right++;
+      } else if (sample.end.compareTo(key) <= 0) {
+        left++;
+      } else if (sample.writes) {
+        crossingWrites++;
+      }
+    }
+    int side = Math.min(left, right);
+    boolean divides =
+        side * SIDE_PART >= samples.size()
+            && (samples.size() - left - right) * CROSSING_PART <= samples.size()
+            && crossingWrites * CROSSING_PART <= writes;
+    return divides ? side : 0;
+  }
+}

@@ -1,0 +1,63 @@
+package io.massifdb.server.placement;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.zone.ZoneSpans;
+import io.massifdb.catalog.zone.Zones;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.placement.SpanPlacements;
+import io.massifdb.kvapi.port.Retention;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The placements of the node's catalog, computed when somebody asks after a change. Thread-safe.
+ */
+public final class CatalogPlacements {
+  private record Computed(CatalogSnapshot catalog, SpanPlacements placements, boolean configured) {}
+
+  private final Supplier<CatalogSnapshot> catalogs;
+  private volatile Computed computed =
+      new Computed(CatalogSnapshot.empty(), SpanPlacements.DEFAULT, false);
+
+  public CatalogPlacements(Supplier<CatalogSnapshot> catalogs) {
+    this.catalogs = catalogs;
+  }
+
+  /** Null until the node has read the catalog: nothing may be merged, moved or discarded yet. */
+  public @Nullable SpanPlacements current() {
+    CatalogSnapshot catalog = catalogs.get();
+    if (catalog.version() == 0) {
+      return null;
+    }
+    Computed last = computed;
+    if (last.catalog.version() != catalog.version()) {
+      // Who has configured nothing pays for what changed, not for every table.
+      boolean configured =
+          last.configured
+              || catalog.changesSince(last.catalog).stream()
+                  .anyMatch(change -> !Zones.own(change.after()).isInherited());
+      last =
+          new Computed(
+              catalog, configured ? ZoneSpans.of(catalog) : SpanPlacements.DEFAULT, configured);
+      computed = last;
+    }
+    return last.placements;
+  }
+
+  public @Nullable Retention retention() {
+    SpanPlacements placements = current();
+    return placements == null ? null : placements::gcTtl;
+  }
+
+  /** For those who only report. */
+  public SpanPlacements currentOrDefault() {
+    return Objects.requireNonNullElse(current(), SpanPlacements.DEFAULT);
+  }
+
+  /** Whether the ranges on both sides of the key must stay apart. */
+  public boolean isBorder(Key key) {
+    SpanPlacements placements = current();
+    return placements == null || placements.isBorder(key);
+  }
+}

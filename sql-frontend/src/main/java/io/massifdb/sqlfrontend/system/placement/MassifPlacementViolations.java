@@ -1,0 +1,26 @@
+package io.massifdb.sqlfrontend.system.placement;
+
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+import java.util.List;
+
+/// `massif_internal.massif_placement_violations`: how ranges differ from their zone configurations.
+public final class MassifPlacementViolations extends ListedTable {
+  public MassifPlacementViolations() {
+    super(SystemSchemas.MASSIF_INTERNAL, "massif_placement_violations");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    for (PlacementState.RangeViolation violation :
+        database.state().placement().map(PlacementState::violations).orElse(List.of())) {
+      rows.add()
+          .set("range_id", violation.rangeId())
+          .set("table_name", violation.tableName())
+          .set("violation", violation.kind())
+          .set("detail", violation.detail());
+    }
+  }
+}
