@@ -6,6 +6,7 @@ import io.massifdb.simulation.workload.Actor;
 import io.massifdb.simulation.workload.Connection;
 import io.massifdb.simulation.workload.Workload;
 import io.massifdb.simulation.workload.World;
+import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
@@ -13,6 +14,7 @@ import io.massifdb.testkit.VirtualClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The clients of a run: brings a workload's actors into the simulated world. */
 final class Crew implements World {
@@ -74,6 +76,7 @@ final class Crew implements World {
         () -> {
           Actor setup = actor(0);
           workload.setup().forEach(setup::untilDone);
+          workload.prepare(setup);
           int splits = random.nextInt(FIRST_SPLITS_MAX + 1);
           for (int i = 0; i < splits; i++) {
             setup.attempt(workload.split(random));
@@ -163,6 +166,14 @@ final class Crew implements World {
       throw new SqlException(SqlState.CONNECTION_FAILURE, machine.id() + " is down");
     }
     return SimulatedClient.connect(timeline, clock, name, port, database);
+  }
+
+  @Override
+  public void onAnyNode(Consumer<SqlServices> work) {
+    SimulatedSqlPort port = cluster.machines().get(random.nextInt(cluster.machines().size())).sql();
+    if (port != null) {
+      port.spawn(work);
+    }
   }
 
   @Override

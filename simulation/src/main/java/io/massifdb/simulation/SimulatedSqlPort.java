@@ -1,11 +1,13 @@
 package io.massifdb.simulation;
 
 import io.massifdb.server.node.Node;
+import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Where clients reach a node in one of its lives. Turns them away until the node serves. */
@@ -46,6 +48,14 @@ final class SimulatedSqlPort {
         new ServerConnection(socket, random.split("session " + connections), () -> node);
     scheduler.spawn("session", connection::run);
     return socket;
+  }
+
+  /** Runs work beside the node's sessions, if it serves. */
+  void spawn(Consumer<SqlServices> work) {
+    Node serving = node;
+    if (serving != null) {
+      scheduler.spawn("work on the node", () -> work.accept(serving.services()));
+    }
   }
 
   /** All connections break; clients notice a little later. */

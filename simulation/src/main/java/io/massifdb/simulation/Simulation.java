@@ -58,6 +58,10 @@ public final class Simulation {
         settings.workload() == WorkloadKind.LARGE || settings.workload() == WorkloadKind.INGESTION
             ? settings.focus().with(Focus.TinyLimit.WRITE_BUFFER)
             : settings.focus();
+    if (settings.workload() == WorkloadKind.CHANGES) {
+      focus = focus.with(Focus.TinyLimit.VERSIONS);
+      focus = random.split("buffer").chance(0.5) ? focus.with(Focus.TinyLimit.WRITE_BUFFER) : focus;
+    }
     cluster = new SimulatedCluster(timeline, random.split("cluster"), plan, settings.bug(), focus);
     scheduler = new SimulatedScheduler(timeline, "world");
     VirtualClock clock = new VirtualClock(timeline, scheduler);

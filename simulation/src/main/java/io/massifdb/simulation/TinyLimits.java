@@ -1,9 +1,11 @@
 package io.massifdb.simulation;
 
 import io.massifdb.cluster.allocator.AllocatorSettings;
+import io.massifdb.execution.feed.FeedServices;
 import io.massifdb.kvapi.admission.AdmissionSettings;
 import io.massifdb.rangestore.HistorySettings;
 import io.massifdb.rangestore.MvccSettings;
+import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.rangestore.loop.LoopSettings;
@@ -13,6 +15,7 @@ import io.massifdb.server.node.NodeSettings;
 import io.massifdb.simulation.Focus.TinyLimit;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.txnlayer.TransactionLimits;
+import io.massifdb.txnlayer.changes.ChangeReader;
 import java.time.Duration;
 import java.util.Set;
 
@@ -68,6 +71,7 @@ final class TinyLimits {
     if (history.chance(0.7) || wanted.contains(TinyLimit.VERSIONS)) {
       settings = settings.withMvcc(settings.mvcc().withHistory(history(history)));
     }
+    settings = changes(random.split("changes"), settings);
     if (random.chance(0.7)) {
       settings = settings.withRows(rows(random));
     }
@@ -138,6 +142,16 @@ final class TinyLimits {
         Duration.ofMillis(100L + random.nextInt(900)),
         1 + random.nextInt(20),
         1 << random.nextInt(7));
+  }
+
+  /** Readers of changes follow closely, in pages and windows of a few rows, with short logs. */
+  private static NodeSettings changes(SeededRandom random, NodeSettings settings) {
+    return settings
+        .withDefault(FeedServices.LAG, Duration.ofMillis(10L << random.nextInt(6)))
+        .withDefault(FeedServices.SORT_BYTES, 2_000L << random.nextInt(10))
+        .withDefault(FeedServices.WINDOW_BYTES, 2_000L << random.nextInt(10))
+        .withDefault(ChangeReader.PAGE_BYTES, 200L << random.nextInt(10))
+        .withDefault(StoreHistory.LOG_BYTES, 500L << random.nextInt(12));
   }
 
   private static MvccSettings mvcc(SeededRandom random) {

@@ -25,6 +25,11 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.kvapi.changes.Change;
+import io.massifdb.kvapi.changes.ChangeMode;
+import io.massifdb.kvapi.changes.ChangePage;
+import io.massifdb.kvapi.changes.ChangePosition;
+import io.massifdb.kvapi.changes.ChangeQuery;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -114,7 +119,7 @@ final class Samples {
         new RangeEpoch(random.nextLong(99), random.nextLong(99)));
   }
 
-  static final int REQUEST_CASES = 28;
+  static final int REQUEST_CASES = 30;
 
   Request request(int which) {
     LockStrength lock = oneOf(List.of(LockStrength.values()));
@@ -178,6 +183,23 @@ final class Samples {
             entries.take(), timestamp(), maybeTimestamp(), random.nextBoolean());
       }
       case 24 -> new Request.Upkeep.ReleaseBorder(key());
+      case 28 -> new Request.Upkeep.KeepHistory(span(), timestamp(), timestamp());
+      case 29 -> {
+        ChangeMode mode = oneOf(List.of(ChangeMode.values()));
+        KeySpans spans =
+            new KeySpans(List.of(KeySpan.prefix(Key.of(4)), KeySpan.prefix(Key.of(7))));
+        Timestamp from = mode == ChangeMode.LIVE ? Timestamp.ZERO : timestamp();
+        yield new Request.Upkeep.ReadChanges(
+            new ChangeQuery(
+                spans,
+                from,
+                Timestamp.max(from, timestamp()),
+                mode,
+                random.nextBoolean(),
+                random.nextBoolean()),
+            timestamp(),
+            random.nextLong(999));
+      }
       case 27 -> new Request.Upkeep.MeasureSpan(span());
       case 25 ->
           new Request.Upkeep.ChangeVoters(
@@ -198,7 +220,7 @@ final class Samples {
     };
   }
 
-  static final int ANSWER_CASES = 18;
+  static final int ANSWER_CASES = 19;
 
   Answer answer(int which) {
     @Nullable Key resume = random.nextBoolean() ? key() : null;
@@ -227,6 +249,12 @@ final class Samples {
       case 14 -> new Answer.InPlace(random.nextBoolean());
       case 15 -> random.nextBoolean() ? new Answer.Done() : new Answer.Partial(key());
       case 16 -> new Answer.MetaConflict(maybeBytes());
+      case 18 ->
+          new Answer.Changes(
+              new ChangePage(
+                  list(() ->
+                      new Change(key(), timestamp(), transaction(), maybeBytes(), maybeBytes())),
+                  resume == null ? null : new ChangePosition(resume, timestamp())));
       case 17 ->
           new Answer.Size(
               random.nextLong(1L << 40), random.nextLong(1L << 30), random.nextLong(1L << 30));

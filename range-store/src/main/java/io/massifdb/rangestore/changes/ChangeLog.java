@@ -24,6 +24,7 @@ public final class ChangeLog {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Deque<Entry> entries = new ArrayDeque<>();
+  private final QuietIntents intents = new QuietIntents();
   private final LongSupplier bytesMax;
   private long bytes;
 
@@ -113,6 +114,10 @@ public final class ChangeLog {
     }
   }
 
+  public QuietIntents intents() {
+    return intents;
+  }
+
   /** Nobody has read it for a while; it answers nothing any more. */
   public boolean isClosed() {
     return closed;
@@ -120,6 +125,7 @@ public final class ChangeLog {
 
   void close() {
     closed = true;
+    intents.close();
     trim();
   }
 

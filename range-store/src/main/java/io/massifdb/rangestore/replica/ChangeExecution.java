@@ -53,13 +53,14 @@ final class ChangeExecution {
     if (tenure == null) {
       return replica.notLeaseholder();
     }
+    ChangeLog log =
+        tenure.written().log(query.follows() ? replica.services().history().logs() : null);
+    IntentClearance intents = new IntentClearance(replica, query.to(), log, deadline);
     BatchResult refusal = seal(tenure);
     if (refusal != null) {
       return refusal;
     }
-    ChangeLog log =
-        tenure.written().log(query.follows() ? replica.services().history().logs() : null);
-    KeySpans settled = new IntentClearance(replica, query.to(), deadline).clear(query.spans());
+    KeySpans settled = intents.clear(query.spans());
     if (settled == null) {
       return refused(Answer.Reason.DEADLINE, "a transaction is still committing");
     }

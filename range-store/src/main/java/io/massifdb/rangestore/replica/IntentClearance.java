@@ -1,26 +1,23 @@
 package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.CoordinatorStanding;
-import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
-import io.massifdb.kvapi.admission.Work;
+import io.massifdb.rangestore.changes.ChangeLog;
+import io.massifdb.rangestore.changes.IntentWalk;
+import io.massifdb.rangestore.changes.IntentWalk.Met;
+import io.massifdb.rangestore.changes.QuietIntents;
 import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
 import io.massifdb.rangestore.mvcc.Intent;
-import io.massifdb.rangestore.mvcc.IntentCursor;
-import io.massifdb.rangestore.mvcc.MvccReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +34,8 @@ final class IntentClearance {
   private final StoreServices services;
   private final TransactionPusher pusher;
   private final Timestamp upTo;
+  private final @Nullable QuietIntents quiet;
+  private final long watched;
   private final Deadline deadline;
 
   /** Transactions that are aborted, or commit above {@code upTo}. */
@@ -44,14 +43,17 @@ final class IntentClearance {
 
   private final Map<TransactionId, CoordinatorStanding> standings = new HashMap<>();
 
-  /** The intents of one transaction that are in the way, and any one of them. */
-  private record Met(Intent intent, List<Key> keys) {}
+  /** Kept here too, since the store may forget a fate between two looks. */
+  private final Map<TransactionId, Fate> fates = new HashMap<>();
 
-  IntentClearance(Replica replica, Timestamp upTo, Deadline deadline) {
+  /** To be made before the spans are latched. */
+  IntentClearance(Replica replica, Timestamp upTo, @Nullable ChangeLog log, Deadline deadline) {
     this.replica = replica;
     this.services = replica.services();
     this.pusher = new TransactionPusher(services.sender());
     this.upTo = upTo;
+    this.quiet = log == null ? null : log.intents();
+    this.watched = quiet == null ? 0 : quiet.watched();
     this.deadline = deadline;
   }
 
@@ -61,14 +63,16 @@ final class IntentClearance {
     Duration pause = Duration.ZERO;
     Deadline inquiry = Deadline.after(services.clock(), replica.settings().holderInquiry());
     while (true) {
-      Map<TransactionId, Met> met = new LinkedHashMap<>();
-      page = walk(page, met);
+      IntentWalk walk = new IntentWalk(replica.reader(), upTo, quiet, watched, this::hasEnded);
+      page = walk.over(page);
+      List<Met> met = new ArrayList<>(walk.met());
+      met.removeIf(this::isPassed);
       if (inquiry.isPast()) {
-        met.values().stream().limit(2).forEach(one -> askGateway(one.intent()));
+        met.stream().limit(2).forEach(one -> askGateway(one.intent()));
         inquiry = Deadline.after(services.clock(), replica.settings().holderInquiry());
       }
-      met.values().forEach(this::settle);
-      if (passed.containsAll(met.keySet())) {
+      met.forEach(this::settle);
+      if (met.stream().allMatch(this::isPassed)) {
         return page;
       }
       if (deadline.isPast()) {
@@ -81,27 +85,16 @@ final class IntentClearance {
     }
   }
 
-  /** Collects what is in the way in one page of intents, and returns the page. */
-  private KeySpans walk(KeySpans spans, Map<TransactionId, Met> met) {
-    MvccReader reader = replica.reader();
-    int left = 8 * services.intents().limits().pageIntents();
-    for (KeySpan span : spans.all()) {
-      try (IntentCursor cursor = reader.intentsIn(span)) {
-        while (cursor.advance()) {
-          if (left-- == 0) {
-            return Objects.requireNonNull(spans.within(new KeySpan(Key.MIN, cursor.key())));
-          }
-          Work.checkpoint();
-          Intent intent = cursor.intent();
-          if (!intent.timestamp().isAfter(upTo) && !passed.contains(intent.transaction())) {
-            met.computeIfAbsent(intent.transaction(), _ -> new Met(intent, new ArrayList<>()))
-                .keys()
-                .add(cursor.key());
-          }
-        }
-      }
-    }
-    return spans;
+  private boolean isPassed(Met met) {
+    return passed.contains(met.intent().transaction());
+  }
+
+  private boolean hasEnded(TransactionId transaction) {
+    return fate(transaction) != null;
+  }
+
+  private @Nullable Fate fate(TransactionId transaction) {
+    return fates.computeIfAbsent(transaction, services.intents().finished()::find);
   }
 
   /** The record of a transaction whose gateway is gone need not be waited for (F34). */
@@ -112,7 +105,7 @@ final class IntentClearance {
 
   private void settle(Met met) {
     TransactionId transaction = met.intent().transaction();
-    Fate fate = services.intents().finished().find(transaction);
+    Fate fate = fate(transaction);
     if (fate == null) {
       RecordState state =
           pusher.push(
@@ -127,6 +120,7 @@ final class IntentClearance {
         }
         return;
       }
+      fates.put(transaction, fate);
       services.intents().finished().add(transaction, fate);
     }
     Timestamp committedAt = fate.committedAt();

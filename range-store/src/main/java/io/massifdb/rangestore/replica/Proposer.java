@@ -72,6 +72,9 @@ final class Proposer {
   private static byte[] encode(
       Tenure tenure, RangeEpoch epoch, MvccWriter writer, Command.Effects effects) {
     tenure.written().note(writer.writtenRows(), writer.newest());
+    if (writer.touchesIntents()) {
+      tenure.written().noteIntents(writer.batch());
+    }
     return new Command(
             tenure.term(),
             0,

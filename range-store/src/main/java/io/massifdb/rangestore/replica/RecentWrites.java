@@ -2,6 +2,7 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.changes.ChangeLog;
 import io.massifdb.rangestore.changes.ChangeLogs;
 import java.util.List;
@@ -49,6 +50,14 @@ final class RecentWrites {
     ChangeLog open = log.get();
     if (open != null && !open.isClosed() && !keys.isEmpty()) {
       open.add(keys, at);
+    }
+  }
+
+  /** The batch writes or removes intents. */
+  void noteIntents(WriteBatch batch) {
+    ChangeLog open = log.get();
+    if (open != null) {
+      open.intents().touch(batch);
     }
   }
 

@@ -208,7 +208,23 @@ public enum PlantedBug {
       no("sqlengine.cursor.Portal", "rewind")),
   RETRY_AFTER_SEEN(
       "a transaction is run again although its client has seen something of it",
-      yes("sqlengine.transaction.SessionTransaction", "canRestart"));
+      yes("sqlengine.transaction.SessionTransaction", "canRestart")),
+
+  // ---- changes
+  CHANGES_NOT_SEALED(
+      "a range lets writes beneath changes that it has answered",
+      no("rangestore.replica.ChangeExecution", "seal")),
+  CHANGES_PASS_INTENTS(
+      "a reader of changes takes every transaction in its way for pushed",
+      yes("rangestore.replica.IntentClearance", "isPassed")),
+  CHANGE_LOG_WITHOUT_FLOOR(
+      "the log of written keys answers for the time before it began",
+      no("rangestore.changes.ChangeLog", "missesUpTo")),
+  HOLDS_IGNORED(
+      "garbage collection takes every hold for lost", yes("cluster.holds.Holds", "isLost")),
+  HOLD_NOT_FENCED(
+      "a collector acts on the holds that it read before a new one was granted",
+      yes("rangestore.changes.HoldFence", "admits"));
 
   /** What sees most bugs at the least price. */
   private static final List<WorkloadKind> USUAL =
@@ -244,6 +260,12 @@ public enum PlantedBug {
           case EXPIRY_NOT_CHECKED, CHANGE_DOES_NOT_WAIT, OLD_DEFINITION_USED -> List.of(DDL);
           case SCANNED_ROWS_NOT_GUARDED -> List.of(WorkloadKind.QUEUE);
           case BACKUP_WITHOUT_REVISIONS -> List.of(WorkloadKind.BACKUP);
+          case CHANGES_NOT_SEALED,
+              CHANGES_PASS_INTENTS,
+              CHANGE_LOG_WITHOUT_FLOOR,
+              HOLDS_IGNORED,
+              HOLD_NOT_FENCED ->
+              List.of(WorkloadKind.CHANGES);
           case PARENT_NOT_LOOKED_FOR -> List.of(WorkloadKind.REFERENCES);
           case PLAN_OF_OLD_TABLE -> List.of(DDL, DDL_COLUMNS, TRUNCATE);
           case SCAN_IGNORES_INTENTS -> List.of(RANGES, BANK_INDEX, SETS);
@@ -345,6 +367,8 @@ public enum PlantedBug {
           "rangestore.replica.LockHandOverTest#aLeaseThatIsLostTakesItsLocksAlong";
       case ORACLE_WITHOUT_LEASE_CHECK ->
           "txnlayer.oracle.OracleTest#whoHasLostTheLeaseDrawsNothing";
+      case HOLD_NOT_FENCED ->
+          "rangestore.replica.HistoryGuardTest#aCollectorWhoReadTheHoldsEarlierIsTurnedAway";
       case CHANGE_DOES_NOT_WAIT -> schemaLeases + "aChangeWaitsForWhoUsesItsTablesOnly";
       case OLD_DEFINITION_USED ->
           schemaLeases + "aTableThatChangedMeanwhileIsRefusedToAnOlderVersion";

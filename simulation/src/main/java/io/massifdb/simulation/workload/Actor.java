@@ -3,6 +3,7 @@ package io.massifdb.simulation.workload;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.simulation.workload.Connection.Answer;
+import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.Fate;
 import java.time.Duration;
@@ -267,6 +268,10 @@ public final class Actor {
         sleep(RECONNECT);
       }
     }
+  }
+
+  void onAnyNode(Consumer<SqlServices> work) {
+    world.onAnyNode(work);
   }
 
   public void sleep(Duration duration) {

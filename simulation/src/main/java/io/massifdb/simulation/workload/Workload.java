@@ -11,6 +11,9 @@ public interface Workload {
   /** Creates tables and rows; each statement is repeated until it succeeds. */
   List<String> setup();
 
+  /** What must be done after {@link #setup} and before the faults, and is no statement. */
+  default void prepare(Actor actor) {}
+
   /** One thing that a client does: mostly a transaction. */
   void act(Actor actor);
 

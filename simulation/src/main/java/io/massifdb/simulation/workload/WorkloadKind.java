@@ -38,6 +38,8 @@ public enum WorkloadKind {
   LARGE,
   /** A table that is truncated and loaded again by ingestion. */
   INGESTION,
+  /** Writers, and consumers of their changes that crash and resume. */
+  CHANGES,
   /** Values of sequences, taken on all nodes while they are set. */
   SEQUENCES,
   /** The bank, with backups and restores to chosen moments. */
@@ -69,6 +71,7 @@ public enum WorkloadKind {
       case QUEUE -> new QueueWorkload(isolation);
       case REFERENCES -> new ReferenceWorkload(isolation);
       case LARGE -> new LargeTransactionWorkload(random);
+      case CHANGES -> new ChangeWorkload(isolation, random);
       case INGESTION -> new IngestionWorkload();
       case SEQUENCES -> new SequenceWorkload(isolation, random);
       case BACKUP -> new BackupWorkload(isolation, random);

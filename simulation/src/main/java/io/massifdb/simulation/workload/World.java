@@ -1,7 +1,9 @@
 package io.massifdb.simulation.workload;
 
 import io.massifdb.expression.SqlException;
+import io.massifdb.sqlengine.session.SqlServices;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /** Where actors live. */
 public interface World {
@@ -11,6 +13,9 @@ public interface World {
    * @throws SqlException when that node cannot be reached now
    */
   Connection connect(String client, String database);
+
+  /** Starts work on a thread of some node, where it ends with a crash; not if that node is down. */
+  void onAnyNode(Consumer<SqlServices> work);
 
   void sleep(Duration duration);
 }
