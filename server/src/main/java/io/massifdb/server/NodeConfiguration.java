@@ -5,6 +5,7 @@ import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.NodeMemory;
+import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.sqlengine.audit.AuditSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param acceptsClock the wall clock is right, though it be far beyond the last timestamp
  * @param memory this node's share of the memory of its process
  * @param advertised the addresses that the node registers
+ * @param backups where SQL may keep backups on this node's file system
  */
 public record NodeConfiguration(
     Path data,
@@ -46,7 +48,8 @@ public record NodeConfiguration(
     LoginSettings logins,
     AuditSettings audit,
     Advertised advertised,
-    TelemetrySettings telemetry) {
+    TelemetrySettings telemetry,
+    DirectoryRules backups) {
   public static final long RANGE_SPLIT_BYTES = 64L << 20;
   public static final Duration GC_TTL = MvccSettings.DEFAULT.gcTtl();
   public static final Duration DEAD_AFTER = AllocatorSettings.DEFAULT.deadAfter();
@@ -95,6 +98,13 @@ public record NodeConfiguration(
         logins,
         audit,
         Advertised.AS_LISTENING,
-        TelemetrySettings.OFF);
+        TelemetrySettings.OFF,
+        DirectoryRules.ANYWHERE);
+  }
+
+  /** Where backups may lie: as {@link #backups} says, and not in the node's own directories. */
+  DirectoryRules backupDirectories() {
+    return backups.outside(
+        certificates == null ? List.of(data) : List.of(data, certificates.directory()));
   }
 }

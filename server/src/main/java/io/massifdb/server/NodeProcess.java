@@ -40,7 +40,6 @@ import io.massifdb.server.repair.StoreRepair;
 import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
 import io.massifdb.server.seam.VirtualThreadScheduler;
-import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.server.seam.archive.NodeDestinations;
 import io.massifdb.server.seam.inline.InlineScheduler;
 import io.massifdb.server.security.PrivateDirectory;
@@ -353,7 +352,7 @@ public final class NodeProcess implements AutoCloseable {
                 disk,
                 opened,
                 tracer,
-                new NodeDestinations(DirectoryRules.ANYWHERE)),
+                new NodeDestinations(configuration.backupDirectories())),
             identity,
             numbered(identity.self()),
             addresses,

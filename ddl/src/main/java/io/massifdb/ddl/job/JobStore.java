@@ -7,15 +7,10 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.txnlayer.CommitAmbiguousException;
-import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.NewestValue;
-import io.massifdb.txnlayer.ScanChunk;
-import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionCoordinator;
-import io.massifdb.txnlayer.TransactionException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -40,20 +34,18 @@ final class JobStore {
   private static final Key SUCCESSES = Key.of(0x03, 0x41);
   private static final Key ENTRIES = Key.of(0x03, 0x42);
   private static final Key FINISHED = Key.of(0x03, 0x43);
-  private static final int ATTEMPTS = 10;
-  private static final Duration PAUSE = Duration.ofMillis(20);
   private static final Duration FINISHED_KEPT = Duration.ofDays(14);
   private static final int FINISHED_MAX = 1000;
 
   private final TransactionCoordinator transactions;
-  private final Clock clock;
+  private final JobTransactions records;
 
   /** The unfinished jobs, and when a job of each kind last succeeded. */
   record Overview(List<Job> active, Map<JobKind, Long> successMillis) {}
 
   JobStore(TransactionCoordinator transactions, Clock clock) {
     this.transactions = transactions;
-    this.clock = clock;
+    this.records = new JobTransactions(transactions, clock);
   }
 
   long nowMillis() {
@@ -70,7 +62,7 @@ final class JobStore {
   }
 
   Optional<Job> find(long id) {
-    return read(reader -> find(reader, id));
+    return records.read(reader -> find(reader, id));
   }
 
   private static Optional<Job> find(Transaction transaction, long id) {
@@ -81,7 +73,7 @@ final class JobStore {
   }
 
   List<Job> all() {
-    return read(reader ->
+    return records.read(reader ->
         Stream.concat(jobs(reader, ACTIVE).stream(), jobs(reader, FINISHED).stream())
             .sorted(Comparator.comparingLong(Job::id))
             .toList());
@@ -89,7 +81,7 @@ final class JobStore {
 
   Overview overview() {
     Overview overview = new Overview(new ArrayList<>(), new EnumMap<>(JobKind.class));
-    for (KeyValue pair : read(reader -> scan(reader, new KeySpan(ACTIVE, ENTRIES)))) {
+    for (KeyValue pair : records.read(reader -> scan(reader, new KeySpan(ACTIVE, ENTRIES)))) {
       byte[] value = Objects.requireNonNull(pair.value());
       if (pair.key().startsWith(ACTIVE)) {
         overview.active().add(JobCodec.decode(value));
@@ -104,13 +96,14 @@ final class JobStore {
   }
 
   byte[] details(long id) {
-    return read(reader -> Optional.ofNullable(reader.get(entry(id, 0, 0))))
+    return records
+        .read(reader -> Optional.ofNullable(reader.get(entry(id, 0, 0))))
         .orElseThrow(() -> new JobStoppedException(id));
   }
 
   List<byte[]> checkpoints(long id) {
     KeySpan span = new KeySpan(entry(id, 1, 0), key(ENTRIES, id).prefixEnd());
-    return read(reader -> scan(reader, span)).stream()
+    return records.read(reader -> scan(reader, span)).stream()
         .map(pair -> Objects.requireNonNull(pair.value()))
         .toList();
   }
@@ -121,7 +114,7 @@ final class JobStore {
 
   /** Changes an unfinished job in a transaction of its own; empty if there is none. */
   Optional<Job> update(long id, UnaryOperator<Job> change) {
-    return write(transaction -> update(transaction, id, change));
+    return records.write(transaction -> update(transaction, id, change));
   }
 
   /** The transaction commits only if nobody else has changed the record meanwhile. */
@@ -148,7 +141,7 @@ final class JobStore {
 
   /** Deletes the records of jobs that ended long ago, and the oldest if there are too many. */
   void forgetOld(long nowMillis) {
-    List<Job> finished = new ArrayList<>(read(reader -> jobs(reader, FINISHED)));
+    List<Job> finished = new ArrayList<>(records.read(reader -> jobs(reader, FINISHED)));
     finished.sort(Comparator.comparingLong(Job::finishedMillis).reversed());
     long oldestKept = nowMillis - FINISHED_KEPT.toMillis();
     long kept =
@@ -166,41 +159,7 @@ final class JobStore {
 
   /** The work may run several times, also after it has committed. */
   void change(Consumer<Transaction> work) {
-    var _ =
-        write(transaction -> {
-          work.accept(transaction);
-          return true;
-        });
-  }
-
-  private <T> T write(Function<Transaction, T> work) {
-    return transact(/* readOnly= */ false, work);
-  }
-
-  private <T> T read(Function<Transaction, T> work) {
-    return transact(/* readOnly= */ true, work);
-  }
-
-  private <T> T transact(boolean readOnly, Function<Transaction, T> work) {
-    for (int attempt = 1; ; attempt++) {
-      Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, readOnly);
-      try {
-        transaction.beginStatement();
-        T result = work.apply(transaction);
-        if (!readOnly) {
-          transaction.commit();
-        }
-        return result;
-      } catch (TransactionException e) {
-        boolean again = e instanceof CommitAmbiguousException || e.sqlState().startsWith("40");
-        if (!again || attempt == ATTEMPTS) {
-          throw e;
-        }
-      } finally {
-        transaction.rollback();
-      }
-      Pauses.sleep(clock, PAUSE.multipliedBy(attempt));
-    }
+    records.change(work);
   }
 
   private static List<Job> jobs(Transaction reader, Key prefix) {
@@ -210,15 +169,7 @@ final class JobStore {
   }
 
   private static List<KeyValue> scan(Transaction transaction, KeySpan span) {
-    List<KeyValue> found = new ArrayList<>();
-    try (ScanCursor cursor = transaction.scan(ScanSpec.all(span))) {
-      for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
-        if (chunk instanceof ScanChunk.Pairs(var pairs)) {
-          found.addAll(pairs);
-        }
-      }
-    }
-    return found;
+    return JobTransactions.scan(transaction, ScanSpec.all(span));
   }
 
   private static Key key(Key prefix, long id) {

@@ -15,6 +15,7 @@ import io.massifdb.server.log.ProcessLog;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.MemoryOptions;
 import io.massifdb.server.memory.MemoryPlan;
+import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.sqlengine.audit.AuditSettings;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -159,6 +160,14 @@ public final class StartCommand implements Callable<Integer> {
       description = "size of all audit files together; 0 turns the log off (default 256 MiB)")
   private long auditBytes = AuditSettings.DEFAULT.bytesMax();
 
+  @Option(
+      names = "--backup-dir",
+      paramLabel = "DIR|off",
+      description =
+          "backups in directories must lie below this one; off allows only S3 (default: anywhere"
+              + " but in directories of data and certificates)")
+  private @Nullable String backupDirectory;
+
   @Mixin private MemoryOptions memory = new MemoryOptions();
 
   @Mixin private TelemetryOptions telemetry = new TelemetryOptions();
@@ -278,7 +287,8 @@ public final class StartCommand implements Callable<Integer> {
                 new AuditSettings(
                     auditDirectory == null ? null : auditDirectory.toAbsolutePath(), auditBytes)),
         resolved.advertised().in(locality.resolve()),
-        telemetry.resolve(environment(), this::warn));
+        telemetry.resolve(environment(), this::warn),
+        checked("--backup-dir", () -> DirectoryRules.parse(backupDirectory)));
   }
 
   private LeaseSettings leases() {

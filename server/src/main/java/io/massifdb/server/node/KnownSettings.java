@@ -9,6 +9,7 @@ import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.server.repair.RepairSettings;
 import io.massifdb.sqlengine.backup.BackupSettings;
 import io.massifdb.sqlengine.restore.RestoreSettings;
+import io.massifdb.sqlengine.schedule.Schedules;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class KnownSettings {
     all.add(ChangeReader.PAGE_BYTES);
     all.add(StoreHistory.LOG_BYTES);
     all.addAll(BackupSettings.ALL);
+    all.add(Schedules.INTERVAL);
     all.addAll(RestoreSettings.ALL);
     all.addAll(RepairSettings.ALL);
     all.addAll(Thresholds.SETTINGS);

@@ -71,6 +71,7 @@ import io.massifdb.sqlengine.notification.NotificationHub;
 import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.restore.RestoreRunner;
+import io.massifdb.sqlengine.schedule.Schedules;
 import io.massifdb.sqlengine.schemachange.IndexJobs;
 import io.massifdb.sqlengine.sequence.RowIds;
 import io.massifdb.sqlengine.sequence.SequenceStore;
@@ -150,6 +151,7 @@ public final class Node implements ClusterService, AutoCloseable {
   private final SqlServices services;
   private final StatisticsCollection statistics;
   private final IndexJobs indexJobs;
+  private final Schedules schedules;
   private final RangeMoves moves;
   private final CatalogPlacements placements;
   private final Allocator allocator;
@@ -352,6 +354,7 @@ public final class Node implements ClusterService, AutoCloseable {
     services
         .jobs()
         .register(JobKind.RESTORE, new RestoreRunner(services, pull, seams.scheduler(), self.id()));
+    this.schedules = new Schedules(services, localRanges, seams.scheduler());
     services.backups().serve(services, self.id(), localRanges, seams.scheduler());
     this.health =
         new HealthMonitor(
@@ -527,6 +530,7 @@ public final class Node implements ClusterService, AutoCloseable {
     statistics.start(seams.scheduler());
     indexJobs.start(seams.scheduler());
     services.jobs().startAdopting();
+    schedules.start();
     allocator.start();
     health.start(seams.scheduler());
   }
@@ -596,6 +600,7 @@ public final class Node implements ClusterService, AutoCloseable {
     snapshots.close();
     statistics.close();
     indexJobs.close();
+    schedules.close();
     services.jobs().close();
     services.notifications().close();
     services.flows().close();

@@ -11,6 +11,7 @@ import io.massifdb.server.TelemetrySettings;
 import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.sqlengine.audit.AuditSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,7 +73,8 @@ final class Nodes implements AutoCloseable {
                 LoginSettings.DEFAULT,
                 AuditSettings.DEFAULT,
                 new Advertised(advertised(node).address(), "", "", new Locality("", "z" + node)),
-                TelemetrySettings.OFF)));
+                TelemetrySettings.OFF,
+                DirectoryRules.ANYWHERE)));
   }
 
   /** Restarts a node, or joins the fourth. */

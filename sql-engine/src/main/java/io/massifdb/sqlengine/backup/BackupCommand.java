@@ -63,7 +63,7 @@ final class BackupCommand {
         JobRows.time(planned.end()));
   }
 
-  private BackupRequest request(Statement.Backup backup, JobArguments arguments) {
+  BackupRequest request(Statement.Backup backup, JobArguments arguments) {
     Timestamp end =
         backup.asOf() == null
             ? null

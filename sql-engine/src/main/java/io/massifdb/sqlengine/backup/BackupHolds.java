@@ -22,7 +22,7 @@ import java.util.List;
  * The holds on history of backups. A job holds what it exports. A finished backup holds the history
  * after its end for the next incremental one, in place of the earlier backups of its series.
  */
-final class BackupHolds {
+public final class BackupHolds {
   /** So that a job that was paused and forgotten does not fill the disks. */
   private static final Duration JOB_HOLD = Duration.ofDays(2);
 
@@ -39,7 +39,8 @@ final class BackupHolds {
 
   void take(BackupSpec spec) {
     Timestamp from = spec.parent() == null ? spec.end() : spec.start();
-    holds.create(new Hold(jobHold(spec), jobHold(spec), spans(spec), from, until(JOB_HOLD)));
+    holds.create(
+        new Hold(jobHold(spec), jobHold(spec), spans(spec.scope()), from, until(JOB_HOLD)));
   }
 
   /** Nothing releases the hold of a job that fails after its point of no return. */
@@ -58,10 +59,11 @@ final class BackupHolds {
   /** After the backup is published. May be repeated. */
   void handOver(BackupSpec spec) {
     if (spec.historyKept().isPositive()) {
-      String name = "after backup " + spec.name();
+      String name = afterHold(spec.name());
       try {
         holds.create(
-            new Hold(name, spec.series(), spans(spec), spec.end(), until(spec.historyKept())));
+            new Hold(
+                name, spec.series(), spans(spec.scope()), spec.end(), until(spec.historyKept())));
       } catch (RuntimeException e) {
         // The backup is good even if the job's own hold was lost, and the history with it.
         if (!isTooOld(e)) {
@@ -75,6 +77,15 @@ final class BackupHolds {
       }
     }
     release(spec);
+  }
+
+  /** For a schedule, which holds the history after its backup by itself. */
+  public static void releaseAfter(Holds holds, String backup) {
+    holds.find(afterHold(backup)).ifPresent(hold -> holds.release(hold.name(), hold.owner()));
+  }
+
+  private static String afterHold(String backup) {
+    return "after backup " + backup;
   }
 
   /** Says what to do if the failure is that history is gone. */
@@ -94,7 +105,7 @@ final class BackupHolds {
                 + " incremental one stays possible.");
   }
 
-  private static boolean isTooOld(RuntimeException failure) {
+  public static boolean isTooOld(RuntimeException failure) {
     return failure instanceof HoldLostException || JobErrors.toSql(failure).state().equals(TOO_OLD);
   }
 
@@ -107,10 +118,10 @@ final class BackupHolds {
   }
 
   /** A database may get tables anywhere in the key space. */
-  private static List<KeySpan> spans(BackupSpec spec) {
-    return spec.scope().kind() != BackupScope.Kind.TABLES
+  public static List<KeySpan> spans(BackupScope scope) {
+    return scope.kind() != BackupScope.Kind.TABLES
         ? List.of(Holds.EVERYTHING)
-        : spec.scope().ids().stream()
+        : scope.ids().stream()
             .map(id -> KeySpan.prefix(new Key(KeyCodec.tablePrefix(id))))
             .toList();
   }

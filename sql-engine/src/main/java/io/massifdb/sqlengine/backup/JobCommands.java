@@ -13,6 +13,7 @@ import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.restore.RestoreCommand;
+import io.massifdb.sqlengine.schedule.ScheduleCommands;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -49,6 +50,7 @@ public final class JobCommands {
       case Statement.ShowBackups _ -> ShowBackupCommand.CHAIN_COLUMNS;
       case Statement.ShowBackup _ -> ShowBackupCommand.OBJECT_COLUMNS;
       case Statement.Restore _ -> RestoreCommand.COLUMNS;
+      case Statement.ScheduleStatement schedule -> ScheduleCommands.columns(schedule);
       case Statement.ControlJob _ -> List.of();
     };
   }
@@ -82,6 +84,11 @@ public final class JobCommands {
         case Statement.Restore restore ->
             new RestoreCommand(session, services, restore, arguments)
                 .run(writer, rows, this::await);
+        case Statement.ScheduleStatement schedule -> {
+          BackupCommand command = new BackupCommand(session, services, this::await);
+          new ScheduleCommands(services, arguments, evaluation, rows, writer)
+              .run(schedule, backup -> command.request(backup, arguments));
+        }
         case Statement.ControlJob control -> control(control, arguments);
       }
     } catch (ArchiveException e) {

@@ -82,6 +82,9 @@ final class StatementParser {
     if (first.quoted || !Lexer.isWordStart(first.image.isEmpty() ? ' ' : first.image.charAt(0))) {
       throw in.syntaxError(first);
     }
+    if (ScheduleParser.applies(in)) {
+      return new ScheduleParser(this).statement();
+    }
     return switch (first.value) {
       case "insert" -> new DmlParser(this).insert(null);
       case "update" -> new DmlParser(this).update(null);

@@ -698,6 +698,48 @@ public sealed interface Statement {
     }
   }
 
+  /// A statement about schedules of backups.
+  sealed interface ScheduleStatement extends JobStatement {}
+
+  /// @param full null without FULL BACKUP, and with ALWAYS
+  record CreateSchedule(
+      TextArgument name,
+      boolean ifNotExists,
+      Backup backup,
+      TextArgument recurring,
+      @Nullable TextArgument full,
+      boolean alwaysFull,
+      Map<String, TextArgument> options)
+      implements ScheduleStatement {
+    @Override
+    public String command() {
+      return "CREATE SCHEDULE";
+    }
+  }
+
+  record ShowSchedules() implements ScheduleStatement {
+    @Override
+    public String command() {
+      return "SHOW SCHEDULES";
+    }
+  }
+
+  /// @param schedule its name or id
+  record ControlSchedule(Verb action, TextArgument schedule, boolean ifExists)
+      implements ScheduleStatement {
+    /// The word before SCHEDULE.
+    public enum Verb {
+      PAUSE,
+      RESUME,
+      DROP
+    }
+
+    @Override
+    public String command() {
+      return action + " SCHEDULE";
+    }
+  }
+
   // ---- upkeep and messages
 
   /// ANALYZE; no table means all.
