@@ -59,5 +59,7 @@ public enum Fault {
   MOVE,
   /** One node is to lose all its replicas; later it is taken back. */
   DECOMMISSION,
+  /** One replica comes to differ from the others. Only in runs with {@link Focus#DAMAGE}. */
+  DAMAGE,
   NOTHING
 }

@@ -59,10 +59,11 @@ record FaultPlan(
   /** Some seeds know all faults, some one, most a few. */
   private static Map<Fault, Integer> weights(SeededRandom random, Set<Fault> wanted) {
     double drawn = random.chance(0.2) ? 0 : random.chance(0.2) ? 0.9 : 0.5;
-    double zero = wanted.isEmpty() ? drawn : 0.9;
+    double zero = wanted.isEmpty() || wanted.contains(Fault.DAMAGE) ? drawn : 0.9;
     Map<Fault, Integer> weights = new EnumMap<>(Fault.class);
     for (Fault fault : Fault.values()) {
-      weights.put(fault, random.chance(zero) ? 0 : 1 + random.nextInt(WEIGHT_MAX));
+      weights.put(
+          fault, fault == Fault.DAMAGE || random.chance(zero) ? 0 : 1 + random.nextInt(WEIGHT_MAX));
     }
     weights.put(Fault.NOTHING, 1);
     wanted.forEach(fault -> weights.put(fault, WEIGHT_MAX));

@@ -14,6 +14,12 @@ import java.util.Set;
 public record Focus(Set<Fault> faults, Set<TinyLimit> limits, boolean slowClients) {
   public static final Focus NONE = new Focus(Set.of(), Set.of(), false);
 
+  /** Replicas are compared all the time, and must never be seen to differ. */
+  public static final Focus CHECKS = NONE.with(TinyLimit.CHECK_INTERVAL);
+
+  /** Beside the seed's own faults replicas are damaged, and must be repaired. */
+  public static final Focus DAMAGE = on(Fault.DAMAGE).with(TinyLimit.CHECK_INTERVAL);
+
   /** Groups of settings that may be so small that a run of seconds meets them. */
   public enum TinyLimit {
     RECORD_TIMEOUT,
@@ -29,6 +35,8 @@ public record Focus(Set<Fault> faults, Set<TinyLimit> limits, boolean slowClient
     CATALOG_LEASE,
     /** Computing takes time, and few statements may wait for a processor. */
     ADMISSION,
+    /** No seed draws it by itself. */
+    CHECK_INTERVAL,
     /** No lease is trusted. */
     READ_INDEX
   }

@@ -153,6 +153,7 @@ final class Nemesis {
       }
       case COMMIT_CRASH -> ambush.lay(sender -> strike(next, sender, SimulatedMachine::crash));
       case COMMIT_PAUSE -> ambush.lay(sender -> strike(next, sender, SimulatedMachine::pause));
+      case DAMAGE -> ReplicaDamage.inflict(victim, next.choice());
       case SPLIT -> crew.split();
       case MERGE -> cluster.mergeSome(next.choice());
       case TRANSFER -> cluster.transferSome(next.choice());
@@ -239,6 +240,7 @@ final class Nemesis {
           TRANSFER,
           MOVE,
           DECOMMISSION,
+          DAMAGE,
           NOTHING ->
           throw new AssertionError(next);
     }

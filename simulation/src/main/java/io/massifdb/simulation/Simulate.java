@@ -73,6 +73,12 @@ public final class Simulate implements Callable<Integer> {
       description = "The table of a campaign or hunt: goes on with it, a line per seed.")
   private @Nullable Path out;
 
+  @Option(names = "--checks", description = "Compares replicas all the time; they must agree.")
+  private boolean checks;
+
+  @Option(names = "--damage", description = "Also damages replicas; they must be replaced.")
+  private boolean damage;
+
   @Option(names = "--no-shrink", description = "Failures are reported as they are.")
   private boolean plain;
 
@@ -194,7 +200,7 @@ public final class Simulate implements Callable<Integer> {
         Duration.ofSeconds(seconds),
         bug,
         skipped,
-        Focus.NONE,
+        damage ? Focus.DAMAGE : checks ? Focus.CHECKS : Focus.NONE,
         witness);
   }
 }

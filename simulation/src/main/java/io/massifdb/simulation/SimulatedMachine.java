@@ -8,10 +8,13 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.node.NodeSeams;
 import io.massifdb.server.node.NodeSettings;
+import io.massifdb.server.repair.RepairSettings;
+import io.massifdb.server.repair.Repairs;
 import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.testkit.MemoryEngine;
 import io.massifdb.testkit.RecordingTracer;
@@ -24,6 +27,7 @@ import io.massifdb.testkit.Timeline;
 import io.massifdb.testkit.VirtualClock;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +57,7 @@ final class SimulatedMachine {
   private double stall;
   private Duration wallOffset = Duration.ZERO;
   private boolean diskFails;
+  private final List<Repairs> repairs = new ArrayList<>();
   private int lives;
   private @Nullable Life life;
   private @Nullable String brokenBecause;
@@ -219,6 +224,19 @@ final class SimulatedMachine {
     return tracer;
   }
 
+  /** Of all lives that compared replicas. */
+  List<Repairs> repairs() {
+    return repairs;
+  }
+
+  Identity identity() {
+    return identity;
+  }
+
+  SimulatedDisk disk() {
+    return disk;
+  }
+
   MemoryEngine engine() {
     return engine;
   }
@@ -268,6 +286,10 @@ final class SimulatedMachine {
     try {
       Node node = open(seams);
       node.start();
+      if (node.settings().source(RepairSettings.CHECK_INTERVAL) != ClusterSettings.Source.DEFAULT) {
+        repairs.add(node.repairs());
+        node.repairs().start();
+      }
       if (initialise) {
         node.completeInitialisation("");
       }

@@ -1,5 +1,7 @@
 package io.massifdb.simulation;
 
+import io.massifdb.server.repair.CheckOutcome;
+import io.massifdb.server.repair.Repairs;
 import io.massifdb.simulation.workload.InvariantViolation;
 import io.massifdb.simulation.workload.WorkloadKind;
 import io.massifdb.testkit.SeededRandom;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,6 +124,12 @@ public final class Simulation {
     AtomicBoolean checked = new AtomicBoolean();
     crew.finish(() -> checked.set(true));
     until(checked::get, END_LIMIT, "the final check does not come to an end");
+    if (settings.focus().faults().contains(Fault.DAMAGE)) {
+      until(
+          () -> ReplicaDamage.isRepaired(cluster), END_LIMIT, "damaged replicas are not replaced");
+    } else if (ofAllChecks(Repairs::differences) > 0) {
+      throw new InvariantViolation("checksums differed although nothing was damaged");
+    }
     try {
       until(() -> ReplicaComparison.isSettled(cluster), SETTLE_LIMIT, "replicas do not catch up");
     } catch (InvariantViolation e) {
@@ -130,6 +139,11 @@ public final class Simulation {
     if (difference != null) {
       throw new InvariantViolation(difference);
     }
+  }
+
+  private int ofAllChecks(ToLongFunction<Repairs> count) {
+    return (int)
+        cluster.machines().stream().flatMap(it -> it.repairs().stream()).mapToLong(count).sum();
   }
 
   private void withFaults() {
@@ -183,6 +197,8 @@ public final class Simulation {
   private Outcome outcome(@Nullable String failure) {
     int lives = cluster.machines().stream().mapToInt(SimulatedMachine::lives).sum();
     probes.count(Probe.RESTART, lives - cluster.machines().size());
+    probes.count(Probe.CHECKSUMS_AGREED, ofAllChecks(it -> it.checks(CheckOutcome.CONSISTENT)));
+    probes.count(Probe.REPLICA_REPLACED, ofAllChecks(it -> it.checks(CheckOutcome.REPAIRED)));
     probes.count(Probe.ABORTED, crew.aborted());
     probes.count(Probe.UNKNOWN_OUTCOME, crew.unknown());
     probes.count(Probe.LEASE_TRANSFER, cluster.transfers());

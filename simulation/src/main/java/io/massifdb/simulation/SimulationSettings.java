@@ -51,6 +51,9 @@ public record SimulationSettings(
     if (bug != InjectedBug.NONE) {
       command.append(" --bug ").append(bug);
     }
+    if (focus.equals(Focus.CHECKS) || focus.equals(Focus.DAMAGE)) {
+      command.append(focus.equals(Focus.CHECKS) ? " --checks" : " --damage");
+    }
     if (!skipped.isEmpty()) {
       command
           .append(" --skip ")

@@ -12,6 +12,7 @@ import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.rangestore.mvcc.IntentLimits;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.server.node.NodeSettings;
+import io.massifdb.server.repair.RepairSettings;
 import io.massifdb.simulation.Focus.TinyLimit;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.txnlayer.TransactionLimits;
@@ -40,6 +41,9 @@ final class TinyLimits {
     NodeSettings settings =
         NodeSettings.DEFAULT.withAdmission(
             admission(random.split("admission"), wanted.contains(TinyLimit.ADMISSION)));
+    if (wanted.contains(TinyLimit.CHECK_INTERVAL)) {
+      settings = settings.withDefault(RepairSettings.CHECK_INTERVAL, Duration.ofSeconds(1));
+    }
     if (random.chance(0.7) || wanted.contains(TinyLimit.RECORD_TIMEOUT)) {
       settings = settings.withRecordTimeout(Duration.ofMillis(300L + random.nextInt(1_700)));
     }

@@ -65,6 +65,14 @@ final class ScriptedCluster {
     return SimulatedClient.connect(timeline, clock, name, port);
   }
 
+  SimulatedScheduler scheduler() {
+    return scheduler;
+  }
+
+  VirtualClock clock() {
+    return clock;
+  }
+
   long nanos() {
     return clock.monotonicNanos();
   }
