@@ -23,6 +23,7 @@ spec:
       automountServiceAccountToken: false
       # The variables of a service named massif would begin with MASSIF_, as the node's options do.
       enableServiceLinks: false
+      # preStop, the drain of up to 30 s, and time for the leases and the store.
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -69,6 +70,9 @@ spec:
             # The founders. Further pods join through them, so the list never changes.
             - --join=massif-0.$(NODES):7532,massif-1.$(NODES):7532,massif-2.$(NODES):7532
             - --memory=80%
+            - --drain-timeout=30s
+            - --region=$(REGION)
+            - --zone=$(ZONE)
           env:
             - name: POD
               valueFrom:
@@ -76,6 +80,15 @@ spec:
             - name: NAMESPACE
               valueFrom:
                 fieldRef: {fieldPath: metadata.namespace}
+            # Kubernetes 1.35 copies these labels from the machine. Without them both are empty.
+            - name: REGION
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/region']
+            - name: ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
             - name: NODES
               value: massif-nodes.$(NAMESPACE).svc.cluster.local
             # As variables, these two also lead `massif node` and `massif range` to this node.
@@ -103,9 +116,9 @@ spec:
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /health, port: http}
-            # Time for the others to learn the pod's new address, and for its replicas to catch up,
-            # before the next pod stops. minReadySeconds would not hold up an eviction.
-            initialDelaySeconds: 45
+            # /health waits for the replicas. This is time for all others to learn the pod's new
+            # address before the next pod stops. minReadySeconds would not hold up an eviction.
+            initialDelaySeconds: 15
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 2

@@ -14,12 +14,17 @@ def secret($reference):
   // error("no key \($reference.key) in a Secret \($reference.name)")
   | @base64d;
 
+# A label that the pod lacks is empty.
+def field($path):
+  if $path | startswith("metadata.labels[") then .metadata.labels[$path[17:-2]] // ""
+  else getpath($path | split(".")) end;
+
 def variables($pod):
   reduce .env[] as $entry ({};
     . as $earlier
     | .[$entry.name] = ($entry
       | if .value then .value | expand($earlier)
-        elif .valueFrom.fieldRef then .valueFrom.fieldRef.fieldPath as $path | $pod | getpath($path | split("."))
+        elif .valueFrom.fieldRef then .valueFrom.fieldRef.fieldPath as $path | $pod | field($path)
         else secret(.valueFrom.secretKeyRef) end));
 
 def localise($container):

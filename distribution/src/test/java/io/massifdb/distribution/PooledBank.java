@@ -82,7 +82,7 @@ final class PooledBank implements AutoCloseable {
         } catch (SQLException e) {
           failed(e);
         }
-        Thread.sleep(20);
+        Thread.sleep(50);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -158,7 +158,7 @@ final class PooledBank implements AutoCloseable {
 
   /** Waits for some more transfers, so that a pause that has begun is counted. */
   Stretch look() throws InterruptedException {
-    for (long wanted = transfers() + 100; transfers() < wanted; ) {
+    for (long wanted = transfers() + 25; transfers() < wanted; ) {
       Thread.sleep(20);
     }
     synchronized (this) {

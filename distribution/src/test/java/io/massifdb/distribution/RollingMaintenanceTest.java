@@ -31,13 +31,11 @@ class RollingMaintenanceTest {
     try (RealNodes nodes = RealNodes.start(directory, 3);
         PooledBank bank = new PooledBank(nodes.url())) {
       report("start", bank);
-      roll(nodes, null, 0, 1, 2);
-      report("restart by SIGTERM", bank);
+      roll(nodes, bank, null, 0, 1, 2);
       assertThat(nodes.admin(1, "node", "drain", "1")).startsWith("0 node 1 is drained");
       assertThat(nodes.admin(1, "node", "list")).contains("1 draining");
-      roll(nodes, null, 0);
+      roll(nodes, bank, null, 0);
       assertThat(nodes.admin(1, "node", "list")).doesNotContain("draining");
-      report("restart after a drain", bank);
       bank.check();
       assertThat(errors).isEmpty();
 
@@ -56,21 +54,20 @@ class RollingMaintenanceTest {
     try (RealNodes nodes = RealNodes.startWith(previous, directory, 3);
         PooledBank bank = new PooledBank(nodes.url())) {
       report("start", bank);
-      roll(nodes, null, 0, 1);
+      roll(nodes, bank, null, 0, 1);
       assertThat(nodes.admin(0, "node", "finalize")).startsWith("1 ").contains("node 3 speaks 2-4");
-      roll(nodes, null, 2);
+      roll(nodes, bank, null, 2);
       changeSchema(bank, "by_new");
       assertThat(nodes.admin(0, "node", "status")).contains("is not finalized");
       assertThat(nodes.logOf(2)).contains("is not finalized");
-      report("upgrade", bank);
+      report("schema changes", bank);
 
-      roll(nodes, previous, 0, 1, 2);
+      roll(nodes, bank, previous, 0, 1, 2);
       bank.execute("INSERT INTO by_new (note) VALUES ('old'); CHECK TABLE by_new, accounts");
       changeSchema(bank, "by_old");
-      report("way back", bank);
+      report("schema changes", bank);
 
-      roll(nodes, null, 0, 1, 2);
-      report("upgrade again", bank);
+      roll(nodes, bank, null, 0, 1, 2);
 
       nodes.terminate(2);
       assertThat(nodes.admin(0, "node", "finalize")).startsWith("0 format version 5 is active");
@@ -80,8 +77,7 @@ class RollingMaintenanceTest {
       while (!nodes.logOf(2).contains("the cluster's active version is 5: upgrade it")) {
         Thread.sleep(100);
       }
-      roll(nodes, null, 2);
-      report("finalize", bank);
+      roll(nodes, bank, null, 2);
       bank.check();
 
       nodes.terminate(2);
@@ -101,14 +97,20 @@ class RollingMaintenanceTest {
     bank.execute("ALTER TABLE " + table + " SPLIT AT VALUES (250)");
   }
 
-  private static void roll(RealNodes nodes, @Nullable Path build, int... order) throws Exception {
+  /** Reports the stop and the start of each node apart: a new JVM is slow at first. */
+  private void roll(RealNodes nodes, PooledBank bank, @Nullable Path build, int... order)
+      throws Exception {
     for (int node : order) {
+
       long began = System.nanoTime();
       nodes.terminate(node);
-      System.out.printf(
-          "node %d stopped in %d ms%n", node + 1, (System.nanoTime() - began) / 1_000_000);
+      long millis = (System.nanoTime() - began) / 1_000_000;
+      report("node %d stopped in %d ms".formatted(node + 1, millis), bank);
       nodes.relaunch(node, build);
       nodes.awaitReady(node);
+      report(
+          "node %d started with %s".formatted(node + 1, build == null ? "this build" : build),
+          bank);
     }
   }
 

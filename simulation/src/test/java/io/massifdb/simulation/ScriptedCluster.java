@@ -2,6 +2,7 @@ package io.massifdb.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.server.node.NodeSettings;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
@@ -35,6 +36,15 @@ final class ScriptedCluster {
     FaultPlan plan = FaultPlan.draw(random.split("plan"), Focus.NONE).withoutBackground();
     cluster =
         new SimulatedCluster(timeline, random.split("cluster"), plan, InjectedBug.NONE, focus);
+  }
+
+  /** So many founders, all with these settings. */
+  ScriptedCluster(int size, NodeSettings settings) {
+    SeededRandom random = new SeededRandom(5);
+    timeline = new Timeline(random.split("timeline"));
+    scheduler = new SimulatedScheduler(timeline, "test");
+    clock = new VirtualClock(timeline, scheduler);
+    cluster = new SimulatedCluster(timeline, random.split("cluster"), size, settings);
   }
 
   SimulatedCluster cluster() {

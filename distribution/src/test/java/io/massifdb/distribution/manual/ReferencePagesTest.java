@@ -27,6 +27,11 @@ class ReferencePagesTest {
   }
 
   @Test
+  void clusterSettings() throws Exception {
+    check("cluster-settings.md", ClusterSettingReference.page());
+  }
+
+  @Test
   void driverProperties() throws Exception {
     check("driver-properties.md", DriverReference.page());
   }

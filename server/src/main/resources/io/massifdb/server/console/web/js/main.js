@@ -15,7 +15,7 @@ async function start() {
   try {
     const session = await get('session');
     if (!session.ready) {
-      wait('This node is starting', 'A new cluster waits for ', h('code', 'massif init'), '. The console opens by itself.');
+      wait('This node is starting', 'A new cluster waits for ', h('code', 'massif init'), ', a restarted node for a majority. The console opens by itself.');
     } else if (session.user == null) {
       show(h(Login, { onLogin: start }));
     } else {

@@ -7,7 +7,7 @@ import { icon } from './icons.js';
 
 const STATUS = { ok: 'Healthy', warning: 'Needs attention', critical: 'Critical' };
 const NODE_TONES = {
-  live: 'ok', running: 'ok', starting: 'info', decommissioning: 'info',
+  live: 'ok', running: 'ok', starting: 'info', draining: 'info', decommissioning: 'info',
   stalled: 'warning', paused: 'warning', unreachable: 'critical', killed: 'critical', isolated: 'critical',
 };
 
