@@ -127,6 +127,13 @@ final class Renumbering {
       case Expression.Bound it -> new Expression.Bound(it.index(), type);
       case Expression.Constant it -> new Expression.Constant(value(it.value(), it.type()), type);
       case Expression.Call it -> new Expression.Call(it.function(), it.arguments(), type);
+      // A stored '12'::regclass is not folded, since that conversion may ask the catalog.
+      case Expression.Cast(Expression.Constant(String oid, SqlType text), var _, boolean explicit)
+          when TypeParts.isId(type) && oid.matches("[0-9]{1,10}") ->
+          new Expression.Cast(
+              new Expression.Constant(Long.toString(ids.applyAsLong(Long.parseLong(oid))), text),
+              type,
+              explicit);
       case Expression.Cast it -> new Expression.Cast(it.operand(), type, it.explicit());
       case Expression.Coalesce it -> new Expression.Coalesce(it.operands(), type);
       case Expression.CaseWhen it -> new Expression.CaseWhen(it.branches(), it.otherwise(), type);

@@ -7,6 +7,7 @@ import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -41,13 +42,13 @@ public record Selection(
    */
   public static Selection of(CatalogSnapshot source, RestoreRequest request) {
     SortedMap<Long, Relation> relations = new TreeMap<>();
+    List<String> remarks = new ArrayList<>();
     Set<Long> ids = Set.copyOf(request.targets().ids());
     for (Relation relation : source.relations()) {
       if (isAskedFor(relation, request, ids) && !isTemporary(relation.schemaId(), source)) {
-        relations.put(relation.id(), withFinishedIndexes(relation));
+        relations.put(relation.id(), withFinishedIndexes(relation, source, remarks));
       }
     }
-    List<String> remarks = new ArrayList<>();
     if (request.isOfTables()) {
       List.copyOf(relations.values()).forEach(it -> addTypes(it, source, relations));
     }
@@ -86,10 +87,17 @@ public record Selection(
   }
 
   /** The statement that was building or dropping an index at that moment had not returned. */
-  private static Relation withFinishedIndexes(Relation relation) {
-    return relation instanceof TableDescriptor table
-        ? table.withIndexes(table.publicIndexes())
-        : relation;
+  private static Relation withFinishedIndexes(
+      Relation relation, CatalogSnapshot source, List<String> remarks) {
+    if (!(relation instanceof TableDescriptor table)) {
+      return relation;
+    }
+    for (IndexDescriptor index : Each.filter(table.indexes(), it -> !it.state().isPublic())) {
+      remarks.add(
+          "index \"%s\" of %s is left out: it was being built or dropped"
+              .formatted(index.name(), describe(table, source)));
+    }
+    return table.withIndexes(table.publicIndexes());
   }
 
   private static void addTypes(Relation user, CatalogSnapshot source, Map<Long, Relation> into) {

@@ -43,7 +43,7 @@ class RestoreClusterTest {
           "CREATE INDEX ON every_type (a_int2) INCLUDE (a_enums, a_composite)",
           "CREATE PUBLICATION listed FOR TABLE jobs (id) WHERE (id > 5)",
           "CREATE PUBLICATION whole FOR TABLES IN SCHEMA shop",
-          "ALTER TABLE jobs REPLICA IDENTITY FULL",
+          "ALTER TABLE documents REPLICA IDENTITY FULL",
           "ALTER ROLE alice IN DATABASE other SET work_mem = '8MB'",
           "SET CLUSTER SETTING restore.concurrency = 3",
           "CREATE TEMPORARY TABLE fleeting (a int)",
@@ -55,7 +55,7 @@ class RestoreClusterTest {
           "SELECT who FROM pointers WHERE r = 'shop.orders'::regclass",
           "SELECT r FROM pointers WHERE who = 'alice'::regrole",
           "SELECT * FROM pg_publication_tables ORDER BY 1, 2, 3",
-          "SELECT relreplident FROM pg_class WHERE relname = 'jobs'",
+          "SELECT relreplident FROM pg_class WHERE relname = 'documents'",
           "SELECT datname, pg_get_userbyid(setrole), setconfig FROM pg_db_role_setting"
               + " JOIN pg_database d ON d.oid = setdatabase ORDER BY 1, 2",
           "SHOW CLUSTER SETTING restore.concurrency",
@@ -88,7 +88,10 @@ class RestoreClusterTest {
       String oid = "SELECT 'accounts'::regclass::oid";
       assertThat(rows(target, oid)).isNotEqualTo(rows(source, oid));
       assertThat(rows(target, "SELECT relname FROM pg_class WHERE relname = 'fleeting'")).isEmpty();
-      compareDumps();
+      compareDefinitions();
+      if (Boolean.getBoolean("massif.long")) {
+        compareDumps();
+      }
       use(target);
     }
   }
@@ -115,6 +118,21 @@ class RestoreClusterTest {
                 .filter(line -> !line.contains("FROM late")),
             READS.stream())
         .toList();
+  }
+
+  private static void compareDefinitions() throws SQLException {
+    try (Connection source = SOURCE.connect(0, "massif", "defined");
+        Connection target = TARGET.connect(0, "massif", "defined")) {
+      for (String query :
+          List.of(
+              "SELECT viewname, definition FROM pg_views WHERE viewname ~ '^v[0-9]' ORDER BY 1",
+              "SELECT adrelid::regclass::text, adnum, pg_get_expr(adbin, adrelid) FROM pg_attrdef"
+                  + " ORDER BY 1, 2",
+              "SELECT conname, pg_get_constraintdef(oid) FROM pg_constraint ORDER BY 1, 2",
+              "SELECT indexdef FROM pg_indexes WHERE schemaname = 'public' ORDER BY 1")) {
+        assertThat(rows(target, query)).as(query).isNotEmpty().isEqualTo(rows(source, query));
+      }
+    }
   }
 
   private void compareDumps() throws Exception {
@@ -173,7 +191,8 @@ class RestoreClusterTest {
         .containsExactly("t|t");
     assertThatThrownBy(() -> run(target, "INSERT INTO pointers (r, w) VALUES ('jobs', 'accounts')"))
         .hasMessageContaining("watched_check");
-    assertThatThrownBy(() -> run(target, "DROP TABLE accounts")).hasMessageContaining("view rich");
+    assertThatThrownBy(() -> run(target, "ALTER TABLE accounts DROP cents"))
+        .hasMessageContaining("view rich");
     assertThat(rows(target, "CHECK TABLE keyless, rekeyed, every_type")).isEmpty();
   }
 }

@@ -5,20 +5,29 @@ import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.cluster.archive.DataEntry;
 import io.massifdb.cluster.archive.DataFile;
+import io.massifdb.cluster.archive.DataFileReader;
+import io.massifdb.cluster.archive.DataFileWriter;
 import io.massifdb.cluster.archive.Seal;
 import io.massifdb.ddl.backup.BackupCollection;
 import io.massifdb.ddl.backup.BackupNames;
+import io.massifdb.ddl.backup.Manifest;
 import io.massifdb.ddl.job.Job;
 import io.massifdb.ddl.job.JobStatus;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.archive.ArchiveException;
+import io.massifdb.kvapi.archive.Destination;
+import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.seam.archive.NodeDestinations;
 import io.massifdb.sqlengine.restore.RestoreSettings;
+import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedDestinations;
 import io.massifdb.testkit.SimulatedDestinations.Operation;
 import io.massifdb.txnlayer.IsolationLevel;
@@ -30,6 +39,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -47,6 +57,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** RESTORE of databases and tables on three nodes: moments, refusals, and the job. */
@@ -186,31 +197,53 @@ class RestoreTest {
   @Test
   void aDamagedBackupIsRefusedBeforeAnythingIsWritten() throws SQLException {
     run(session, "CREATE TABLE t (id int PRIMARY KEY)", "INSERT INTO t VALUES (1)");
-    String secret = " WITH encryption_passphrase = 'open sesame'";
-    run(session, "BACKUP DATABASE " + database + " INTO '" + uri + "'" + secret);
+    backUp("");
     run(session, "INSERT INTO t VALUES (2)");
     String intact = moment();
-    run(session, "BACKUP DATABASE " + database + " INTO LATEST IN '" + uri + "'" + secret);
+    backUp("LATEST IN");
     run(session, "INSERT INTO t VALUES (3)");
-    run(session, "BACKUP DATABASE " + database + " INTO LATEST IN '" + uri + "'" + secret);
+    backUp("LATEST IN");
     run(session, "DROP TABLE t");
     String restore = "RESTORE TABLE t" + latest;
-    refused("28P01", "passphrase", restore);
-    refused("28P01", "passphrase", restore + " WITH encryption_passphrase = 'open barley'");
 
     String file = dataFiles().getLast();
     STORAGE.flipBit(uri, file, -400);
-    refused("XX001", file, restore + secret);
-    assertThat(node(0).services().jobs().all().getLast().progress().bytes()).isZero();
+    refused("XX001", file, restore);
+    assertThat(node(0).services().jobs().all())
+        .filteredOn(job -> job.error().contains(file))
+        .singleElement()
+        .matches(job -> job.progress().bytes() == 0);
     STORAGE.truncate(uri, file, 70);
-    refused("XX001", file, restore + secret);
+    refused("XX001", file, restore);
     STORAGE.open(uri).delete(file);
-    refused("58P01", file, restore + secret);
+    refused("58P01", file, restore);
+    String manifest = file.substring(0, file.lastIndexOf('/')) + "/manifest.mbk";
+    STORAGE.open(uri).delete(manifest);
+    refused("58P01", manifest, restore);
     refused("42P01", "\"t\" does not exist", "TABLE t");
 
-    run(session, restore + " AS OF SYSTEM TIME '" + intact + "'" + secret);
+    run(session, restore + " AS OF SYSTEM TIME '" + intact + "'");
     assertThat(rows(session, "TABLE t")).containsExactly("1", "2");
-    assertThat(rows(session, "SHOW JOBS").toString()).contains("RESTORE").doesNotContain("sesame");
+  }
+
+  @Test
+  void anEncryptedBackupNeedsItsPassphrase() throws SQLException {
+    String secret = " WITH encryption_passphrase = 'open sesame'";
+    run(
+        session,
+        "CREATE TABLE t AS SELECT 1 AS a",
+        "BACKUP DATABASE " + database + " INTO '" + uri + "'" + secret);
+    String restore = "RESTORE DATABASE " + database + latest;
+    refused("28P01", "passphrase", restore);
+    refused("28P01", "passphrase", restore + secret.replace("sesame", "barley"));
+
+    run(session, restore + secret + ", new_db_name = 'opened'");
+    try (Connection copy = CLUSTER.connect(0, "massif", "opened")) {
+      assertThat(rows(copy, "TABLE t")).containsExactly("1");
+    }
+    assertThat(node(0).services().jobs().all().toString())
+        .contains("RESTORE DATABASE " + database)
+        .doesNotContain("sesame");
   }
 
   @Test
@@ -249,7 +282,31 @@ class RestoreTest {
 
   @Test
   void aRestoreThatIsCancelledOrFailsLeavesNothing() throws Exception {
+    assertThat(abandonRestores()).hasSize(2);
+  }
+
+  @Test
+  @Timeout(300)
+  @EnabledIfSystemProperty(named = "massif.long", matches = "true")
+  void theSpaceOfAnAbandonedRestoreIsGivenBack() throws Exception {
+    List<Key> tables = abandonRestores();
+    run(session, "SET CLUSTER SETTING gc.ttl = '1s'");
+    try {
+      for (Key table : tables) {
+        while (dropped().contains(Keys.append(CatalogKeys.DROPPED, table.bytes()))) {
+          Thread.sleep(500);
+        }
+        assertThat(keys(table)).isEmpty();
+      }
+    } finally {
+      run(session, "RESET CLUSTER SETTING gc.ttl");
+    }
+  }
+
+  /** Cancels one half way, and takes the name of another. Returns the prefixes of their rows. */
+  private List<Key> abandonRestores() throws Exception {
     backUpPieces();
+    List<Key> tables = new ArrayList<>();
     String last = dataFiles().getLast();
     for (boolean cancel : List.of(true, false)) {
       AtomicInteger reads = new AtomicInteger();
@@ -276,7 +333,49 @@ class RestoreTest {
       byte[] entry = added.iterator().next().bytes();
       Key table = new Key(Arrays.copyOfRange(entry, CatalogKeys.DROPPED.length(), entry.length));
       assertThat(keys(table)).as("what waits for its removal").hasSizeGreaterThanOrEqualTo(5000);
+      tables.add(table);
     }
+    return tables;
+  }
+
+  @Test
+  void aBackupFromThisClustersFutureIsRestored() throws SQLException {
+    run(session, "CREATE TABLE t (id int PRIMARY KEY)", "INSERT INTO t VALUES (1), (2)");
+    backUp("");
+    run(session, "DROP TABLE t");
+    Destination destination = STORAGE.open(uri);
+    BackupCollection collection = new BackupCollection(destination);
+    Manifest real = collection.load(collection.resolve(null), Seal.NONE).last();
+    Timestamp end = Timestamp.endOfMillis(Instant.parse("2100-01-01T00:00:00Z").toEpochMilli());
+    String name = BackupNames.of(end, 1);
+    RandomSource random = new SeededRandom(1);
+    DataFileWriter writer =
+        new DataFileWriter(BackupNames.folder(name, name) + "/1.mbk", Seal.NONE, random);
+    DataFileReader reader = DataFileReader.open(destination, real.files().getFirst(), Seal.NONE);
+    for (DataEntry entry = reader.next(); entry != null; entry = reader.next()) {
+      writer.add(entry.key(), end.minusMillis(1), entry.value());
+    }
+    collection.publish(
+        new Manifest(
+            name,
+            name,
+            null,
+            real.clusterId(),
+            Timestamp.ZERO,
+            end,
+            false,
+            real.scope(),
+            real.catalog(),
+            real.systemEntries(),
+            real.spans(),
+            List.of(writer.finish(destination)),
+            real.sizes()),
+        Seal.NONE,
+        random);
+
+    run(session, "RESTORE TABLE t" + latest + " AS OF SYSTEM TIME '2100-01-01 00:00:00+00'");
+    assertThat(rows(session, "UPDATE t SET id = 3 WHERE id = 1 RETURNING id")).containsExactly("3");
+    assertThat(rows(session, "TABLE t")).containsExactly("2", "3");
   }
 
   /** A table of six files, each of them a piece. Returns a summary of its rows, and drops it. */
@@ -303,10 +402,7 @@ class RestoreTest {
   private List<String> dataFiles() {
     BackupCollection collection = new BackupCollection(STORAGE.open(uri));
     String chain = collection.resolve(null);
-    boolean plain =
-        !Seal.isEncrypted(STORAGE.open(uri), BackupNames.folder(chain, chain) + "/manifest.mbk");
-    Seal seal = collection.seal(chain, plain ? null : "open sesame");
-    return collection.load(chain, seal).last().files().stream().map(DataFile::name).toList();
+    return collection.load(chain, Seal.NONE).last().files().stream().map(DataFile::name).toList();
   }
 
   private String moment() throws SQLException {

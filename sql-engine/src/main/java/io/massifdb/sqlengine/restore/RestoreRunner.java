@@ -12,7 +12,6 @@ import io.massifdb.ddl.job.JobRunner;
 import io.massifdb.ddl.restore.IdMap;
 import io.massifdb.ddl.restore.RestoreCodec;
 import io.massifdb.ddl.restore.RestoreDetails;
-import io.massifdb.ddl.restore.RestoreSource;
 import io.massifdb.ddl.restore.RestoreTask;
 import io.massifdb.ddl.restore.RestoreTasks;
 import io.massifdb.ddl.restore.Selection;
@@ -69,20 +68,20 @@ public final class RestoreRunner implements JobRunner {
   @Override
   public byte[] run(JobRun run) {
     RestoreDetails details = RestoreCodec.details(run.details());
-    RestoreSource source = details.source();
-    BackupChain chain =
-        new BackupCollection(destinations.open(source.uri()))
-            .load(details.chain(), details.backup(), source.seal());
-    Selection selection = Selection.of(chain.catalogAt(source.moment()), details.request());
     if (run.isCommitted()) {
       services.catalog().settle(Set.of(), run::check);
     } else {
-      restore(run, details, chain, selection);
+      restore(run, details);
     }
     if (details.request().isOfCluster()) {
-      settings(chain).forEach(services.storedSettings()::set);
+      settings(chain(details)).forEach(services.storedSettings()::set);
     }
     return new byte[0];
+  }
+
+  private BackupChain chain(RestoreDetails details) {
+    return new BackupCollection(destinations.open(details.source().uri()))
+        .load(details.chain(), details.backup(), details.source().seal());
   }
 
   static List<DataFile> files(BackupChain chain) {
@@ -94,7 +93,10 @@ public final class RestoreRunner implements JobRunner {
         Each.filter(chain.last().systemEntries(), it -> it.key().startsWith(Keys.SETTINGS)));
   }
 
-  private void restore(JobRun run, RestoreDetails details, BackupChain chain, Selection selection) {
+  private void restore(JobRun run, RestoreDetails details) {
+    BackupChain chain = chain(details);
+    Selection selection =
+        Selection.of(chain.catalogAt(details.source().moment()), details.request());
     IdMap ids = details.ids();
     RestoreTasks tasks = RestoreTasks.of(run.id(), details, selection, files(chain));
     RestoreProgress progress = new RestoreProgress(run, tasks);
