@@ -314,6 +314,10 @@ public final class MessageWriter {
     copyResponse('H', columns, format);
   }
 
+  public void copyBoth() {
+    copyResponse('W', 0, (short) 0);
+  }
+
   private void copyResponse(char type, int columns, short format) {
     begin(type);
     int8(format);

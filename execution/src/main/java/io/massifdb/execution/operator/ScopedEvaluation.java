@@ -7,6 +7,7 @@ import io.massifdb.expression.function.system.CatalogFunctionPort;
 import io.massifdb.expression.function.system.LargeObjects;
 import io.massifdb.expression.function.system.Notifications;
 import io.massifdb.expression.function.system.SequenceAccess;
+import io.massifdb.expression.function.system.SlotAccess;
 import io.massifdb.expression.text.TextStyle;
 import io.massifdb.expression.zone.Zone;
 import java.util.List;
@@ -167,6 +168,11 @@ public class ScopedEvaluation implements EvaluationContext {
   public Notifications notifications() {
     beforeVolatileCall();
     return session.notifications();
+  }
+
+  @Override
+  public SlotAccess slots() {
+    return session.slots();
   }
 
   @Override

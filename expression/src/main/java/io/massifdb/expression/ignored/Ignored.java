@@ -9,7 +9,7 @@ public enum Ignored {
   VACUUM(false, "Old row versions are removed in the background."),
   CLUSTER(false, "Rows are always stored in primary key order."),
   CHECKPOINT(false, "A commit is durable when it returns."),
-  REPLICATION(false, "MassifDB has no logical or streaming replication."),
+
   ROW_SECURITY(false, "MassifDB has no row-level security."),
   TRIGGER(false, "MassifDB has no triggers or rules."),
   EXTENSION(false, "The supported functions of this extension are built in."),

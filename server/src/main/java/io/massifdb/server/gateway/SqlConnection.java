@@ -8,9 +8,11 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.pgwire.ConnectionHost;
 import io.massifdb.pgwire.FrontendDecoder;
+import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.PgConnection;
 import io.massifdb.pgwire.SessionPort;
+import io.massifdb.pgwire.StreamingClient;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.pgwire.auth.Authenticator;
 import io.massifdb.server.login.ChannelBinding;
@@ -18,6 +20,7 @@ import io.massifdb.server.login.Logins;
 import io.massifdb.sqlengine.audit.AuditEvent;
 import io.massifdb.sqlengine.audit.SessionAudit;
 import io.massifdb.sqlengine.backend.LocalBackends;
+import io.massifdb.sqlengine.replication.protocol.ReplicationCommands;
 import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.telemetry.Quoted;
@@ -245,11 +248,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
         return false;
       }
       working = true;
-      for (ByteBuffer bytes = inbox.poll(); bytes != null; bytes = inbox.poll()) {
-        decoder.feed(bytes);
-      }
-      inboxBytes = 0;
-      channel.config().setAutoRead(true);
+      feedInbox();
       return true;
     } finally {
       lock.unlock();
@@ -265,6 +264,59 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     return following == null
         || !server.driversMayMove()
         || (inbox.isEmpty() && !following.isBusy());
+  }
+
+  /** Under the lock. */
+  private void feedInbox() {
+    for (ByteBuffer bytes = inbox.poll(); bytes != null; bytes = inbox.poll()) {
+      decoder.feed(bytes);
+    }
+    inboxBytes = 0;
+    channel.config().setAutoRead(true);
+  }
+
+  /** The client as a change stream sees it. A stream never ends by itself, so a drain ends it. */
+  private final class Streaming implements StreamingClient {
+    private final Session open;
+
+    Streaming(Session open) {
+      this.open = open;
+    }
+
+    @Override
+    public @Nullable FrontendMessage poll() {
+      lock.lock();
+      try {
+        if (!inbox.isEmpty()) {
+          feedInbox();
+        }
+        FrontendMessage message = decoder.next();
+        if (message == null && disconnected) {
+          throw new SqlException(SqlState.CONNECTION_FAILURE, "the client is gone");
+        }
+        if (message != null || (!shuttingDown && !server.isDraining())) {
+          return message;
+        }
+      } finally {
+        lock.unlock();
+      }
+      open.terminate();
+      if (!channel.isWritable()) {
+        disconnect();
+      }
+      throw new SqlException(
+          SqlState.ADMIN_SHUTDOWN, "terminating connection due to administrator command");
+    }
+
+    @Override
+    public boolean isWritable() {
+      return channel.isWritable();
+    }
+
+    @Override
+    public void disconnect() {
+      channel.close();
+    }
   }
 
   private void send(byte[] bytes, int length) {
@@ -487,6 +539,9 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
             "ssl",
             offersTls() ? "on" : "off"));
     opened.onNotifications(this::notificationsCame);
+    if (ReplicationCommands.areAskedFor(parameters)) {
+      opened.replicateTo(new Streaming(opened));
+    }
     backends.add(
         new ConnectedBackend(
             opened, client, channel.pipeline().get(SslHandler.class), this::shutDown));

@@ -8,6 +8,7 @@ import io.massifdb.rangestore.StoreSettings;
 import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.server.repair.RepairSettings;
 import io.massifdb.sqlengine.backup.BackupSettings;
+import io.massifdb.sqlengine.replication.ReplicationSettings;
 import io.massifdb.sqlengine.restore.RestoreSettings;
 import io.massifdb.sqlengine.schedule.Schedules;
 import io.massifdb.txnlayer.changes.ChangeReader;
@@ -30,6 +31,7 @@ public final class KnownSettings {
     all.addAll(RestoreSettings.ALL);
     all.addAll(RepairSettings.ALL);
     all.addAll(Thresholds.SETTINGS);
+    all.addAll(ReplicationSettings.ALL);
     return all;
   }
 }

@@ -70,6 +70,8 @@ import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.notification.NotificationHub;
 import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
+import io.massifdb.sqlengine.replication.slot.SlotUpkeep;
+import io.massifdb.sqlengine.replication.slot.Slots;
 import io.massifdb.sqlengine.restore.RestoreRunner;
 import io.massifdb.sqlengine.schedule.Schedules;
 import io.massifdb.sqlengine.schemachange.IndexJobs;
@@ -151,6 +153,7 @@ public final class Node implements ClusterService, AutoCloseable {
   private final SqlServices services;
   private final StatisticsCollection statistics;
   private final IndexJobs indexJobs;
+  private final SlotUpkeep slotUpkeep;
   private final Schedules schedules;
   private final RangeMoves moves;
   private final CatalogPlacements placements;
@@ -347,6 +350,7 @@ public final class Node implements ClusterService, AutoCloseable {
             });
     this.services = services(metrics, settings, addresses);
     this.statistics = new StatisticsCollection(services);
+    this.slotUpkeep = new SlotUpkeep(services.slots(), catalog::latest, localRanges);
     this.indexJobs = new IndexJobs(services, localRanges);
     RangePull pull =
         new RangePull(
@@ -384,6 +388,7 @@ public final class Node implements ClusterService, AutoCloseable {
                 dropped));
     metrics.source(repairs);
     metrics.source(diskWatch);
+    metrics.source(slotUpkeep);
     metrics.source(new JobMetrics(services.jobs().counts()));
     metrics.source(new AdmissionMetrics(admission));
     metrics.source(new HealthMetrics(self.id(), health, store, placements));
@@ -470,6 +475,14 @@ public final class Node implements ClusterService, AutoCloseable {
             catalog,
             holds,
             new FeedServices(changes, memory, spill, clusterSettings, seams.clock())),
+        new Slots(
+            identity.clusterId(),
+            catalog.entries(),
+            holds,
+            transactions,
+            clusterSettings,
+            seams.clock(),
+            seams.scheduler()),
         new Jobs(id(), transactions, localRanges, seams.clock(), seams.scheduler()),
         new Backups(
             transactions,
@@ -533,6 +546,7 @@ public final class Node implements ClusterService, AutoCloseable {
     schedules.start();
     allocator.start();
     health.start(seams.scheduler());
+    slotUpkeep.start(seams.scheduler());
   }
 
   /** The wall clock is right, however long ago the last timestamp was issued. */
@@ -600,6 +614,7 @@ public final class Node implements ClusterService, AutoCloseable {
     snapshots.close();
     statistics.close();
     indexJobs.close();
+    slotUpkeep.close();
     schedules.close();
     services.jobs().close();
     services.notifications().close();

@@ -18,6 +18,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.planner.statistics.TableStatistics;
 import io.massifdb.rangestore.RangeLoad;
 import io.massifdb.rangestore.StoreSettings;
+import io.massifdb.server.command.config.Setting;
 import io.massifdb.server.placement.NodePlacementState;
 import io.massifdb.sqlengine.settings.ClusterSettingCommands;
 import io.massifdb.sqlengine.settings.ShownSettings;
@@ -26,6 +27,7 @@ import io.massifdb.sqlfrontend.system.NodeMetrics;
 import io.massifdb.sqlfrontend.system.RangeActivity;
 import io.massifdb.sqlfrontend.system.SystemState;
 import io.massifdb.sqlfrontend.system.placement.PlacementState;
+import io.massifdb.sqlfrontend.system.replication.SlotStatus;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -78,6 +80,11 @@ final class NodeSystemState implements SystemState {
   @Override
   public long sizeBytes(TableDescriptor table, IndexDescriptor index) {
     return sizes.bytes(table, index);
+  }
+
+  @Override
+  public List<SlotStatus> slots() {
+    return node.services().slots().status();
   }
 
   @Override

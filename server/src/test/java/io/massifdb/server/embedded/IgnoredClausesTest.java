@@ -68,7 +68,6 @@ class IgnoredClausesTest {
           01000 | CREATE DATABASE german LC_COLLATE 'de_DE.UTF-8'
           01000 | ALTER TABLE t DISABLE TRIGGER ALL
           00000 | ALTER TABLE t ENABLE TRIGGER ALL
-          00000 | ALTER TABLE t REPLICA IDENTITY FULL
           00000 | ALTER TABLE t RESET (fillfactor)
           00000 | ALTER TABLE t ALTER b SET STATISTICS -1
           00000 | COMMENT ON SCHEMA public IS 'lost'

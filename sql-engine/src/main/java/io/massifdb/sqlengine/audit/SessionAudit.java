@@ -65,6 +65,11 @@ public final class SessionAudit {
     }
   }
 
+  /** Records that the running statement did something which no rollback undoes. */
+  public void administered() {
+    log.record(event(Kind.ADMIN, sql).with("outcome", "executed"));
+  }
+
   private static @Nullable Kind kind(Statement statement, boolean definition) {
     return switch (statement) {
       case Statement.CreateRole _, Statement.AlterRole _, Statement.GrantRole _ -> Kind.ROLE;

@@ -86,6 +86,14 @@ public final class Authorizer {
     }
   }
 
+  /** Whoever has the attribute REPLICATION can read the changes of every published table. */
+  public static void checkReplication(Rights user, String name, String action) {
+    if (!user.isUnrestricted()
+        && user.catalog().role(name).filter(RoleDescriptor::showsReplication).isEmpty()) {
+      throw refusal("must be superuser or replication role to " + action);
+    }
+  }
+
   /** The session user decides, not the current one. */
   public static void checkSetRole(Rights sessionUser, RoleDescriptor role) {
     if (!sessionUser.isMember(role)) {

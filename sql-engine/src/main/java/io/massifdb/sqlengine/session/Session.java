@@ -6,6 +6,7 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.SessionPort;
+import io.massifdb.pgwire.StreamingClient;
 import io.massifdb.pgwire.Upcoming;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.sqlengine.audit.AuditLog;
@@ -15,6 +16,7 @@ import io.massifdb.sqlengine.backend.ShownActivity;
 import io.massifdb.sqlengine.copy.CopySubprotocol;
 import io.massifdb.sqlengine.cursor.Portals;
 import io.massifdb.sqlengine.prepared.ExtendedQueries;
+import io.massifdb.sqlengine.replication.protocol.ReplicationCommands;
 import io.massifdb.sqlengine.schemachange.TemporaryTables;
 import io.massifdb.sqlengine.settings.Timeouts;
 import io.massifdb.sqlengine.transaction.Attempts;
@@ -60,6 +62,10 @@ public final class Session implements SessionPort {
   private final SimpleQueries simple;
   private final ExtendedQueries extended;
   private final Runnable commitImplicit;
+  private final StatementLifecycle lifecycle;
+
+  /** Null unless this is a replication connection. */
+  private @Nullable ReplicationCommands replication;
 
   /**
    * @param parameters {@code user}, {@code database} and settings of the start-up message
@@ -94,6 +100,7 @@ public final class Session implements SessionPort {
     this.simple = parts.simple;
     this.extended = parts.extended;
     this.commitImplicit = parts.lifecycle::commitImplicit;
+    this.lifecycle = parts.lifecycle;
     context.usage().opened();
   }
 
@@ -160,7 +167,16 @@ public final class Session implements SessionPort {
 
   @Override
   public void simpleQuery(String sql) {
-    simple.simpleQuery(sql);
+    if (replication == null || !replication.run(sql)) {
+      simple.simpleQuery(sql);
+    }
+  }
+
+  /** Makes this a replication connection, whose simple queries may be that protocol's commands. */
+  public void replicateTo(StreamingClient client) {
+    replication =
+        new ReplicationCommands(
+            context, services, writer, transaction, lifecycle, resources.replication(), client);
   }
 
   @Override
@@ -331,6 +347,9 @@ public final class Session implements SessionPort {
     copy.closeCopy();
     portals.closeAll();
     transaction.rollback();
+    if (replication != null) {
+      replication.close();
+    }
     resources.close();
     try {
       temporary.drop();

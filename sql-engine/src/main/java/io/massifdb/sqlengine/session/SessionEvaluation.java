@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.function.system.CatalogFunctionPort;
 import io.massifdb.expression.function.system.SequenceAccess;
+import io.massifdb.expression.function.system.SlotAccess;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.expression.text.TextStyle;
@@ -97,6 +98,11 @@ public final class SessionEvaluation implements EvaluationContext {
   @Override
   public io.massifdb.expression.function.system.Backends backends() {
     return resources.signals();
+  }
+
+  @Override
+  public SlotAccess slots() {
+    return resources.replication();
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.massifdb.sqlengine.audit.AuditEvent;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.backend.ShownActivity;
 import io.massifdb.sqlengine.backend.ShownTransaction;
+import io.massifdb.sqlengine.replication.protocol.ReplicationCommands;
 import io.massifdb.sqlengine.settings.DefaultSettings;
 import io.massifdb.sqlengine.settings.SearchPath;
 import io.massifdb.sqlengine.settings.SessionSettings;
@@ -80,6 +81,9 @@ final class SessionOpening {
     SessionUser user = new SessionUser(identity, settings, this::catalogOfRights);
     Authorizer.checkConnect(
         user.rights(), database, services.catalog().latest().database(databaseId).orElse(null));
+    if (ReplicationCommands.areAskedFor(parameters)) {
+      Authorizer.checkReplication(user.rights(), login, "start walsender");
+    }
     start.role(user);
     this.notices = start.notices();
     SearchPath searchPath = new SearchPath(transaction, databaseId, settings, user);

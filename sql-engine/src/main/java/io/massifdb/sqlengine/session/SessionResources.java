@@ -8,6 +8,7 @@ import io.massifdb.sqlengine.largeobject.SessionLargeObjects;
 import io.massifdb.sqlengine.locks.SessionMonitor;
 import io.massifdb.sqlengine.notification.SessionNotifications;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
+import io.massifdb.sqlengine.replication.SessionReplication;
 import io.massifdb.sqlengine.sequence.SessionSequences;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.transaction.RetryUndo;
@@ -37,6 +38,7 @@ public final class SessionResources {
   private final TransactionTokens tokens;
   private final SessionStatistics statistics;
   private final SessionState state;
+  private final SessionReplication replication;
 
   SessionResources(
       SessionContext session,
@@ -71,6 +73,9 @@ public final class SessionResources {
     transaction.shown().activity().atRest(monitor::statementEnded);
     this.signals = new SessionSignals(user, services.backends(), writer, monitor);
     this.notifications = new SessionNotifications(services, transaction, databaseId, processId);
+    this.replication =
+        new SessionReplication(
+            session, services, writer, transaction, processId, this::neverRepeat);
     this.statistics =
         new SessionStatistics(
             services, session, (view, gaps) -> state().warnIncomplete(view, gaps));
@@ -106,6 +111,17 @@ public final class SessionResources {
 
   SessionNotifications notifications() {
     return notifications;
+  }
+
+  SessionReplication replication() {
+    return replication;
+  }
+
+  private void neverRepeat() {
+    round.giveUp();
+    if (transaction.status() != SessionTransaction.Status.IDLE) {
+      transaction.seen();
+    }
   }
 
   SessionSignals signals() {
@@ -145,9 +161,10 @@ public final class SessionResources {
     writer.ignored(notice);
   }
 
-  /** Releases the advisory locks and stops listening, at the end of the session. */
+  /** Releases advisory locks and temporary slots and stops listening, at the session's end. */
   void close() {
     locks.unlockAll();
     notifications.unlistenAll();
+    replication.close();
   }
 }

@@ -9,6 +9,7 @@ import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.text.TextStyle;
 import io.massifdb.expression.zone.TimeZoneSetting;
 import io.massifdb.expression.zone.Zone;
+import io.massifdb.server.command.config.Setting;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.locks.SessionMonitor;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
@@ -20,6 +21,7 @@ import io.massifdb.sqlfrontend.system.NodeMetrics;
 import io.massifdb.sqlfrontend.system.SystemState;
 import io.massifdb.sqlfrontend.system.activity.Activity;
 import io.massifdb.sqlfrontend.system.placement.PlacementState;
+import io.massifdb.sqlfrontend.system.replication.SlotStatus;
 import io.massifdb.sqlfrontend.system.statistics.StatisticsPort;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -204,6 +206,11 @@ public final class SessionState implements SystemState {
   @Override
   public @Nullable Long startedMicros() {
     return node.startedMicros();
+  }
+
+  @Override
+  public List<SlotStatus> slots() {
+    return node.slots();
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.notification.NotificationHub;
 import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
+import io.massifdb.sqlengine.replication.slot.Slots;
 import io.massifdb.sqlengine.sequence.SequenceStore;
 import io.massifdb.sqlengine.statistics.StatisticsStore;
 import io.massifdb.sqlengine.statistics.TableSampler;
@@ -32,6 +33,7 @@ public record SqlServices(
     TransactionCoordinator transactions,
     CatalogStore catalog,
     History history,
+    Slots slots,
     Jobs jobs,
     Backups backups,
     StatementPlanner planner,
@@ -62,6 +64,7 @@ public record SqlServices(
         transactions,
         catalog,
         history,
+        slots,
         jobs,
         backups,
         planner,

@@ -145,6 +145,24 @@ public final class StatementLifecycle {
     }
   }
 
+  /** Runs a command that has no timeout and is never run again, such as a change stream. */
+  public void runUntimed(String text, Runnable command) {
+    begin(text, false);
+    try {
+      command.run();
+      transaction.audit().statementSucceeded();
+    } catch (RuntimeException e) {
+      throw fail(e);
+    } catch (Error e) {
+      watch.end(e);
+      throw e;
+    } finally {
+      watch.end(null);
+      interruption.end();
+      activity.rests(transaction.protocolStatus());
+    }
+  }
+
   /** Commits what is open outside of a block, as the remainder of the last statement. */
   void commitImplicit() {
     if (transaction.status() != SessionTransaction.Status.IMPLICIT || watch.isRunning()) {

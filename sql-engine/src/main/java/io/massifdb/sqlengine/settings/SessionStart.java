@@ -39,12 +39,7 @@ public final class SessionStart {
     defaults.forEach(this::applyDefault);
     parameters.forEach((name, value) -> {
       switch (name) {
-        case "user", "database" -> {}
-        case "replication" -> {
-          if (!IgnoredOptions.isOff(value)) {
-            notices.add(Ignored.REPLICATION.of("start-up parameter", name));
-          }
-        }
+        case "user", "database", "replication" -> {}
         case "options" ->
             StartupOptions.parse(
                     value, word -> notices.add(Ignored.UNKNOWN_OPTION.of("start-up option", word)))

@@ -81,7 +81,8 @@ public record SettingDefinition(
     fixed("block_size", "8192", false, "Kept for clients that ask");
     fixed("lc_collate", "C.UTF-8", false, "Collation: code points");
     fixed("lc_ctype", "C.UTF-8", false, "Character classes");
-    fixed("wal_level", "logical", false, "Kept for clients that ask");
+    fixed("wal_level", "logical", false, "Changes can always be streamed");
+    fixed("data_directory_mode", "0700", false, "Kept for clients that ask");
     fixed("max_connections", "1000", false, "Most connections of a node");
     fixed("max_prepared_transactions", "0", false, "No prepared transactions");
     fixed("ssl", "off", false, "Whether TLS is on");

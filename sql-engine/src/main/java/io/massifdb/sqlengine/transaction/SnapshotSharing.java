@@ -47,7 +47,7 @@ public record SnapshotSharing(
   }
 
   /** The checks come in PostgreSQL's order. */
-  void importSnapshot(String text) {
+  public void importSnapshot(String text) {
     transaction.ensure();
     if (!transaction.isUntouched()) {
       throw new SqlException(

@@ -1,0 +1,126 @@
+-- One statement text a line. The answers, and the messages that each line causes in publication p,
+-- must be those of PostgreSQL. Within a transaction, rows change once and in the order of their keys.
+CREATE TYPE mood AS ENUM ('sad', 'glad')
+CREATE DOMAIN short AS varchar(5)
+CREATE TABLE t (id int PRIMARY KEY, a text, n numeric(8,2), twice int GENERATED ALWAYS AS (id * 2) STORED)
+CREATE TABLE typed (id bigint PRIMARY KEY, m mood, ms mood[], s short, at timestamptz, d date, b bytea, j jsonb, u uuid, f float8, ok bool, xs int[], i interval, l pg_lsn, c char(3))
+CREATE TABLE keyless (a int, b text)
+CREATE TABLE coded (id int PRIMARY KEY, code text NOT NULL, note text)
+CREATE UNIQUE INDEX by_code ON coded (code)
+CREATE UNIQUE INDEX by_note ON coded (note)
+CREATE TABLE part (id int PRIMARY KEY, shown text, secret text)
+CREATE VIEW v AS SELECT * FROM t
+CREATE SCHEMA s
+ALTER PUBLICATION p ADD TABLE t, typed, keyless, coded, part (id, shown) WHERE (id > 10)
+INSERT INTO t VALUES (1, 'one', 1.5), (2, NULL, NULL), (3, 'drei ü', -3)
+UPDATE t SET a = 'two' WHERE id = 2
+DELETE FROM t WHERE id = 1
+BEGIN; DELETE FROM t WHERE id = 2; UPDATE t SET n = 0 WHERE id = 3; INSERT INTO t VALUES (4); INSERT INTO coded VALUES (1, 'x', 'y'); COMMIT
+BEGIN; INSERT INTO t VALUES (9); ROLLBACK
+INSERT INTO typed VALUES (1, 'glad', '{sad}', 'abc', '2024-02-29 12:00:00.5+00', '2024-01-02', '\x00ff', '{"a": [1]}', 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11', 0.1, true, '{1,NULL}', '1 day 2 hours', '16/B374D848', 'a')
+INSERT INTO keyless VALUES (1, 'a')
+UPDATE keyless SET b = 'b'
+DELETE FROM keyless
+ALTER TABLE keyless REPLICA IDENTITY FULL
+UPDATE keyless SET b = 'b'
+DELETE FROM keyless
+ALTER TABLE coded REPLICA IDENTITY USING INDEX by_note
+ALTER TABLE coded REPLICA IDENTITY USING INDEX missing
+ALTER TABLE coded REPLICA IDENTITY USING INDEX by_code
+ALTER TABLE coded ALTER code DROP NOT NULL
+ALTER INDEX by_code RENAME TO code_key
+SELECT relname, relreplident, pg_get_replica_identity_index(oid)::text FROM pg_class WHERE relname IN ('t', 'keyless', 'coded', 'v') ORDER BY 1
+SELECT indexrelid::regclass::text FROM pg_index WHERE indisreplident
+UPDATE coded SET note = 'z'
+UPDATE coded SET code = 'w'
+DELETE FROM coded
+DROP INDEX code_key
+DELETE FROM coded
+INSERT INTO part VALUES (1, 'out', 's'), (11, 'in', 's')
+UPDATE part SET shown = 'new'
+DELETE FROM part
+ALTER TABLE part DROP COLUMN shown
+ALTER TABLE part RENAME COLUMN id TO key
+SELECT * FROM pg_publication_tables ORDER BY 1, 2, 3
+SELECT prrelid::regclass::text, pg_get_expr(prqual, prrelid), prattrs FROM pg_publication_rel ORDER BY 1
+ALTER TABLE t ADD COLUMN extra int DEFAULT 7
+UPDATE t SET a = 'after' WHERE id = 3
+ALTER TABLE t DROP COLUMN n CASCADE
+ALTER TABLE t RENAME TO renamed
+ALTER TABLE renamed ALTER extra TYPE bigint
+INSERT INTO renamed VALUES (5)
+ALTER TABLE part ALTER shown TYPE varchar(9) USING shown::varchar(9)
+INSERT INTO part VALUES (12, 'still', 's')
+TRUNCATE renamed, keyless
+BEGIN; TRUNCATE renamed; INSERT INTO renamed VALUES (6); COMMIT
+ALTER PUBLICATION p SET (publish = 'insert')
+BEGIN; UPDATE renamed SET a = 'unseen'; INSERT INTO renamed VALUES (7); COMMIT
+TRUNCATE renamed
+ALTER PUBLICATION p SET (publish = 'insert, update, delete, truncate')
+ALTER PUBLICATION p ADD TABLES IN SCHEMA s
+ALTER PUBLICATION p SET TABLE keyless WHERE (a > 0 AND b <> 'x'), TABLES IN SCHEMA s
+INSERT INTO renamed VALUES (8)
+INSERT INTO keyless VALUES (-1, 'a')
+UPDATE keyless SET a = 1
+UPDATE keyless SET a = 2
+UPDATE keyless SET b = 'x'
+BEGIN; CREATE TABLE s.later (id int PRIMARY KEY); INSERT INTO s.later VALUES (1), (2); COMMIT
+CREATE TABLE s.copied AS SELECT g FROM generate_series(1, 3) g
+DROP TABLE s.later
+ALTER PUBLICATION p DROP TABLES IN SCHEMA s
+INSERT INTO s.copied VALUES (4)
+-- Refusals.
+CREATE PUBLICATION p
+CREATE PUBLICATION q FOR TABLE nowhere
+CREATE PUBLICATION q FOR TABLE part (nothing)
+CREATE PUBLICATION q FOR TABLE part (key, key)
+CREATE PUBLICATION q FOR TABLE renamed (id, twice)
+CREATE PUBLICATION q FOR TABLE part WHERE (key > random())
+CREATE PUBLICATION q FOR TABLE part WHERE (key)
+CREATE PUBLICATION q FOR TABLE typed WHERE (at < now())
+CREATE PUBLICATION q FOR TABLE typed WHERE (m = 'sad')
+CREATE PUBLICATION q FOR TABLE part WHERE (key > 1), part
+CREATE PUBLICATION q FOR TABLE part (key), TABLES IN SCHEMA s
+CREATE PUBLICATION q FOR TABLES IN SCHEMA nowhere
+CREATE PUBLICATION q FOR TABLES IN SCHEMA pg_catalog
+CREATE PUBLICATION q WITH (publish = 'select')
+CREATE PUBLICATION q WITH (colour = 'red')
+CREATE PUBLICATION q FOR TABLE part WHERE (shown = 'a')
+UPDATE part SET secret = ''
+ALTER PUBLICATION q SET TABLE part (shown)
+DELETE FROM part
+ALTER PUBLICATION q ADD TABLE part
+ALTER PUBLICATION q DROP TABLE keyless
+ALTER PUBLICATION q RENAME TO p
+ALTER TABLE part DROP COLUMN shown CASCADE
+SELECT count(*) FROM pg_publication_tables WHERE pubname = 'q'
+DROP PUBLICATION q, nowhere
+DROP PUBLICATION IF EXISTS q, nowhere
+CREATE PUBLICATION everything FOR ALL TABLES WITH (publish = 'insert')
+ALTER PUBLICATION everything ADD TABLE part
+CREATE ROLE reader REPLICATION
+CREATE PUBLICATION owned; ALTER PUBLICATION owned OWNER TO reader
+DROP ROLE reader
+ALTER ROLE reader RENAME TO consumer
+SELECT pubname, pubowner::regrole::text, puballtables, pubinsert, pubupdate, pubtruncate, pubviaroot FROM pg_publication ORDER BY 1
+SELECT rolname, rolreplication FROM pg_roles WHERE rolname IN ('massif', 'consumer') ORDER BY 1
+DROP OWNED BY consumer; DROP ROLE consumer
+SELECT pubname FROM pg_publication ORDER BY 1
+SELECT slot_name, plugin, slot_type, database, temporary, active, wal_status, two_phase FROM pg_replication_slots WHERE slot_name = 'text' AND restart_lsn <= confirmed_flush_lsn AND confirmed_flush_lsn <= pg_current_wal_lsn()
+SELECT pg_create_logical_replication_slot('text', 'pgoutput')
+SELECT pg_create_logical_replication_slot('Not Valid', 'pgoutput')
+SELECT pg_drop_replication_slot('nowhere')
+SELECT pg_replication_slot_advance('text', '0/1')
+SELECT * FROM pg_logical_slot_peek_binary_changes('text', NULL, NULL)
+SELECT * FROM pg_logical_slot_peek_binary_changes('text', NULL, NULL, 'proto_version', '1')
+SELECT * FROM pg_logical_slot_peek_binary_changes('text', NULL, NULL, 'proto_version', '9', 'publication_names', 'p')
+SELECT * FROM pg_logical_slot_peek_binary_changes('text', NULL, NULL, 'proto_version', '1', 'publication_names', 'p,')
+SELECT * FROM pg_logical_slot_peek_binary_changes('text', NULL, NULL, 'proto_version', '1', 'publication_names', 'p', 'streaming', 'on')
+SELECT * FROM pg_logical_slot_peek_changes('text', NULL, NULL, 'proto_version', '1', 'publication_names', 'p')
+-- The type pg_lsn.
+SELECT '16/b374d848'::pg_lsn, 'FFFFFFFF/0'::pg_lsn - '0/1', '0/10'::pg_lsn + 16, '1/0'::pg_lsn - 1::numeric, pg_typeof('0/0'::pg_lsn)::text
+SELECT min(l), max(l), count(DISTINCT l), bool_or(l > '80000000/0') FROM unnest('{0/2,F0000000/0,0/2}'::pg_lsn[]) l
+SELECT '1'::pg_lsn
+SELECT '0/0'::pg_lsn - 1::numeric
+CREATE TABLE offsets (l pg_lsn PRIMARY KEY); INSERT INTO offsets VALUES ('A/0'), ('F0000000/1'), ('2/FF')
+SELECT l, l::text FROM offsets WHERE l > '2/0' ORDER BY l DESC

@@ -1,0 +1,51 @@
+package io.massifdb.sqlengine.replication;
+
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.system.CatalogFunctionPort;
+import io.massifdb.expression.text.TextStyle;
+import io.massifdb.expression.zone.TimeZoneSetting;
+import io.massifdb.expression.zone.Zone;
+import io.massifdb.sqlengine.session.SessionContext;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlfrontend.system.SystemContext;
+import io.massifdb.sqlfrontend.system.SystemState;
+import io.massifdb.sqlfrontend.system.function.CatalogFunctionImplementations;
+import java.util.List;
+
+/**
+ * Writes values as a session did when its stream began. It uses no transaction, so a stream holds
+ * no lease on the catalog.
+ */
+final class StreamValues implements EvaluationContext {
+  private final Zone zone;
+  private final TextStyle style;
+  private final long databaseId;
+  private final String user;
+  private final SqlServices services;
+
+  StreamValues(SessionContext session, SqlServices services) {
+    this.zone = TimeZoneSetting.parse(session.settings().get("TimeZone")).zone();
+    this.style = session.settings().textStyle();
+    this.databaseId = session.databaseId();
+    this.user = session.user().current();
+    this.services = services;
+  }
+
+  @Override
+  public Zone timeZone() {
+    return zone;
+  }
+
+  @Override
+  public TextStyle textStyle() {
+    return style;
+  }
+
+  /** For the names in values of {@code regclass} and its kin. */
+  @Override
+  public CatalogFunctionPort catalog() {
+    return new CatalogFunctionImplementations(
+        new SystemContext(
+            services.catalog().latest(), databaseId, user, List.of(), SystemState.empty()));
+  }
+}

@@ -1,0 +1,245 @@
+package io.massifdb.sqlengine.replication.decode;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.publication.PublishedTable;
+import io.massifdb.execution.feed.ChangeFeed;
+import io.massifdb.execution.feed.FeedEvent;
+import io.massifdb.execution.feed.FeedScope;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.changes.Change;
+import io.massifdb.sqlengine.history.History;
+import io.massifdb.sqlengine.replication.pgoutput.Messages;
+import io.massifdb.sqlengine.replication.pgoutput.OutputOptions;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.txnlayer.TransactionUnavailableException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the published transactions of one database in commit order. It decodes each with the
+ * catalog of its own commit. Every replay from any position gives the same messages at the same
+ * positions, which clients rely on to resume within a transaction. Confined to one thread.
+ */
+public final class Decoder implements AutoCloseable {
+  private final SqlServices services;
+  private final long databaseId;
+  private final OutputOptions options;
+  private final Messages messages;
+  private final Listener listener;
+  private final ChangeFeed feed;
+  private final Map<Long, TableShape> described = new TreeMap<>();
+
+  /** What was published before the transaction that is being read, and what after it. */
+  private PublishedSchema before = PublishedSchema.NONE;
+
+  private PublishedSchema after;
+  private @Nullable Timestamp aheadAt;
+  private PublishedSchema ahead = PublishedSchema.NONE;
+  private final Map<Long, PublishedSchema.Move> moves = new TreeMap<>();
+  private @Nullable DecodedTransaction open;
+  private Timestamp position;
+
+  /** The decoder's user. */
+  public interface Listener {
+    /** Called often during long work; throws to give up. */
+    void tend();
+
+    void warn(String message);
+  }
+
+  /** Begins with the first transaction that commits after {@code start}. */
+  public Decoder(
+      SqlServices services,
+      long databaseId,
+      OutputOptions options,
+      Messages messages,
+      Timestamp start,
+      Listener listener) {
+    this.services = services;
+    this.databaseId = databaseId;
+    this.options = options;
+    this.messages = messages;
+    this.listener = listener;
+    this.position = start;
+    this.before = schemaAt(start);
+    this.after = before;
+    for (String name : options.publications()) {
+      if (!exists(name, before.catalog()) && !exists(name, services.catalog().latest())) {
+        throw PublishedTable.undefined(name);
+      }
+    }
+    this.feed = services.history().feed(new Scope(), start);
+  }
+
+  /** Every transaction up to here was returned, or has nothing to publish. */
+  public Timestamp position() {
+    return position;
+  }
+
+  /** Reads up to this timestamp without the feed's usual delay. */
+  public void hurryTo(Timestamp timestamp) {
+    feed.hurryTo(timestamp);
+  }
+
+  /**
+   * The next transaction, which the caller closes. Null when the wait has ended or only {@link
+   * #position} has moved.
+   */
+  public @Nullable DecodedTransaction next(Duration wait) {
+    while (true) {
+      switch (nextEvent(wait)) {
+        case null -> {
+          return null;
+        }
+        case FeedEvent.Resolved resolved -> {
+          position = Timestamp.max(position, resolved.upTo());
+          return null;
+        }
+        case FeedEvent.Begin begin -> begin(begin);
+        case FeedEvent.Row row -> add(row.change(), requireNonNull(open));
+        case FeedEvent.Commit _ -> {
+          return commit(requireNonNull(open));
+        }
+      }
+      listener.tend();
+    }
+  }
+
+  /** Hands over a transaction's messages, with a description before each table that needs one. */
+  public void send(DecodedTransaction transaction, DecodedTransaction.Sink sink) {
+    transaction.send(described, sink);
+  }
+
+  @Override
+  public void close() {
+    if (open != null) {
+      open.close();
+    }
+    feed.close();
+  }
+
+  private @Nullable FeedEvent nextEvent(Duration wait) {
+    try {
+      return feed.next(wait);
+    } catch (TransactionUnavailableException _) {
+      return null; // the catalog's range is down; the feed asks the scope again
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new SqlException(SqlState.QUERY_CANCELED, "canceling statement due to user request");
+    }
+  }
+
+  private void begin(FeedEvent.Begin begin) {
+    DecodedTransaction transaction =
+        new DecodedTransaction(begin.commit(), messages, services.spill());
+    open = transaction;
+    if (!begin.triggered()) {
+      return;
+    }
+    after = schemaAt(begin.commit());
+    for (String name : options.publications()) {
+      if (exists(name, before.catalog()) && !exists(name, after.catalog())) {
+        listener.warn("publication \"" + name + "\" was dropped or renamed, and sends no more");
+      }
+    }
+    after
+        .tables()
+        .forEach((id, shape) -> {
+          PublishedSchema.Move move = before.moveTo(shape);
+          moves.put(id, move);
+          if (move == PublishedSchema.Move.TRUNCATED) {
+            transaction.truncate(shape);
+          } else if (move == PublishedSchema.Move.REWRITTEN) {
+            TableShape older = requireNonNull(before.tables().get(id));
+            new Rewrite(services.history().changes(), older, shape, begin.commit(), listener::tend)
+                .addTo(transaction);
+          }
+        });
+  }
+
+  private void add(Change change, DecodedTransaction transaction) {
+    long tableId = KeyCodec.tableId(change.key().bytes());
+    TableShape older = before.tables().get(tableId);
+    // A table that this transaction dropped or unpublished still sends what it did before.
+    TableShape shape = after.tables().getOrDefault(tableId, older);
+    if (shape == null
+        || !shape.span().contains(change.key())
+        || moves.get(tableId) == PublishedSchema.Move.REWRITTEN) {
+      return;
+    }
+    if (older == null || !older.span().equals(shape.span())) {
+      older = shape;
+    }
+    byte[] old = change.before();
+    byte[] value = change.value();
+    if (old == null) {
+      transaction.insert(shape, shape.decode(change.key(), requireNonNull(value)));
+    } else if (value == null) {
+      transaction.delete(older, older.decode(change.key(), old));
+    } else {
+      transaction.update(
+          older, older.decode(change.key(), old), shape, shape.decode(change.key(), value));
+    }
+  }
+
+  private @Nullable DecodedTransaction commit(DecodedTransaction transaction) {
+    open = null;
+    before = after;
+    moves.clear();
+    position = transaction.commit();
+    return transaction.size() == 0 ? null : transaction;
+  }
+
+  private boolean exists(String publication, CatalogSnapshot catalog) {
+    return PublishedTable.find(publication, databaseId, catalog).isPresent();
+  }
+
+  /** The feed and this class ask for the same timestamp in turn. */
+  private PublishedSchema schemaAt(Timestamp at) {
+    if (!at.equals(aheadAt)) {
+      ahead =
+          before.under(
+              services.history().catalogAt(at),
+              databaseId,
+              options.publications(),
+              services.planner(),
+              messages);
+      aheadAt = at;
+    }
+    return ahead;
+  }
+
+  private final class Scope implements FeedScope {
+    @Override
+    public KeySpan trigger() {
+      return History.CATALOG_VERSION;
+    }
+
+    @Override
+    public List<KeySpan> spansAfter(Timestamp at) {
+      return schemaAt(at).spans();
+    }
+
+    /** Rows that were loaded in bulk carry no commit timestamp, so the feed reads them whole. */
+    @Override
+    public List<KeySpan> filledAt(Timestamp commit) {
+      return schemaAt(commit).tables().values().stream()
+          .filter(shape ->
+              switch (before.moveTo(shape)) {
+                case CREATED, TRUNCATED -> true;
+                case NONE, REWRITTEN -> false;
+              })
+          .map(TableShape::span)
+          .toList();
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package io.massifdb.sqlengine.replication.decode;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.descriptor.Publication;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.changes.Change;
+import io.massifdb.kvapi.changes.ChangePage;
+import io.massifdb.kvapi.changes.ChangePosition;
+import io.massifdb.kvapi.changes.ChangeQuery;
+import io.massifdb.txnlayer.TransactionUnavailableException;
+import io.massifdb.txnlayer.changes.ChangeReader;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Publishes a commit that copied a table's rows to a new primary index. The store cannot tell the
+ * copies from the transaction's own changes, so this class compares the table before and after.
+ *
+ * @param tend called for each row, so that the caller can serve its client or give up
+ */
+record Rewrite(
+    ChangeReader reader, TableShape older, TableShape shape, Timestamp commit, Runnable tend) {
+  private static final Duration PAGE_BUDGET = Duration.ofSeconds(2);
+
+  /** Hears of a row that differs; either side is null where there is no row. */
+  private interface Differences {
+    void accept(@Nullable Object @Nullable [] old, @Nullable Object @Nullable [] row);
+  }
+
+  void addTo(DecodedTransaction transaction) {
+    if (isReplaced()) {
+      transaction.truncate(shape);
+      for (Rows rows = new Rows(shape, commit); rows.peek() != null; ) {
+        transaction.insert(shape, rows.take());
+      }
+      return;
+    }
+    compare((old, row) -> {
+      if (old == null) {
+        transaction.insert(shape, requireNonNull(row));
+      } else if (row == null) {
+        transaction.delete(older, old);
+      } else {
+        transaction.update(older, old, shape, row);
+      }
+    });
+  }
+
+  /** Without a replica identity, a consumer can only be given the whole table again. */
+  private boolean isReplaced() {
+    if (!older.table().keyIds().isEmpty() || !shape.publishes(Publication.Action.UPDATE)) {
+      return false;
+    }
+    boolean[] changesOldRows = {false};
+    compare((old, _) -> changesOldRows[0] |= old != null);
+    return changesOldRows[0];
+  }
+
+  private void compare(Differences differences) {
+    Rows before = new Rows(older, new Timestamp(commit.value() - 1));
+    Rows after = new Rows(shape, commit);
+    while (true) {
+      byte[] left = before.peek();
+      byte[] right = after.peek();
+      if (left == null && right == null) {
+        return;
+      }
+      int order = left == null ? 1 : right == null ? -1 : Arrays.compareUnsigned(left, right);
+      @Nullable Object[] old = order <= 0 ? before.take() : null;
+      @Nullable Object[] row = order >= 0 ? after.take() : null;
+      if (old == null || row == null || !shape.showsSame(row, older, old)) {
+        differences.accept(old, row);
+      }
+    }
+  }
+
+  /** The rows of one version of the table at one time, in key order. */
+  private final class Rows {
+    private final TableShape of;
+    private final ChangeQuery query;
+    private final int prefixLength;
+    private final Queue<Change> page = new ArrayDeque<>();
+    private @Nullable ChangePosition resume;
+    private boolean lastPage;
+
+    Rows(TableShape of, Timestamp at) {
+      this.of = of;
+      this.query = ChangeQuery.live(of.span(), at);
+      this.prefixLength = of.span().start().length();
+    }
+
+    /** The next row's key without the ids of table and index; null at the end. */
+    byte @Nullable [] peek() {
+      while (page.isEmpty() && !lastPage) {
+        tend.run();
+        try {
+          ChangePage read = reader.page(query, resume, PAGE_BUDGET);
+          page.addAll(read.changes());
+          resume = read.resume();
+          lastPage = resume == null;
+        } catch (TransactionUnavailableException _) {
+          // A stream waits for a range that is down, as the feed does.
+        }
+      }
+      Change next = page.peek();
+      return next == null
+          ? null
+          : Arrays.copyOfRange(next.key().bytes(), prefixLength, next.key().length());
+    }
+
+    @Nullable Object[] take() {
+      tend.run();
+      Change row = page.remove();
+      return of.decode(row.key(), requireNonNull(row.value()));
+    }
+  }
+}

@@ -1,0 +1,191 @@
+package io.massifdb.sqlengine.replication.decode;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Publication;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.publication.PublishedTable;
+import io.massifdb.catalog.publication.ReplicaIdentity;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.CompiledExpression;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
+import io.massifdb.sqlengine.replication.pgoutput.Messages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One version of a table as a stream's publications publish it: how its rows are read, and which
+ * actions, rows and columns are sent. A row here is a table row of {@link TableLayout}.
+ */
+final class TableShape {
+  private final List<PublishedTable> sources;
+  private final TableDescriptor descriptor;
+  private final TableLayout layout;
+  private final Messages.Table table;
+  private final List<byte[]> description;
+  private final int[] ordinals;
+
+  /** For each published action the filters of which one must hold; none if all rows are sent. */
+  private final Map<Publication.Action, List<CompiledExpression>> filters = new TreeMap<>();
+
+  /**
+   * @param sources the table in each publication that has it; at least one
+   */
+  TableShape(
+      List<PublishedTable> sources,
+      CatalogSnapshot catalog,
+      StatementPlanner planner,
+      Messages messages) {
+    this.sources = sources;
+    this.descriptor = sources.getFirst().table();
+    String schema = catalog.schema(descriptor.schemaId()).orElseThrow().name();
+    List<ColumnDescriptor> columns = sources.getFirst().columns();
+    if (sources.stream().anyMatch(it -> !it.columns().equals(columns))) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "cannot use different column lists for table \"%s.%s\" in different publications"
+              .formatted(schema, descriptor.name()));
+    }
+    this.layout = TableLayout.of(descriptor, schema);
+    this.table =
+        new Messages.Table(descriptor, schema, columns, ReplicaIdentity.columnIds(descriptor));
+    this.description = messages.describe(table, catalog);
+    this.ordinals = columns.stream().mapToInt(it -> descriptor.ordinal(it.id())).toArray();
+    for (Publication.Action action : Publication.Action.values()) {
+      List<PublishedTable> sending =
+          sources.stream().filter(it -> it.publication().actions().contains(action)).toList();
+      if (!sending.isEmpty()) {
+        filters.put(action, compile(sending, catalog, planner));
+      }
+    }
+  }
+
+  private List<CompiledExpression> compile(
+      List<PublishedTable> sending, CatalogSnapshot catalog, StatementPlanner planner) {
+    List<CompiledExpression> compiled = new ArrayList<>();
+    for (PublishedTable source : sending) {
+      String filter = source.filterSql();
+      if (filter == null) {
+        return List.of();
+      }
+      compiled.add(Evaluator.compile(planner.rowFilter(filter, descriptor, catalog)));
+    }
+    return compiled;
+  }
+
+  boolean isMadeOf(List<PublishedTable> others, String schema) {
+    return sources.equals(others) && table.schema().equals(schema);
+  }
+
+  TableDescriptor descriptor() {
+    return descriptor;
+  }
+
+  TableLayout layout() {
+    return layout;
+  }
+
+  Messages.Table table() {
+    return table;
+  }
+
+  /** The messages that must precede the first row of this shape. */
+  List<byte[]> description() {
+    return description;
+  }
+
+  KeySpan span() {
+    return layout.primary().span();
+  }
+
+  @Nullable Object[] decode(Key key, byte[] value) {
+    @Nullable Object[] row = new @Nullable Object[layout.columns().size()];
+    layout.primary().decode(key.bytes(), value, row);
+    return row;
+  }
+
+  /** The values of the published columns. */
+  @Nullable Object[] published(@Nullable Object[] row) {
+    @Nullable Object[] values = new @Nullable Object[ordinals.length];
+    for (int i = 0; i < ordinals.length; i++) {
+      values[i] = row[ordinals[i]];
+    }
+    return values;
+  }
+
+  boolean publishes(Publication.Action action) {
+    return filters.containsKey(action);
+  }
+
+  /** Filters run in UTC, so that every replay sends the same rows. */
+  boolean publishes(Publication.Action action, @Nullable Object[] row) {
+    List<CompiledExpression> anyOf = filters.get(action);
+    if (anyOf == null || anyOf.isEmpty()) {
+      return anyOf != null;
+    }
+    List<ColumnDescriptor> columns = descriptor.publicColumns();
+    Vector[] vectors = Batch.vectors(columns.stream().map(ColumnDescriptor::type).toList(), 1);
+    for (int i = 0; i < vectors.length; i++) {
+      vectors[i].append(row[descriptor.ordinal(columns.get(i).id())]);
+    }
+    Batch batch = new Batch(1, vectors);
+    return anyOf.stream().anyMatch(it -> it.filter(batch, new int[1], EvaluationContext.NONE) == 1);
+  }
+
+  /** Whether a row of the other version is found by the same columns, of the same types. */
+  boolean hasIdentityOf(TableShape other) {
+    return table.keyIds().equals(other.table.keyIds())
+        && table.keyIds().stream()
+            .allMatch(
+                id -> descriptor.column(id).type().equals(other.descriptor.column(id).type()));
+  }
+
+  /** Whether the replica identity of a row differs from that of an older version's row. */
+  boolean keyDiffers(@Nullable Object[] row, TableShape older, @Nullable Object[] old) {
+    return table.keyIds().stream()
+        .anyMatch(id ->
+            !Objects.deepEquals(row[descriptor.ordinal(id)], old[older.descriptor.ordinal(id)]));
+  }
+
+  /**
+   * Whether a consumer that has the older row and makes the same schema change has this row. A
+   * column that changed its type is found by name.
+   */
+  boolean showsSame(@Nullable Object[] row, TableShape older, @Nullable Object[] old) {
+    for (ColumnDescriptor column : table.columns()) {
+      ColumnDescriptor was =
+          older
+              .descriptor
+              .findColumn(column.id())
+              .or(() -> older.descriptor.column(column.name()))
+              .orElse(null);
+      String before =
+          was == null ? column.missing() : text(old[older.descriptor.ordinal(was.id())], was);
+      if (!Objects.equals(before, text(row[descriptor.ordinal(column.id())], column))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static @Nullable String text(@Nullable Object value, ColumnDescriptor column) {
+    return value == null
+        ? null
+        : column.type().kind().isRegistered()
+            ? value.toString()
+            : TextFormat.format(value, column.type(), EvaluationContext.NONE);
+  }
+}
