@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class ReplicaCheckTest {
   private static final String SUM = "SELECT sum(v) FROM t";
 
-  private final ScriptedCluster world = new ScriptedCluster();
+  private final ScriptedCluster world = new ScriptedCluster(Focus.NONE, 2);
 
   @Test
   void checksAndDamageJoinAWorkloadUnderFaults() {

@@ -345,6 +345,9 @@ public final class RocksEngine implements Engine {
     enter();
     try (CompactRangeOptions options =
         new CompactRangeOptions().setExclusiveManualCompaction(false)) {
+      // Otherwise files that overlap no others are only moved down.
+      options.setBottommostLevelCompaction(
+          CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
       database.compactRange(handle(Family.DATA), lower, upper, options);
       database.compactRange(handle(Family.HISTORY), lower, upper, options);
     } catch (RocksDBException e) {

@@ -55,7 +55,7 @@ class StoreRepairTest {
     build(3);
     StoreRepair first = repair();
     RocksEngine engine = first.open(SETTINGS);
-    write(engine, DAMAGED, 3, 1); // overlaps the corrupt file, so that a compaction must read that
+
     assertThatThrownBy(() -> engine.compact(Key.MIN.bytes(), Key.MAX.bytes()))
         .isInstanceOf(EngineFailure.class);
     assertThat(first.wantsRestart()).isTrue();
