@@ -23,6 +23,7 @@ import io.massifdb.server.placement.NodePlacementState;
 import io.massifdb.sqlengine.settings.ClusterSettingCommands;
 import io.massifdb.sqlengine.settings.ShownSettings;
 import io.massifdb.sqlfrontend.system.ClusterSettingRow;
+import io.massifdb.sqlfrontend.system.HoldStatus;
 import io.massifdb.sqlfrontend.system.NodeMetrics;
 import io.massifdb.sqlfrontend.system.RangeActivity;
 import io.massifdb.sqlfrontend.system.SystemState;
@@ -107,6 +108,20 @@ final class NodeSystemState implements SystemState {
   @Override
   public List<ClusterSettingRow> clusterSettings() {
     return ClusterSettingCommands.rows(node.services());
+  }
+
+  @Override
+  public List<HoldStatus> holds() {
+    return node.services().history().holds().all().stream()
+        .map(hold ->
+            new HoldStatus(
+                hold.name(),
+                hold.owner(),
+                hold.spans(),
+                hold.at().millis(),
+                hold.endMillis(),
+                hold.lost()))
+        .toList();
   }
 
   @Override

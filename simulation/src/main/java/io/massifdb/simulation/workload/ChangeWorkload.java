@@ -35,12 +35,16 @@ final class ChangeWorkload implements Workload {
   /** In some runs consumers are rare, and meet a backlog. */
   private final double consumerChance;
 
+  /** In some runs only: with a node down, everybody waits for a TRUNCATE. */
+  private final boolean reloads;
+
   private boolean begun;
   private long lastTag;
   private long finalTag;
 
   ChangeWorkload(Isolation isolation, SeededRandom random) {
     this.isolation = isolation;
+    reloads = random.chance(0.35);
     consumerChance = random.chance(0.25) ? 0.01 : 0.08;
   }
 
@@ -95,7 +99,7 @@ final class ChangeWorkload implements Workload {
           actor.transact(
               isolation.begin(),
               () -> {
-                if (luck < 0.39) {
+                if (reloads && luck < 0.39) {
                   reload(actor, tag, writes);
                 } else {
                   change(actor, tag, writes);

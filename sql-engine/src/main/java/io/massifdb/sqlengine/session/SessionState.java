@@ -17,6 +17,7 @@ import io.massifdb.sqlengine.sequence.SessionSequences;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.ShownSettings;
 import io.massifdb.sqlfrontend.system.ClusterSettingRow;
+import io.massifdb.sqlfrontend.system.HoldStatus;
 import io.massifdb.sqlfrontend.system.NodeMetrics;
 import io.massifdb.sqlfrontend.system.SystemState;
 import io.massifdb.sqlfrontend.system.activity.Activity;
@@ -231,6 +232,11 @@ public final class SessionState implements SystemState {
   @Override
   public NodeMetrics metrics() {
     return node.metrics();
+  }
+
+  @Override
+  public List<HoldStatus> holds() {
+    return node.holds();
   }
 
   @Override

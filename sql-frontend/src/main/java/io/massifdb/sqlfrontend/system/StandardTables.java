@@ -133,6 +133,7 @@ final class StandardTables {
         new PgLargeobjectMetadata(),
         new PgTimezones("pg_timezone_names", true),
         new PgTimezones("pg_timezone_abbrevs", false),
+        new MassifHistoryHolds(),
         new MassifHotRanges(),
         new MassifZones(),
         new MassifPlacementViolations(),

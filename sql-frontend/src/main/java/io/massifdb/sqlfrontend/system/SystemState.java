@@ -71,6 +71,11 @@ public interface SystemState {
     return List.of();
   }
 
+  /// The holds on history, by name.
+  default List<HoldStatus> holds() {
+    return List.of();
+  }
+
   /// The members of the cluster.
   default List<NodeStatus> nodes() {
     return List.of();
