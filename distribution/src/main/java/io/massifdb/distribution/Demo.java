@@ -2,6 +2,7 @@ package io.massifdb.distribution;
 
 import io.massifdb.benchmarks.comparison.MeasureCommand;
 import io.massifdb.distribution.demo.DemoCluster;
+import io.massifdb.kvapi.Locality;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.memory.MemoryOptions;
 import io.massifdb.server.memory.MemoryPlan;
@@ -49,6 +50,12 @@ public final class Demo implements Callable<Integer> {
       description = "HTTP port of the first node (default ${DEFAULT-VALUE})")
   private int httpPort = 7480;
 
+  @Option(
+      names = {"--locality", "--demo-locality"},
+      paramLabel = "LIST",
+      description = "localities, dealt to the nodes in turn, as zone=a:zone=b:region=eu,zone=c")
+  private String localities = "";
+
   @Option(names = "--data", description = "keep the data in this directory")
   private @Nullable Path data;
 
@@ -83,8 +90,15 @@ public final class Demo implements Callable<Integer> {
       System.err.println("massif: --nodes takes 1 to 9");
       return 2;
     }
+    List<Locality> places;
+    try {
+      places = Locality.dealt(localities, nodes);
+    } catch (IllegalArgumentException e) {
+      System.err.println("massif: --locality: " + e.getMessage());
+      return 2;
+    }
     ProcessMemory budget = memory.budget(MemoryPlan.DEMO_PERCENT);
-    try (DemoCluster demo = DemoCluster.start(nodes, sqlPort, httpPort, data, budget)) {
+    try (DemoCluster demo = DemoCluster.start(places, sqlPort, httpPort, data, budget)) {
       String url = demo.url();
       loadSample(url);
       if (!statements.isEmpty()) {

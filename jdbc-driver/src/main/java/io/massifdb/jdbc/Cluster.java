@@ -55,7 +55,8 @@ final class Cluster {
       throw new SQLException(
           embeddedServerId == null
               ? "property massif.zone needs massif.discover=true"
-              : "property massif.zone is not for embedded databases, whose nodes have no zones",
+              : "property massif.zone is not for embedded databases: choose a node with"
+                  + " massif.node",
           SqlStates.INVALID_URL);
     }
     this.topology = discover ? Topology.of(preferences) : null;

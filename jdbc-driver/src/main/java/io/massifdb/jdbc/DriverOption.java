@@ -52,6 +52,11 @@ enum DriverOption {
       "",
       "Embedded only, short form nodes: the size of the cluster, 1 to 9; by default that of the"
           + " folder, else 1"),
+  LOCALITIES(
+      "massif.localities",
+      "",
+      "Embedded only, short form localities: where the nodes stand, dealt to them in turn, as"
+          + " zone=a:zone=b:region=eu,zone=c"),
   NODE("massif.node", "", "Embedded only, short form node: the node to connect to while it runs"),
   KEEP_OPEN(
       "massif.keepOpen",

@@ -14,11 +14,20 @@ final class EmbeddedProperties {
       Set.of(PGProperty.SOCKET_FACTORY.getName(), PGProperty.SOCKET_FACTORY_ARG.getName());
 
   private static final List<DriverOption> WITH_SHORT_FORM =
-      List.of(DriverOption.NODES, DriverOption.NODE, DriverOption.KEEP_OPEN, DriverOption.INIT);
+      List.of(
+          DriverOption.NODES,
+          DriverOption.LOCALITIES,
+          DriverOption.NODE,
+          DriverOption.KEEP_OPEN,
+          DriverOption.INIT);
 
   /** The connection that starts the server decides on these. */
   private static final Set<String> AT_START =
-      Set.of(DriverOption.SQL_PORT.key, DriverOption.HTTP_PORT.key, DriverOption.INIT.key);
+      Set.of(
+          DriverOption.SQL_PORT.key,
+          DriverOption.HTTP_PORT.key,
+          DriverOption.INIT.key,
+          DriverOption.LOCALITIES.key);
 
   private static final int NODES_MAX = 9;
 

@@ -1,8 +1,11 @@
 package io.massifdb.kvapi;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Where a node stands. Nodes of one zone may fail together, and so may the zones of one region. A
@@ -52,6 +55,20 @@ public record Locality(String region, String zone) {
       }
     }
     return new Locality(tiers.getOrDefault("region", ""), tiers.getOrDefault("zone", ""));
+  }
+
+  /**
+   * Reads {@code zone=a:zone=b:zone=c} and deals them to so many nodes in turn.
+   *
+   * @throws IllegalArgumentException with a message for the user
+   */
+  public static List<Locality> dealt(String text, int nodes) {
+    List<Locality> given = Stream.of(text.split(":", -1)).map(Locality::parse).toList();
+    if (given.size() > nodes) {
+      throw new IllegalArgumentException(
+          "there are " + given.size() + " localities, but only " + nodes + " nodes");
+    }
+    return IntStream.range(0, nodes).mapToObj(node -> given.get(node % given.size())).toList();
   }
 
   /** As {@link #parse} reads it. */

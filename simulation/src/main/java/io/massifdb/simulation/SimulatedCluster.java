@@ -3,6 +3,7 @@ package io.massifdb.simulation;
 import io.massifdb.cluster.membership.Identity;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
@@ -16,6 +17,7 @@ import io.massifdb.testkit.SimulatedNetwork.Link;
 import io.massifdb.testkit.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +61,21 @@ final class SimulatedCluster {
 
   /** So many founders with these settings, and clocks that agree. */
   SimulatedCluster(Timeline timeline, SeededRandom random, int size, NodeSettings settings) {
+    this(timeline, random, Collections.nCopies(size, Locality.NONE), settings, InjectedBug.NONE);
+  }
+
+  /** A founder in each of the places. */
+  SimulatedCluster(
+      Timeline timeline,
+      SeededRandom random,
+      List<Locality> places,
+      NodeSettings settings,
+      InjectedBug bug) {
     network = new SimulatedNetwork(timeline, random.split("network"));
     List<NodeDescriptor> founders =
-        IntStream.rangeClosed(1, size).mapToObj(SimulatedCluster::descriptor).toList();
+        IntStream.rangeClosed(1, places.size())
+            .mapToObj(i -> descriptor(i).in(places.get(i - 1)))
+            .toList();
     for (NodeDescriptor node : founders) {
       machines.add(
           new SimulatedMachine(
@@ -72,7 +86,7 @@ final class SimulatedCluster {
               random.split("machine " + node.id().value()),
               1,
               settings,
-              InjectedBug.NONE));
+              bug));
     }
     machines.forEach(machine -> machine.setDestinations(destinations));
   }

@@ -4,6 +4,7 @@ import io.massifdb.cluster.membership.Identity;
 import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -90,6 +91,10 @@ final class SimulatedMachine {
 
   NodeId id() {
     return descriptor.id();
+  }
+
+  Locality locality() {
+    return descriptor.locality();
   }
 
   boolean isRunning() {

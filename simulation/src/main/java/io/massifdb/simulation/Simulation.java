@@ -43,6 +43,7 @@ public final class Simulation {
   private final Timeline timeline;
   private final SimulatedCluster cluster;
   private final Nemesis nemesis;
+  private final ZoneFaults zoneFaults;
   private final SimulatedScheduler scheduler;
   private final Crew crew;
   private final Probes probes = new Probes();
@@ -65,7 +66,16 @@ public final class Simulation {
       focus = focus.with(Focus.TinyLimit.VERSIONS);
       focus = random.split("buffer").chance(0.5) ? focus.with(Focus.TinyLimit.WRITE_BUFFER) : focus;
     }
-    cluster = new SimulatedCluster(timeline, random.split("cluster"), plan, settings.bug(), focus);
+    cluster =
+        hasZones()
+            ? new SimulatedCluster(
+                timeline,
+                random.split("cluster"),
+                ZoneFaults.localities(),
+                ZoneFaults.sensitiveToLoad(
+                    TinyLimits.draw(random.split("limits"), focus.with(Focus.TinyLimit.ALLOCATOR))),
+                settings.bug())
+            : new SimulatedCluster(timeline, random.split("cluster"), plan, settings.bug(), focus);
     scheduler = new SimulatedScheduler(timeline, "world");
     VirtualClock clock = new VirtualClock(timeline, scheduler);
     crew =
@@ -77,6 +87,7 @@ public final class Simulation {
             random.split("clients"),
             settings.workload().draw(random.split("workload")),
             settings.focus());
+    zoneFaults = new ZoneFaults(cluster, clock, random.split("zones"));
     nemesis =
         new Nemesis(
             cluster, crew, plan, settings.skipped(), clock, random.split("nemesis"), timeline);
@@ -107,7 +118,11 @@ public final class Simulation {
     until(crew::isReady, BOOT_LIMIT, "the tables cannot be created");
     crew.start();
     scheduler.spawn("nemesis", nemesis::run);
+    if (hasZones()) {
+      scheduler.spawn("zone faults", zoneFaults::run);
+    }
     withFaults();
+    zoneFaults.stop();
     nemesis.stop();
     timeline.note("nemesis", "everything heals", 0);
     cluster.heal();
@@ -130,6 +145,9 @@ public final class Simulation {
     } else if (ofAllChecks(Repairs::differences) > 0) {
       throw new InvariantViolation("checksums differed although nothing was damaged");
     }
+    if (hasZones()) {
+      new PlacementCheck(cluster).awaitRest(timeline, this::judge);
+    }
     try {
       until(() -> ReplicaComparison.isSettled(cluster), SETTLE_LIMIT, "replicas do not catch up");
     } catch (InvariantViolation e) {
@@ -144,6 +162,10 @@ public final class Simulation {
   private int ofAllChecks(ToLongFunction<Repairs> count) {
     return (int)
         cluster.machines().stream().flatMap(it -> it.repairs().stream()).mapToLong(count).sum();
+  }
+
+  private boolean hasZones() {
+    return settings.workload() == WorkloadKind.PLACEMENT;
   }
 
   private void withFaults() {

@@ -47,6 +47,17 @@ final class ScriptedCluster {
     cluster = new SimulatedCluster(timeline, random.split("cluster"), size, settings);
   }
 
+  /** Six nodes in three zones. */
+  ScriptedCluster(NodeSettings settings, long seed) {
+    SeededRandom random = new SeededRandom(seed);
+    timeline = new Timeline(random.split("timeline"));
+    scheduler = new SimulatedScheduler(timeline, "test");
+    clock = new VirtualClock(timeline, scheduler);
+    cluster =
+        new SimulatedCluster(
+            timeline, random.split("cluster"), ZoneFaults.localities(), settings, InjectedBug.NONE);
+  }
+
   SimulatedCluster cluster() {
     return cluster;
   }

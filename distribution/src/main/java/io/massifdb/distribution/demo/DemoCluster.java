@@ -1,5 +1,6 @@
 package io.massifdb.distribution.demo;
 
+import io.massifdb.kvapi.Locality;
 import io.massifdb.server.NodeProcess;
 import io.massifdb.server.console.DemoControls;
 import io.massifdb.server.embedded.EmbeddedCluster;
@@ -33,6 +34,12 @@ public final class DemoCluster implements DemoControls, AutoCloseable {
   /** Takes the arguments of {@link EmbeddedCluster#start}. */
   public static DemoCluster start(
       int nodes, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
+    return start(Locality.dealt("", nodes), sqlPort, httpPort, data, memory);
+  }
+
+  /** The same with a locality for each node. */
+  public static DemoCluster start(
+      List<Locality> nodes, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
     DemoCluster demo = new DemoCluster(new NodeFaults(nodes, sqlPort, httpPort, data, memory));
     demo.cluster().nodes().forEach(node -> node.console().offer(demo));
     return demo;

@@ -7,6 +7,7 @@ import io.massifdb.cluster.membership.ClusterRequest;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.membership.NodeStates;
 import io.massifdb.cluster.version.VersionRange;
+import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.command.config.DurationConverter;
@@ -39,7 +40,7 @@ public final class NodeCommand {
       throw new IllegalStateException("unexpected answer to Versions");
     }
     System.out.printf(
-        "%-5s %-16s %8s %7s %-22s %-22s %-22s %-8s %-8s %s%n",
+        "%-5s %-16s %8s %7s %-22s %-22s %-22s %-8s %-8s %-6s %s%n",
         "node",
         "state",
         "replicas",
@@ -49,11 +50,12 @@ public final class NodeCommand {
         "http",
         "version",
         "formats",
-        "active");
+        "active",
+        "locality");
     for (NodeDescriptor node : report.members()) {
       VersionRange spoken = versions.spoken().get(node.id());
       System.out.printf(
-          "%-5d %-16s %8d %7d %-22s %-22s %-22s %-8s %-8s %d%n",
+          "%-5d %-16s %8d %7d %-22s %-22s %-22s %-8s %-8s %-6d %s%n",
           node.id().value(),
           NodeStates.of(node.id(), report),
           report.replicasOn(node.id()),
@@ -63,7 +65,8 @@ public final class NodeCommand {
           node.httpAddress(),
           node.version(),
           spoken == null ? "unknown" : spoken,
-          versions.active());
+          versions.active(),
+          node.locality().equals(Locality.NONE) ? "-" : node.locality());
     }
     MaintenanceCalls.printPendingUpgrade(versions);
     return 0;

@@ -3,11 +3,15 @@ package io.massifdb.server.embedded;
 import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.cluster.version.VersionRange;
+import io.massifdb.kvapi.Locality;
 import io.massifdb.rangestore.loop.LeaseSettings;
+import io.massifdb.server.Advertised;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;
+import io.massifdb.server.TelemetrySettings;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.sqlengine.audit.AuditSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,19 +54,27 @@ public final class EmbeddedCluster implements AutoCloseable {
   /** As above, with the memory that the nodes share with each other and with the application. */
   public static EmbeddedCluster start(
       int count, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
-    return start(count, sqlPort, httpPort, data, memory, (_, node) -> NodeProcess.start(node));
+    return start(
+        Locality.dealt("", count),
+        sqlPort,
+        httpPort,
+        data,
+        memory,
+        (_, node) -> NodeProcess.start(node));
   }
 
   /**
+   * @param localities one for each node
    * @param starter is given a node's place, counted from 0, and its configuration
    */
   static EmbeddedCluster start(
-      int count,
+      List<Locality> localities,
       int sqlPort,
       int httpPort,
       @Nullable Path data,
       ProcessMemory memory,
       BiFunction<Integer, NodeConfiguration, NodeProcess> starter) {
+    int count = localities.size();
     Path root = data == null ? temporaryDirectory() : data;
     Path temporary = data == null ? root : null;
     List<String> join = rpcAddresses(count, new ClusterFolder(root));
@@ -88,7 +100,10 @@ public final class EmbeddedCluster implements AutoCloseable {
                     /* acceptsClock= */ true,
                     memory.sharedWithApplication(count),
                     LoginSettings.DEFAULT,
-                    AuditSettings.DEFAULT)));
+                    AuditSettings.DEFAULT,
+                    Advertised.AS_LISTENING.in(localities.get(i)),
+                    TelemetrySettings.OFF,
+                    DirectoryRules.ANYWHERE)));
       }
       nodes.getFirst().initialise("");
       nodes.forEach(node -> node.ready().join());

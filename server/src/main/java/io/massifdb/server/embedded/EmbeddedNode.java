@@ -113,7 +113,7 @@ final class EmbeddedNode {
       NodeGauges.register(metrics, node, sql::connections);
       beginServing =
           () -> {
-            node.directory().serve("");
+            node.directory().serve(self.locality().zone());
             sql.serve(node.services(), node.directory());
             console.show(new Console.View(self, node, Objects.requireNonNull(sql.logins()), audit));
           };

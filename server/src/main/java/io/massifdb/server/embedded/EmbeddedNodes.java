@@ -5,6 +5,7 @@ import io.massifdb.cluster.membership.IdentityFile;
 import io.massifdb.cluster.membership.KnownClusterFile;
 import io.massifdb.jdbc.spi.EmbeddedServer;
 import io.massifdb.jdbc.spi.EmbeddedServerProvider;
+import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.rangestore.engine.RocksSettings;
@@ -101,8 +102,11 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
   /** All nodes are founders and are known beforehand, so they need no protocol to meet. */
   private static EmbeddedServer start(List<NodeStorage> storages, Properties properties) {
     int count = storages.size();
+    List<Locality> places = Locality.dealt(properties.getProperty("massif.localities", ""), count);
     List<NodeDescriptor> members =
-        IntStream.rangeClosed(1, count).mapToObj(number -> describe(number, properties)).toList();
+        IntStream.rangeClosed(1, count)
+            .mapToObj(number -> describe(number, properties).in(places.get(number - 1)))
+            .toList();
     List<IdentityFile> files = storages.stream().map(it -> new IdentityFile(it.disk())).toList();
     List<Optional<Identity>> stored = files.stream().map(IdentityFile::read).toList();
     Optional<Identity> any = stored.stream().flatMap(Optional::stream).findFirst();

@@ -1,5 +1,6 @@
 package io.massifdb.server.embedded;
 
+import io.massifdb.kvapi.Locality;
 import io.massifdb.server.NodeProcess;
 import io.massifdb.server.embedded.network.NodeCable;
 import io.massifdb.server.memory.ProcessMemory;
@@ -44,14 +45,19 @@ public final class NodeFaults implements AutoCloseable {
   private volatile Node viewpoint;
   private boolean closed;
 
-  /** Takes the arguments of {@link EmbeddedCluster#start}. */
+  /** Takes a locality for each node, and the other arguments of {@link EmbeddedCluster#start}. */
   public NodeFaults(
-      int count, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
+      List<Locality> localities,
+      int sqlPort,
+      int httpPort,
+      @Nullable Path data,
+      ProcessMemory memory) {
+    int count = localities.size();
     List<NodeCable> made = Stream.generate(NodeCable::new).limit(count).toList();
     cables = made;
     cluster =
         EmbeddedCluster.start(
-            count,
+            localities,
             sqlPort,
             httpPort,
             data,

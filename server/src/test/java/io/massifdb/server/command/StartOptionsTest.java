@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.kvapi.Locality;
 import io.massifdb.server.Advertised;
 import io.massifdb.server.NodeConfiguration;
 import java.io.IOException;
@@ -253,5 +254,18 @@ class StartOptionsTest {
     var _ = typo.configuration();
     assertThat(typo.err.toString().lines())
         .containsExactly("warning: MASSIF_MEMROY is not a setting; did you mean MASSIF_MEMORY?");
+  }
+
+  @Test
+  void aLocalityIsGivenInPartsOrAtOnce() {
+    Locality place = new Locality("eu", "a");
+    assertThat(start(Map.of(), "--data @d --region eu --zone a").advertised().locality())
+        .isEqualTo(place);
+    assertThat(start(Map.of(), "--data @d --locality=region=eu,zone=a").advertised().locality())
+        .isEqualTo(place);
+    assertRefused(Map.of(), "--data @d --locality=zone=a --zone b", "cannot be combined");
+    assertRefused(Map.of(), "--data @d --locality=rack=1", "region and zone");
+    assertRefused(Map.of(), "--data @d --locality=eu", "has the form");
+    assertRefused(Map.of(), "--data @d --region e/u", "--region: a region takes");
   }
 }

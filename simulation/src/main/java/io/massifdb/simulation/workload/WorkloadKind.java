@@ -44,6 +44,8 @@ public enum WorkloadKind {
   SEQUENCES,
   /** The bank, with backups and restores to chosen moments. */
   BACKUP,
+  /** The bank in three zones, with changing zone configurations and a skewed load. */
+  PLACEMENT,
   /** DDL of all clients at once, on their own objects and on common ones. */
   CATALOG;
 
@@ -75,6 +77,7 @@ public enum WorkloadKind {
       case INGESTION -> new IngestionWorkload();
       case SEQUENCES -> new SequenceWorkload(isolation, random);
       case BACKUP -> new BackupWorkload(isolation, random);
+      case PLACEMENT -> new PlacementWorkload(isolation, random);
       case CATALOG -> new CatalogWorkload(isolation);
       case SETS -> new SetWorkload(SetWorkload.Changes.NONE);
       case DDL -> new SetWorkload(SetWorkload.Changes.INDEXES);

@@ -12,6 +12,7 @@ import { setParams } from '../router.js';
 import { h } from '../view.js';
 
 const CHARTS = [THROUGHPUT, LATENCY, ERRORS, CONNECTIONS, RANGES_AT_RISK, DISK];
+const LOCALITY = { title: 'Zone, region', value: ({ region, zone }) => `${region} ${zone}`, cell: ({ region, zone }) => twoLines(zone, region) };
 const WINDOWS = [['10', '10 min'], ['60', '1 h'], ['180', '3 h'], ['360', '6 h']];
 
 export function Overview({ params, overview }) {
@@ -67,6 +68,7 @@ function nodeTable({ nodes, problems, time }) {
     columns: [
       { title: 'Node', value: (node) => node.id, cell: (node) => twoLines(h('strong', `Node ${node.id}`), node.sql_address) },
       { title: 'State', value: (node) => node.state, cell: (node) => nodeBadge(node.state) },
+      ...(nodes.some(({ region, zone }) => region || zone) ? [LOCALITY] : []),
       { title: 'Uptime, version', value: (node) => node.started, cell: (node) => twoLines(since(node.started, time), node.version) },
       { title: 'Replicas', value: (node) => node.replicas, format: count },
       { title: 'Leases', value: (node) => node.leases, format: count },
