@@ -4,6 +4,10 @@ import io.massifdb.server.Main;
 import io.massifdb.server.embedded.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -157,6 +161,29 @@ final class RealNodes implements AutoCloseable {
     launcher = build;
     processes.set(node, launch(node));
     return processes.get(node);
+  }
+
+  /** Polls {@code /health} until it answers 200; returns how often it said "catching up". */
+  int awaitHealthy(int node) throws InterruptedException {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    int catchingUp = 0;
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      HttpRequest request =
+          HttpRequest.newBuilder(URI.create("http://" + http.get(node) + "/health")).build();
+      while (processes.get(node).isAlive() && System.nanoTime() < deadline) {
+        try {
+          HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
+          if (answer.statusCode() == 200) {
+            return catchingUp;
+          }
+          catchingUp += answer.body().contains("catching up") ? 1 : 0;
+        } catch (IOException _) {
+          // It does not listen yet.
+        }
+        Thread.sleep(250);
+      }
+    }
+    throw new AssertionError("node " + node + " is not healthy: " + log("node" + node));
   }
 
   String logOf(int node) {

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three real processes are restarted and upgraded one at a time under {@link PooledBank}. The
- * property {@code massif.previous} names the launcher of the last release.
+ * property {@code massif.previous} names the launcher of the last release, and {@code massif.rows}
+ * says how many rows a node misses while it is down.
  */
 @EnabledIfSystemProperty(named = "massif.long", matches = "|true")
 @Timeout(900)
@@ -34,15 +35,25 @@ class RollingMaintenanceTest {
       roll(nodes, bank, null, 0, 1, 2);
       assertThat(nodes.admin(1, "node", "drain", "1")).startsWith("0 node 1 is drained");
       assertThat(nodes.admin(1, "node", "list")).contains("1 draining");
-      roll(nodes, bank, null, 0);
+      report("drain", bank);
+      nodes.terminate(0);
+      report("stop after the drain", bank);
+      bank.execute(
+          "CREATE TABLE missed AS SELECT g FROM generate_series(1, %d) g"
+              .formatted(Integer.getInteger("massif.rows", 50_000)));
+      report("load while node 1 is down", bank);
+      nodes.relaunch(0, null);
+      report("node 1 was catching up at " + nodes.awaitHealthy(0) + " looks", bank);
       assertThat(nodes.admin(1, "node", "list")).doesNotContain("draining");
+      nodes.terminate(1);
+      report("node 2 stopped, so all needs node 1", bank);
       bank.check();
       assertThat(errors).isEmpty();
 
       long began = System.nanoTime();
-      nodes.terminate(0, 1, 2);
+      nodes.terminate(0, 2);
       Duration stop = Duration.ofNanos(System.nanoTime() - began);
-      System.out.println("SIGTERM of all nodes at once: " + stop.toMillis() + " ms");
+      System.out.println("SIGTERM of the remaining nodes at once: " + stop.toMillis() + " ms");
       assertThat(stop).isLessThan(Duration.ofSeconds(8));
     }
   }
@@ -107,7 +118,7 @@ class RollingMaintenanceTest {
       long millis = (System.nanoTime() - began) / 1_000_000;
       report("node %d stopped in %d ms".formatted(node + 1, millis), bank);
       nodes.relaunch(node, build);
-      nodes.awaitReady(node);
+      nodes.awaitHealthy(node);
       report(
           "node %d started with %s".formatted(node + 1, build == null ? "this build" : build),
           bank);

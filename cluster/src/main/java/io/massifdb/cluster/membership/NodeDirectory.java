@@ -107,6 +107,12 @@ public final class NodeDirectory {
             it -> it.getValue().state() == Presence.State.SERVING && !silent.contains(it.getKey()));
   }
 
+  /** Asks the other nodes now, and waits for their answers half a second at most. */
+  public void awaitNews() throws InterruptedException {
+    askedNanos.set(clock.monotonicNanos());
+    var _ = clock.await(askAll(), INTERVAL);
+  }
+
   /** False for a node that is known to be silent, starting or draining. */
   public boolean takesLeases(NodeId node) {
     Presence presence = presence(node);

@@ -4,6 +4,7 @@ import io.massifdb.cluster.health.RangeHealth;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.placement.SpanPlacements;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,18 +23,22 @@ public final class CatchUp {
     this.self = self;
   }
 
-  /** The first report sets the goals; later ones drop ranges that have merged or left the node. */
+  /**
+   * The first report sets the goals; later ones drop ranges that have merged or left the node. One
+   * in which the system range has no majority says too little, and is passed over.
+   */
   public void note(StatusReport report) {
     RangeHealth health = RangeHealth.of(report, SpanPlacements.DEFAULT);
+    if (report.ranges().stream()
+        .noneMatch(range -> range.id() == RangeId.SYSTEM.value() && hasMajority(range, health))) {
+      return;
+    }
     Map<Long, Long> before = goals;
     Map<Long, Long> now = new TreeMap<>();
     for (RangeReport range : report.ranges()) {
       boolean votes = range.replicas().contains(self) && !range.learners().contains(self);
       Long goal = before == null ? Long.valueOf(range.appliedIndex()) : before.get(range.id());
-      if (votes
-          && goal != null
-          && health.state(range.start(), range.replicas(), range.learners())
-              != RangeHealth.State.UNAVAILABLE) {
+      if (votes && goal != null && hasMajority(range, health)) {
         now.put(range.id(), goal);
       }
     }
@@ -41,16 +46,21 @@ public final class CatchUp {
   }
 
   /**
-   * How many ranges are still behind.
+   * How many ranges are still behind; -1 while that is not known.
    *
    * @param applied the applied index of each replica of the node, by range
    */
   public int behind(Map<Long, Long> applied) {
     Map<Long, Long> open = goals;
     if (open == null) {
-      throw new IllegalStateException("no report yet");
+      return -1;
     }
     open.entrySet().removeIf(goal -> applied.getOrDefault(goal.getKey(), -1L) >= goal.getValue());
     return open.size();
+  }
+
+  private static boolean hasMajority(RangeReport range, RangeHealth health) {
+    return health.state(range.start(), range.replicas(), range.learners())
+        != RangeHealth.State.UNAVAILABLE;
   }
 }

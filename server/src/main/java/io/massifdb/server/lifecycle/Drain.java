@@ -80,6 +80,7 @@ public final class Drain implements AutoCloseable {
   public Outcome run(Duration limit, Duration leaseLimit) throws InterruptedException {
     Object drain = begin();
     long deadline = after(limit);
+    node.directory().awaitNews();
     // Without a majority no transaction can end, as when all nodes stop at once.
     BooleanSupplier worthWaiting = () -> goesOn(drain) && node.hasMajority();
     await(

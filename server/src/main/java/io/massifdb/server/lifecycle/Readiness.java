@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 public final class Readiness implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Readiness.class);
   private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Duration ASK_SOON = Duration.ofMillis(200);
   private static final Duration ASK_AGAIN = Duration.ofSeconds(2);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -69,7 +70,7 @@ public final class Readiness implements AutoCloseable {
     long asked = began - ASK_AGAIN.toNanos();
     boolean patient = true;
     while (!closed) {
-      if (clock.monotonicNanos() - asked >= ASK_AGAIN.toNanos()) {
+      if (clock.monotonicNanos() - asked >= (behind < 0 ? ASK_SOON : ASK_AGAIN).toNanos()) {
         catchUp.note(node.status());
         asked = clock.monotonicNanos();
       }

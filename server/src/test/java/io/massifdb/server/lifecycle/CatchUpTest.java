@@ -6,6 +6,8 @@ import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,9 @@ class CatchUpTest {
   }
 
   private void note(List<NodeId> unreachable, RangeReport... ranges) {
-    catchUp.note(new StatusReport(List.of(), List.of(ranges), unreachable, Map.of(), List.of()));
+    List<RangeReport> all = new ArrayList<>(List.of(ranges));
+    all.add(range(RangeId.SYSTEM.value(), 1, List.of(new NodeId(4))));
+    catchUp.note(new StatusReport(List.of(), all, unreachable, Map.of(), List.of()));
   }
 
   @Test
@@ -42,5 +46,11 @@ class CatchUpTest {
   void aRangeWithoutAMajorityDoesNotCount() {
     note(ALL.subList(1, 3), range(7, 100, ALL));
     assertThat(catchUp.behind(Map.of())).isZero();
+  }
+
+  @Test
+  void aReportWithoutTheSystemRangeSetsNoGoals() {
+    note(List.of(new NodeId(4)), range(7, 100, ALL));
+    assertThat(catchUp.behind(Map.of())).isNegative();
   }
 }
