@@ -46,6 +46,9 @@ class RestoreClusterTest {
           "ALTER TABLE documents REPLICA IDENTITY FULL",
           "ALTER ROLE alice IN DATABASE other SET work_mem = '8MB'",
           "SET CLUSTER SETTING restore.concurrency = 3",
+          "ALTER RANGE default CONFIGURE ZONE USING num_replicas = 5",
+          "ALTER DATABASE other CONFIGURE ZONE USING gc.ttlseconds = 9000",
+          "ALTER TABLE jobs CONFIGURE ZONE USING constraints = '[+region=eu]'",
           "CREATE TEMPORARY TABLE fleeting (a int)",
           "CREATE DATABASE defined");
 
@@ -58,6 +61,7 @@ class RestoreClusterTest {
           "SELECT relreplident FROM pg_class WHERE relname = 'documents'",
           "SELECT datname, pg_get_userbyid(setrole), setconfig FROM pg_db_role_setting"
               + " JOIN pg_database d ON d.oid = setdatabase ORDER BY 1, 2",
+          "SHOW ALL ZONE CONFIGURATIONS",
           "SHOW CLUSTER SETTING restore.concurrency",
           "SELECT last_value, is_called FROM tickets");
 
@@ -72,6 +76,9 @@ class RestoreClusterTest {
       run(source, "BACKUP INTO " + uri);
       run(source, Files.readString(FIXTURES.resolve("history.sql")));
       run(source, "BACKUP INTO LATEST IN " + uri);
+
+      assertThat(rows(target, "SHOW BACKUPS IN " + uri)).hasSize(1);
+      assertThat(rows(target, "SHOW BACKUP FROM LATEST IN " + uri + " WITH check_files")).isNotEmpty();
 
       // The node now holds hidden keys that the backup's rows have too.
       run(target, "CREATE TABLE early (a int)", "INSERT INTO early VALUES (1)");
