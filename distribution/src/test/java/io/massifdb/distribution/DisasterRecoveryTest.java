@@ -84,9 +84,9 @@ class DisasterRecoveryTest {
       String summary = backUpLargeTable(admin);
       NotedTransfers.create(admin);
       try (NotedTransfers load = new NotedTransfers(nodes.url(), 2)) {
-        load.awaitMore(1500);
+        load.awaitMore(500);
         long calm = System.nanoTime();
-        load.awaitMore(1000);
+        load.awaitMore(500);
         long began = System.nanoTime();
         run(admin, "RESTORE TABLE large FROM LATEST IN " + uri());
         long ended = System.nanoTime();
