@@ -78,7 +78,8 @@ class RestoreClusterTest {
       run(source, "BACKUP INTO LATEST IN " + uri);
 
       assertThat(rows(target, "SHOW BACKUPS IN " + uri)).hasSize(1);
-      assertThat(rows(target, "SHOW BACKUP FROM LATEST IN " + uri + " WITH check_files")).isNotEmpty();
+      assertThat(rows(target, "SHOW BACKUP FROM LATEST IN " + uri + " WITH check_files"))
+          .isNotEmpty();
 
       // The node now holds hidden keys that the backup's rows have too.
       run(target, "CREATE TABLE early (a int)", "INSERT INTO early VALUES (1)");
