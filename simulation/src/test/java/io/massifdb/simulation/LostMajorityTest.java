@@ -53,8 +53,9 @@ class LostMajorityTest {
   private boolean over;
 
   static LongStream seeds() {
-    long first = Long.getLong("massif.recovery.seed", 1);
-    return LongStream.range(first, first + Long.getLong("massif.recovery.seeds", 3));
+    // In 22 and 29 a range has no survivor, and gateways look it up before it is listed anew.
+    long count = Long.getLong("massif.recovery.seeds", 0);
+    return count == 0 ? LongStream.of(22, 29) : LongStream.rangeClosed(1, count);
   }
 
   @ParameterizedTest
@@ -185,11 +186,12 @@ class LostMajorityTest {
   }
 
   private void verify(List<SimulatedMachine> survivors, RecoveryPlan plan) {
-    world.sleep(Duration.ofSeconds(8));
+    for (int i = 0; i < 20 && !survivors.getLast().sql().isServing(); i++) {
+      world.sleep(Duration.ofSeconds(1));
+    }
     assertThat(world.cluster().trouble()).isNull();
-    assertThat(survivors.getLast().sql().isServing())
-        .as(SilentRanges.describe(world.cluster()))
-        .isTrue();
+    assertThat(survivors.getLast().sql().isServing()).isTrue();
+
     SimulatedClient client = world.connect(survivors.getLast(), "reader");
     long table =
         Long.parseLong(client.query("SELECT 't'::regclass::oid").rows().getFirst().getFirst());

@@ -490,6 +490,10 @@ public final class RangeSender implements KvSender {
       replicaTurn++;
       // The other replicas are asked quickly; after each of them failed, with growing pauses.
       if (replicaTurn % Math.max(1, range.replicas().size()) == 0) {
+        List<NodeId> silent = tries.silentNodes();
+        if (range.replicas().stream().allMatch(it -> it.learner() || silent.contains(it.node()))) {
+          cache.evict(range); // only the directory can tell that the range lives elsewhere now
+        }
         backoff.pause(deadline, cancellation);
       } else {
         backoff.shortPause(deadline, cancellation);
