@@ -1,13 +1,17 @@
 package io.massifdb.distribution;
 
 import io.massifdb.server.Main;
+import io.massifdb.server.command.NodeCommand;
 import io.massifdb.server.embedded.FreePorts;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 
 /**
  * Nodes as processes of their own on loopback, with their data below one directory; so a kill takes
@@ -190,12 +195,25 @@ final class RealNodes implements AutoCloseable {
     return log("node" + node);
   }
 
-  /** Runs a command of this build against a node; returns the exit code, a blank and the output. */
-  String admin(int node, String... arguments) throws IOException, InterruptedException {
+  /** Runs {@code massif node} in this process; returns the exit code, a blank and the output. */
+  String admin(int node, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--rpc", rpc.get(node)));
-    launcher = null;
-    return java("admin", all.toArray(String[]::new)).waitFor() + " " + log("admin");
+    PrintStream console = System.out;
+    ByteArrayOutputStream said = new ByteArrayOutputStream();
+    System.setOut(new PrintStream(said, true, StandardCharsets.UTF_8));
+    try {
+      int status =
+          new CommandLine(new NodeCommand())
+              .setExecutionExceptionHandler((failure, _, _) -> {
+                System.out.println(failure.getMessage());
+                return 1;
+              })
+              .execute(all.toArray(String[]::new));
+      return status + " " + said.toString(StandardCharsets.UTF_8);
+    } finally {
+      System.setOut(console);
+    }
   }
 
   /** SIGKILL. */

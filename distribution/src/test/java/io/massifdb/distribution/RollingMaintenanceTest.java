@@ -33,8 +33,8 @@ class RollingMaintenanceTest {
         PooledBank bank = new PooledBank(nodes.url())) {
       report("start", bank);
       roll(nodes, bank, null, 0, 1, 2);
-      assertThat(nodes.admin(1, "node", "drain", "1")).startsWith("0 node 1 is drained");
-      assertThat(nodes.admin(1, "node", "list")).contains("1 draining");
+      assertThat(nodes.admin(1, "drain", "1")).startsWith("0 node 1 is drained");
+      assertThat(nodes.admin(1, "list")).contains("1 draining");
       report("drain", bank);
       nodes.terminate(0);
       report("stop after the drain", bank);
@@ -44,17 +44,13 @@ class RollingMaintenanceTest {
       report("load while node 1 is down", bank);
       nodes.relaunch(0, null);
       report("node 1 was catching up at " + nodes.awaitHealthy(0) + " looks", bank);
-      assertThat(nodes.admin(1, "node", "list")).doesNotContain("draining");
+      assertThat(nodes.admin(1, "list")).doesNotContain("draining");
       nodes.terminate(1);
       report("node 2 stopped, so all needs node 1", bank);
       bank.check();
       assertThat(errors).isEmpty();
 
-      long began = System.nanoTime();
-      nodes.terminate(0, 2);
-      Duration stop = Duration.ofNanos(System.nanoTime() - began);
-      System.out.println("SIGTERM of the remaining nodes at once: " + stop.toMillis() + " ms");
-      assertThat(stop).isLessThan(Duration.ofSeconds(8));
+      stopAtOnce(nodes, 0, 2);
     }
   }
 
@@ -66,10 +62,10 @@ class RollingMaintenanceTest {
         PooledBank bank = new PooledBank(nodes.url())) {
       report("start", bank);
       roll(nodes, bank, null, 0, 1);
-      assertThat(nodes.admin(0, "node", "finalize")).startsWith("1 ").contains("node 3 speaks 2-4");
+      assertThat(nodes.admin(0, "finalize")).startsWith("1 ").contains("node 3 speaks 2-4");
       roll(nodes, bank, null, 2);
       changeSchema(bank, "by_new");
-      assertThat(nodes.admin(0, "node", "status")).contains("is not finalized");
+      assertThat(nodes.admin(0, "status")).contains("is not finalized");
       assertThat(nodes.logOf(2)).contains("is not finalized");
       report("schema changes", bank);
 
@@ -81,22 +77,30 @@ class RollingMaintenanceTest {
       roll(nodes, bank, null, 0, 1, 2);
 
       nodes.terminate(2);
-      assertThat(nodes.admin(0, "node", "finalize")).startsWith("0 format version 5 is active");
+      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 5 is active");
       bank.execute("SET CLUSTER SETTING drain.timeout = '20s'");
       // Node 3 was down, so its directory is not marked: the cluster turns the old build away.
       nodes.relaunch(2, previous);
       while (!nodes.logOf(2).contains("the cluster's active version is 5: upgrade it")) {
         Thread.sleep(100);
       }
-      roll(nodes, bank, null, 2);
+      report("finalize", bank);
       bank.check();
 
-      nodes.terminate(2);
-      assertThat(nodes.relaunch(2, previous).waitFor()).isEqualTo(1);
-      assertThat(nodes.logOf(2))
+      stopAtOnce(nodes, 0, 1, 2);
+      assertThat(nodes.relaunch(1, previous).waitFor()).isEqualTo(1);
+      assertThat(nodes.logOf(1))
           .contains("has format version 5, and this build reads versions up to 4");
       assertThat(errors).isEmpty();
     }
+  }
+
+  private static void stopAtOnce(RealNodes nodes, int... running) throws InterruptedException {
+    long began = System.nanoTime();
+    nodes.terminate(running);
+    Duration stop = Duration.ofNanos(System.nanoTime() - began);
+    System.out.println("SIGTERM of all running nodes at once: " + stop.toMillis() + " ms");
+    assertThat(stop).isLessThan(Duration.ofSeconds(8));
   }
 
   private static void changeSchema(PooledBank bank, String table) throws SQLException {

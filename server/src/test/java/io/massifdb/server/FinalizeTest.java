@@ -20,6 +20,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** The directories of the last release stay as they are until the upgrade is finalized. */
 @Timeout(120)
 class FinalizeTest {
+  private static final List<String> NEW_FEATURES =
+      List.of(
+          "SET CLUSTER SETTING gc.ttl = '9d'",
+          "BACKUP INTO '%s'",
+          "ALTER TABLE accounts CONFIGURE ZONE USING num_replicas = 5",
+          "CREATE PUBLICATION everything FOR ALL TABLES",
+          "ALTER TABLE accounts REPLICA IDENTITY FULL",
+          "CREATE ROLE reader REPLICATION",
+          "SELECT pg_create_logical_replication_slot('slot', 'pgoutput')");
+
   @Test
   void nothingNewIsStoredBeforeAndAnOfflineNodeLearnsOfItAfterwards(@TempDir Path directory)
       throws Exception {
@@ -27,10 +37,17 @@ class FinalizeTest {
     try (FixtureCluster cluster = FixtureCluster.start(directory);
         Connection session = cluster.connect(0, "massif");
         Statement statement = session.createStatement()) {
-      assertThatThrownBy(() -> statement.execute("SET CLUSTER SETTING gc.ttl = '9d'"))
-          .isInstanceOfSatisfying(
-              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("55000"))
-          .hasMessageContaining("massif node finalize");
+      for (String sql : NEW_FEATURES) {
+        assertThatThrownBy(
+                () ->
+                    statement.execute(
+                        sql.replace("%s", directory.resolve("backup").toUri().toString())),
+                sql)
+            .as(sql)
+            .isInstanceOfSatisfying(
+                SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("55000"))
+            .hasMessageContaining("massif node finalize");
+      }
       assertThat(Objects.requireNonNull(cluster.node(1).node()).version().awaitsFinalizing())
           .isTrue();
       assertThat(formats(directory)).containsExactly("4", "4", "4");
