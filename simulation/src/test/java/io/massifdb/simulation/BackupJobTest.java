@@ -117,9 +117,15 @@ class BackupJobTest {
       client.query("SET CLUSTER SETTING backup.history_retention = '20s'");
       client.query(BACKUP);
       change(client, 15);
+      assertThat(
+              client
+                  .query(
+                      "SELECT value FROM massif_internal.massif_metrics WHERE name ="
+                          + " 'massif_backup_last_success_timestamp_seconds'")
+                  .rows())
+          .isNotEmpty();
       assertThat(client.query(MORE).rows().getFirst().get(3)).isEqualTo("15");
-      assertThat(world.cluster().oracle().sql().node().services().history().holds().all())
-          .hasSize(1);
+      assertThat(client.query("TABLE massif_internal.massif_history_holds").rows()).hasSize(1);
       change(client, 35);
       assertThatThrownBy(() -> client.query(MORE)).hasMessageContaining("no longer kept");
     });

@@ -9,7 +9,7 @@ public final class BackupSettings {
   public static final ClusterSetting<Duration> HISTORY_RETENTION =
       ClusterSetting.duration(
           "backup.history_retention",
-          Duration.ofHours(4),
+          Duration.ofHours(25),
           Duration.ZERO,
           Duration.ofDays(30),
           "how long after a backup old versions of rows are kept for the next incremental one");

@@ -40,7 +40,7 @@ final class StatementParser {
 
   Statement wholeStatement() {
     try {
-      Statement statement = statement();
+      Statement statement = anyStatement();
       end();
       return statement;
     } catch (ParseException e) {
@@ -70,8 +70,19 @@ final class StatementParser {
     }
   }
 
-  /// Reads one statement, up to where it cannot go on.
+  /// Reads a statement within another. That of a job must stand alone: the audit log and the hiding
+  /// of its secrets go by a text's first words.
   Statement statement() throws ParseException {
+    SqlToken first = in.peek(1);
+    Statement statement = anyStatement();
+    if (statement instanceof Statement.JobStatement) {
+      throw in.syntaxError(first);
+    }
+    return statement;
+  }
+
+  /// Reads one statement, up to where it cannot go on.
+  private Statement anyStatement() throws ParseException {
     SqlToken first = in.peek(1);
     if (first.kind == LPAREN || first.is("select") || first.is("values") || first.is("table")) {
       return into(first, readQuery());

@@ -1,0 +1,52 @@
+package io.massifdb.ddl.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.sqlengine.session.SqlServices;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** What is left of a job in the store. */
+class JobStoreTest {
+  @Test
+  void aFormerOwnerIsFencedAndAnEndedJobIsForgottenInSteps() {
+    try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
+      SqlServices services = cluster.nodes().getFirst().node().services();
+      JobStore store = new JobStore(services.transactions(), services.clock());
+      JobDefinition definition = new JobDefinition(7, JobKind.BACKUP, "d", "o", new byte[] {1});
+      store.change(transaction -> {
+        store.create(transaction, definition);
+        // In the same transaction, so that no node adopts it.
+        Job job = Job.of(definition, 0).with(new Job.Claim(9, 1, Long.MAX_VALUE));
+        transaction.put(
+            Keys.append(Key.of(0x03, 0x40), CatalogKeys.longBytes(7)), JobCodec.encode(job), null);
+      });
+      JobRun former = new JobRun(store, store.find(7).orElseThrow(), new AtomicLong());
+      former.checkpoint(new byte[] {2}, JobProgress.NONE);
+
+      assertThat(store.update(7, job -> job.with(new Job.Claim(8, 2, Long.MAX_VALUE)))).isPresent();
+      assertThatThrownBy(() -> former.checkpoint(new byte[] {3}, JobProgress.NONE))
+          .isInstanceOf(JobStoppedException.class);
+      assertThatThrownBy(former::commitTo).isInstanceOf(JobStoppedException.class);
+      assertThat(store.checkpoints(7)).containsExactly(new byte[] {2});
+
+      long now = store.nowMillis();
+      assertThat(store.update(7, job -> job.with(JobStatus.SUCCEEDED, job.outcome().at(now))))
+          .isPresent();
+      assertThat(store.checkpoints(7)).isEmpty();
+      assertThatThrownBy(() -> store.details(7)).isInstanceOf(JobStoppedException.class);
+
+      store.forgetOld(now + Duration.ofDays(13).toMillis());
+      assertThat(store.all()).hasSize(1);
+      store.forgetOld(now + Duration.ofDays(15).toMillis());
+      assertThat(store.all()).isEmpty();
+      assertThat(store.overview().successMillis()).containsEntry(JobKind.BACKUP, now);
+    }
+  }
+}
