@@ -36,7 +36,8 @@ for part in 1 2 3 4 5; do
   ask -c "ALTER TABLE pgbench_accounts SPLIT AT VALUES ($((part * scale * 100000 / 6)))"
 done
 echo "$(massif_version); $(machine)."
-for _ in 1 2 3; do load >/dev/null; done
+ask -c 'ANALYZE'
+"$postgres_bin/pgbench" -n -N -M prepared -c 8 -T $((5 * window)) --max-tries 10 >/dev/null # warms the nodes up
 echo "full, first: $(backup "'$uri'")"
 echo "full, idle: $(backup "'$uri'")"
 echo "full, idle, encrypted: $(backup "'$uri-sealed' WITH encryption_passphrase = 'measure'")"
@@ -56,7 +57,7 @@ echo "incremental of all rounds: $(backup "LATEST IN '$uri'")"
 ask -c "SET CLUSTER SETTING backup.file_size = '1MiB'"
 job=$(ask -c "BACKUP TABLE pgbench_accounts INTO '$uri-killed' WITH detached" | cut -d'|' -f1)
 export PGPORT=${addresses[1]##*:}
-state() { ask -c "SELECT $1 FROM massif_internal.massif_jobs WHERE job_id = $job"; }
+state() { ask -c "SELECT $1 FROM massif_internal.massif_jobs WHERE job_id = $job" 2>/dev/null; }
 until [ "$(state 'rows_done > 0 OR finished IS NOT NULL')" = t ]; do :; done
 kill -9 "${pids[0]}"
 killed=$SECONDS
