@@ -12,10 +12,11 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Writers of every kind of commit, and consumers of their changes that come and go on all nodes.
- * Each transaction writes its tag into its rows, so that {@link ChangeHistory} can tell whether the
- * stream has exactly the committed transactions, whole and in order. Some transactions first read
- * all tables, and the stream must have built the same rows when it reaches them.
+ * Writers of every kind of commit, and consumers of their changes that come and go on all nodes: of
+ * the ordered feed itself, and of a replication slot. Each transaction writes its tag into its
+ * rows, so that {@link ChangeHistory} can tell whether the stream has exactly the committed
+ * transactions, whole and in order. Some transactions first read all tables, and the stream must
+ * have built the same rows when it reaches them.
  */
 final class ChangeWorkload implements Workload {
   private static final String CHANGING = "changing";
@@ -30,6 +31,8 @@ final class ChangeWorkload implements Workload {
 
   private final Map<Long, Written> written = new TreeMap<>();
   private final ChangeHistory feed = new ChangeHistory("the feed", written);
+  private final ChangeHistory slot = new ChangeHistory("the slot", written);
+  private final SlotConsumer slotConsumer = new SlotConsumer(slot);
   private final Isolation isolation;
 
   /** In some runs consumers are rare, and meet a backlog. */
@@ -60,6 +63,7 @@ final class ChangeWorkload implements Workload {
 
   @Override
   public void prepare(Actor actor) {
+    SlotConsumer.create(actor, TABLES);
     while (!begun) {
       AtomicBoolean ended = new AtomicBoolean();
       actor.onAnyNode(node -> {
@@ -85,6 +89,10 @@ final class ChangeWorkload implements Workload {
     SeededRandom random = actor.random();
     if (random.chance(consumerChance)) {
       startConsumer(actor);
+    }
+    if (random.chance(consumerChance)) {
+      actor.reconnect();
+      slotConsumer.consume(actor, 1 << random.nextInt(12));
     }
     long tag = ++lastTag;
     Written writes = new Written(actor.tick());
@@ -207,11 +215,15 @@ final class ChangeWorkload implements Workload {
       startConsumer(actor);
       actor.sleep(Duration.ofMillis(700));
     }
-    return feed.has(finalTag);
+    if (!slot.has(finalTag)) {
+      slotConsumer.consume(actor, 100_000);
+    }
+    return feed.has(finalTag) && slot.has(finalTag);
   }
 
   @Override
   public void judge() {
     feed.judge();
+    slot.judge();
   }
 }
