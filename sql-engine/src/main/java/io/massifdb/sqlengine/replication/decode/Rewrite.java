@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.kvapi.changes.Change;
 import io.massifdb.kvapi.changes.ChangePage;
 import io.massifdb.kvapi.changes.ChangePosition;
 import io.massifdb.kvapi.changes.ChangeQuery;
@@ -82,40 +81,49 @@ record Rewrite(
   private final class Rows {
     private final TableShape of;
     private final ChangeQuery query;
-    private final int prefixLength;
-    private final Queue<Change> page = new ArrayDeque<>();
+    private final List<KeyColumn> comparable;
+    private final Queue<@Nullable Object[]> page = new ArrayDeque<>();
     private @Nullable ChangePosition resume;
     private boolean lastPage;
 
     Rows(TableShape of, Timestamp at) {
       this.of = of;
       this.query = ChangeQuery.live(of.span(), at);
-      this.prefixLength = of.span().start().length();
+      // An integer key keeps its order in a wider type, so its rows pair up when that type changes.
+      this.comparable =
+          of.layout().primary().keyColumns().stream()
+              .map(it ->
+                  it.type().kind().isInteger()
+                      ? new KeyColumn(SqlType.INT8, it.descending(), it.nullsFirst())
+                      : it)
+              .toList();
     }
 
-    /** The next row's key without the ids of table and index; null at the end. */
+    /** The next row's key in a form that both versions share; null at the end. */
     byte @Nullable [] peek() {
       while (page.isEmpty() && !lastPage) {
         tend.run();
         try {
           ChangePage read = reader.page(query, resume, PAGE_BUDGET);
-          page.addAll(read.changes());
+          read.changes().forEach(it -> page.add(of.decode(it.key(), requireNonNull(it.value()))));
           resume = read.resume();
           lastPage = resume == null;
         } catch (TransactionUnavailableException _) {
           // A stream waits for a range that is down, as the feed does.
         }
       }
-      Change next = page.peek();
-      return next == null
-          ? null
-          : Arrays.copyOfRange(next.key().bytes(), prefixLength, next.key().length());
+      @Nullable Object[] next = page.peek();
+      if (next == null) {
+        return null;
+      }
+      List<@Nullable Object> key = new ArrayList<>();
+      of.layout().primary().keyOrdinals().forEach(ordinal -> key.add(next[ordinal]));
+      return KeyCodec.encode(0, 0, comparable, key);
     }
 
     @Nullable Object[] take() {
       tend.run();
-      Change row = page.remove();
-      return of.decode(row.key(), requireNonNull(row.value()));
+      return page.remove();
     }
   }
 }
