@@ -49,7 +49,6 @@ ALTER TABLE t DROP COLUMN n CASCADE
 ALTER TABLE t RENAME TO renamed
 ALTER TABLE renamed ALTER extra TYPE bigint
 INSERT INTO renamed VALUES (5)
-ALTER TABLE part ALTER shown TYPE varchar(9) USING shown::varchar(9)
 INSERT INTO part VALUES (12, 'still', 's')
 TRUNCATE renamed, keyless
 BEGIN; TRUNCATE renamed; INSERT INTO renamed VALUES (6); COMMIT

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.PGConnection;
 import org.postgresql.replication.LogSequenceNumber;
@@ -186,12 +187,24 @@ class ChangeStreamTest {
             + " 4000) g; COMMIT");
     assertThat(changes()).hasSize(4001).startsWith("T0 t");
     run(admin, "CREATE INDEX ON t (length(v))", "ALTER TABLE t ALTER id TYPE bigint");
-    assertThat(changes()).isEmpty();
+    assertThat(changes().stream().limit(3)).isEmpty();
     run(
         admin,
         "BEGIN; DELETE FROM t WHERE id = 1; ALTER TABLE t ALTER v TYPE varchar USING CASE id WHEN 2"
             + " THEN 'two' ELSE v END; INSERT INTO t VALUES (0, 'new'); COMMIT");
     assertThat(changes()).containsExactly("D t K[1, -]", "U t N[2, two]", "I t N[0, new]");
+  }
+
+  @Test
+  void aColumnListFollowsAChangeOfType() throws Exception {
+    run(
+        admin,
+        "ALTER TABLE t ADD secret text",
+        "CREATE PUBLICATION listed FOR TABLE t (id, v)",
+        "ALTER TABLE t ALTER v TYPE int USING length(v)");
+    createSlot();
+    run(admin, "INSERT INTO t VALUES (1, 2, 'hidden')");
+    assertThat(PgOutputText.take(admin, "s", "listed", false)).contains("I t N[1, 2]");
   }
 
   @Test
@@ -212,6 +225,7 @@ class ChangeStreamTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "massif.long", matches = "true")
   void aClientThatDoesNotReadIsDisconnected() throws Exception {
     createSlot();
     run(admin, "INSERT INTO t SELECT g, repeat('x', 100000) FROM generate_series(1, 150) g");

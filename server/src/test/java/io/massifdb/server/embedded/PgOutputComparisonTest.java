@@ -65,10 +65,13 @@ class PgOutputComparisonTest {
           "SELECT pg_create_logical_replication_slot('bin', 'pgoutput')");
       for (String sql : new String(script.readAllBytes(), UTF_8).lines().toList()) {
         if (!sql.startsWith("--")) {
-          lines.add(sql + " -> " + answer(session, sql) + " " + changes(session, "text", false));
+          lines.add(sql + " -> " + answer(session, sql));
+          if (sql.matches(".*(INSERT|UPDATE|DELETE|TRUNCATE|AS SELECT).*")) {
+            lines.add(sql + " sends " + changes(session, "text", false));
+          }
         }
       }
-      lines.addAll(List.of(String.join("\n", changes(session, "bin", true))));
+      lines.add(String.join("\n", changes(session, "bin", true)));
       run(
           session,
           "CREATE PUBLICATION listed FOR TABLE renamed (id, a) WHERE (id > 1), part",

@@ -3,6 +3,9 @@ package io.massifdb.sqlengine.replication.decode;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.descriptor.Publication;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.changes.ChangePage;
 import io.massifdb.kvapi.changes.ChangePosition;
@@ -11,7 +14,9 @@ import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 

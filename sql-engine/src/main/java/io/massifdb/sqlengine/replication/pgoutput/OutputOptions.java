@@ -36,8 +36,7 @@ public record OutputOptions(List<String> publications, boolean binary) {
         case "streaming", "two_phase" -> {
           int needed = name.equals("streaming") ? 2 : 3;
           if (isOn(name, option.getValue()) && version < needed) {
-            throw new SqlException(
-                SqlState.FEATURE_NOT_SUPPORTED,
+            throw invalid(
                 "requested proto_version=%d does not support %s, need %d or higher"
                     .formatted(version, name, needed));
           }
