@@ -240,3 +240,22 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: massif}
             exp_annotations: {summary: "25% of the transactions end in a conflict"}
+  - name: a replication slot falls behind and is lost
+    interval: 1m
+    input_series:
+      - {series: 'massif_replication_slot_lag_ratio{job="massif", instance="n1"}', values: '0.1 0.5x10 0x5'}
+      - {series: 'massif_replication_slot_lag_ratio{job="massif", instance="n2"}', values: '0x17'}
+      - {series: 'massif_replication_slots_lost{job="massif", instance="n1"}', values: '0x11 1x5'}
+    alert_rule_test:
+      - {eval_time: 3m, alertname: MassifSlotLagging, exp_alerts: []}
+      - eval_time: 10m
+        alertname: MassifSlotLagging
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "A replication slot has used 50% of the lag that it may have"}
+      - {eval_time: 10m, alertname: MassifSlotLost, exp_alerts: []}
+      - eval_time: 14m
+        alertname: MassifSlotLost
+        exp_alerts:
+          - exp_labels: {severity: critical, job: massif}
+            exp_annotations: {summary: "A replication slot is lost, and its consumer needs a new snapshot"}

@@ -147,3 +147,17 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the transactions end in a conflict"
+
+  - name: massif-change-streams
+    rules:
+      - alert: MassifSlotLagging
+        expr: max by (job) (massif_replication_slot_lag_ratio) > 0.25
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A replication slot has used {{ $value | humanizePercentage }} of the lag that it may have"
+      - alert: MassifSlotLost
+        expr: max by (job) (massif_replication_slots_lost) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "A replication slot is lost, and its consumer needs a new snapshot"

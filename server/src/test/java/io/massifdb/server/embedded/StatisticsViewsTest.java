@@ -243,10 +243,10 @@ class StatisticsViewsTest {
     assertThat(
             rows(
                 one,
-                "SELECT buffers_alloc, archived_count, wal_bytes, pg_current_wal_lsn() - '0/0',"
+                "SELECT buffers_alloc, archived_count, wal_bytes, pg_current_wal_lsn() > '0/0',"
                     + " pg_last_xact_replay_timestamp() FROM pg_stat_bgwriter, pg_stat_archiver,"
                     + " pg_stat_wal"))
-        .containsExactly("null|null|null|null|null");
+        .containsExactly("null|null|null|t|null");
     assertThat(
             rows(one, "SELECT confl_lock FROM pg_stat_database_conflicts WHERE datname = 'massif'"))
         .containsExactly("null");
