@@ -75,6 +75,7 @@ class ConfigureZoneTest {
     assertThat(rows(sql, "SELECT 4 = ANY(replicas) FROM massif_ranges_of('plain')"))
         .containsExactly("t");
     assertThat(rows(sql, "TABLE placed")).containsExactly("1");
+    run(sql, "DROP TABLE placed");
   }
 
   @Test
