@@ -56,7 +56,8 @@ ask() { # SQL...: in zone c
 await_conformance() {
   local deadline=$((SECONDS + 90)) left
   while left=$(ask 'TABLE massif_internal.massif_placement_violations' \
-    "SELECT range_id, state FROM massif_internal.massif_ranges WHERE state <> 'ok' OR leaseholder IS NULL"); [ -n "$left" ]; do
+    "SELECT range_id, state FROM massif_internal.massif_ranges WHERE state <> 'ok' OR leaseholder IS NULL") ||
+    fail "the views cannot be read"; [ -n "$left" ]; do
     [ "$SECONDS" -lt "$deadline" ] || fail "ranges do not conform: $left"
     sleep 1
   done
@@ -146,7 +147,7 @@ skewed_load() {
   # The thresholds are as much lower than the defaults as this load is than a real one.
   ask 'DROP TABLE IF EXISTS skewed' 'ALTER RANGE default CONFIGURE ZONE DISCARD' \
     'CREATE TABLE skewed (id INT PRIMARY KEY, v INT)' 'INSERT INTO skewed SELECT generate_series(1, 10000), 0' \
-    'SET CLUSTER SETTING range.split_load = 100' "SET CLUSTER SETTING allocator.load_patience = '2s'"
+    "SET CLUSTER SETTING range.split_load = '100'" "SET CLUSTER SETTING allocator.load_patience = '2s'"
   printf '%s\n' '\set id random(1, CASE WHEN random(1, 10) = 1 THEN 10000 ELSE 200 END)' \
     'SELECT v FROM skewed WHERE id = :id;' >"$work/read.sql"
   start_clients "$work/read.sql" -T 600 -c 4 -R 120 -L 200

@@ -4,6 +4,7 @@
 
 subnet=10.226.76
 delay=${ZONE_DELAY_MS:-2}
+slot=21
 
 zone_of() { # NUMBER
   local zones=(a b c)
@@ -43,7 +44,6 @@ make_line() { # ZONE
     exit 0
   fi
   for end in inner outer; do ip tuntap add "$1-$end" mode tap; done
-  local slot=$((21 + ${#pid[@]}))
   # Both end with their input, so that is a pipe which never does.
   mkfifo "$work/$1-input"
   vde_switch --hub --tap "$1-inner" --sock "$work/$1-hub" <>"$work/$1-input" >"$work/$1-hub.log" 2>&1 &
@@ -54,6 +54,7 @@ make_line() { # ZONE
   done
   wirefilter -v "$work/$1-hub:tap://$1-outer" -d "$delay" <>"$work/$1-input" >"$work/$1-wire.log" 2>&1 &
   pid[slot + 1]=$!
+  slot=$((slot + 2))
 }
 
 # Its packets are dropped, and nobody is told.
