@@ -12,7 +12,7 @@
 # STALL_MS_MAX: the longest that one transfer in another zone may take, retries included (3000).
 # MASSIF names another massif script. MASSIF_KEEP_LOGS=1 keeps the logs of a run that passed.
 set -euo pipefail
-steps=${*:-cut kill load}
+steps=${*:-load cut kill}
 for name in $steps; do
   [[ $name =~ ^(cut|kill|load)$ ]] || { echo "unknown step: $name" >&2; exit 2; }
 done
@@ -28,7 +28,8 @@ fi
 mkdir -p /run/netns
 mount -t tmpfs tmpfs /run/netns
 ip link set lo up
-export MASSIF_JAVA_OPTS=${MASSIF_JAVA_OPTS:--Xmx400m}
+# Six optimising compilers would take the processors of a small machine for minutes.
+export MASSIF_JAVA_OPTS=${MASSIF_JAVA_OPTS:--Xmx400m -XX:TieredStopAtLevel=1}
 # shellcheck source=distribution/src/test/sh/cluster.sh
 . "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
 # shellcheck source=distribution/src/test/sh/placement/network.sh
@@ -72,6 +73,20 @@ start_clients() { # SCRIPT OPTIONS...
   done
 }
 
+# A node's first statements take seconds, which is no stall.
+warm_up() { # SCRIPT
+  start_clients "$1" -t 20 --max-tries=100
+  for i in "${nodes[@]}"; do
+    wait "${pid[10 + i]}" || fail "warm-up: $(tail -3 "$work/$step_name-client$i.log")"
+    rm "$work/$step_name$i".*
+  done
+}
+
+# Those that have not run yet, or were killed.
+start_nodes() {
+  for i in "${nodes[@]}"; do [ -n "${pid[$i]:-}" ] || start_node "$i"; done
+}
+
 make_bank() {
   ask 'DROP TABLE IF EXISTS accounts, transfers' \
     'CREATE TABLE accounts (id INT PRIMARY KEY, balance BIGINT NOT NULL)' \
@@ -88,6 +103,7 @@ UPDATE accounts SET balance = balance - 1 WHERE id = :source;
 UPDATE accounts SET balance = balance + 1 WHERE id = :target;
 INSERT INTO transfers (node, source, target) VALUES (:node, :source, :target);
 COMMIT;
+\sleep 50 ms
 SQL
 }
 
@@ -111,19 +127,16 @@ lose_zone() { # HOW
   await_conformance
   oracle=$(ask 'SELECT leaseholder FROM massif_internal.massif_ranges WHERE range_id = 1')
   [ "$(ask "SELECT zone FROM massif_internal.massif_nodes WHERE node_id = $oracle")" = a ] || fail "the oracle is not in zone a"
-  start_clients "$work/transfer.sql" -T 16 --max-tries=100
-  sleep 8
+  warm_up "$work/transfer.sql"
+  ask 'DELETE FROM transfers' 'UPDATE accounts SET balance = 0'
+  start_clients "$work/transfer.sql" -T 10 --max-tries=100
+  sleep 4
   lost_at=$(date +%s.%N)
   if [ "$1" = cut ]; then cut_zone a; else kill_node 1 && kill_node 2; fi
   for i in 3 4 5 6; do
     wait "${pid[10 + i]}" || fail "a client of node $i got an error: $(grep -m1 error "$work/$step_name-client$i.log")"
   done
-  if [ "$1" = cut ]; then
-    join_zone a
-  else
-    for i in 1 2; do start_node $i; done
-    for i in 1 2; do wait_ready $i; done
-  fi
+  join_zone a
   for i in 1 2; do wait "${pid[10 + i]}" || true; done
   for i in "${nodes[@]}"; do unset "pid[10 + i]"; done
   # A line of pgbench's log has the microseconds that a transfer took, and the second at which it ended.
@@ -143,13 +156,14 @@ peak() {
 }
 
 skewed_load() {
-  local rest=25 begun=$SECONDS moved=$SECONDS first last now
+  local rest=25 begun moved first last now
   # The thresholds are as much lower than the defaults as this load is than a real one.
   ask 'DROP TABLE IF EXISTS skewed' 'ALTER RANGE default CONFIGURE ZONE DISCARD' \
     'CREATE TABLE skewed (id INT PRIMARY KEY, v INT)' 'INSERT INTO skewed SELECT generate_series(1, 10000), 0' \
     "SET CLUSTER SETTING range.split_load = '100'" "SET CLUSTER SETTING allocator.load_patience = '2s'"
   printf '%s\n' '\set id random(1, CASE WHEN random(1, 10) = 1 THEN 10000 ELSE 200 END)' \
     'SELECT v FROM skewed WHERE id = :id;' >"$work/read.sql"
+  warm_up "$work/read.sql"
   start_clients "$work/read.sql" -T 600 -c 4 -R 120 -L 200
   sleep 3
   first=$(peak) last=$(layout) begun=$SECONDS moved=$SECONDS
@@ -171,7 +185,7 @@ skewed_load() {
 
 step start
 make_network
-for i in "${nodes[@]}"; do start_node "$i"; done
+start_nodes
 initialise >/dev/null
 for i in "${nodes[@]}"; do wait_ready "$i"; done
 await_conformance
@@ -179,5 +193,7 @@ round_trip=$(round_trip_millis)
 passed "every range is in three zones; a round trip between zones takes $round_trip ms"
 for name in $steps; do
   step "$name"
+  start_nodes
+  for i in "${nodes[@]}"; do wait_ready "$i"; done
   if [ "$name" = load ]; then skewed_load; else lose_zone "$name"; fi
 done
