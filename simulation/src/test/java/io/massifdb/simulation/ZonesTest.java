@@ -1,11 +1,14 @@
 package io.massifdb.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.cluster.allocator.AllocatorSettings;
 import io.massifdb.cluster.allocator.Thresholds;
 import io.massifdb.expression.SqlException;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
+import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.rangestore.load.LoadSettings;
 import io.massifdb.server.node.Node;
@@ -14,6 +17,8 @@ import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedNetwork.Link;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,6 +36,7 @@ class ZonesTest {
   private List<SimulatedMachine> machines;
   private PlacementCheck check;
   private SimulatedClient admin;
+  private final Map<NodeId, Long> lastSuccessNanos = new TreeMap<>();
   private boolean over;
   private int readers;
   private long longestNanos;
@@ -73,9 +79,15 @@ class ZonesTest {
   }
 
   /** The zone has the oracle, leases, and clients that hold locks which the others want. */
+  @Test
+  void theLossOfAZoneHoldsTheOthersUpForLessThanThreeSeconds() {
+    loseAZone(1, true);
+  }
+
   @ParameterizedTest
-  @CsvSource({"1, true", "2, false"})
-  void theLossOfAZoneHoldsTheOthersUpForLessThanThreeSeconds(long seed, boolean silently) {
+  @CsvSource({"2, false", "3, true", "4, false", "5, true", "6, true", "7, true"})
+  @EnabledIfSystemProperty(named = "massif.long", matches = ".*")
+  void loseAZone(long seed, boolean silently) {
     play(
         seed,
         NodeSettings.DEFAULT,
@@ -92,8 +104,9 @@ class ZonesTest {
           } else {
             lost.forEach(SimulatedMachine::crash);
           }
-          world.sleep(Duration.ofSeconds(7));
-          System.out.println("STALL " + seed + " " + silently + " " + longestNanos / 1_000_000);
+          world.sleep(Duration.ofSeconds(4));
+          assertThat(lastSuccessNanos.values())
+              .allMatch(at -> world.nanos() - at < Duration.ofSeconds(1).toNanos());
           assertThat(Duration.ofNanos(longestNanos))
               .isBetween(Duration.ofMillis(500), Duration.ofSeconds(3));
           assertThat(admin.query("SELECT sum(balance) FROM accounts").rows())
@@ -113,7 +126,10 @@ class ZonesTest {
         client.query(
             "UPDATE accounts SET balance = balance + 1 WHERE id = $1", from + ACCOUNTS / 2);
         client.query("COMMIT");
-        longestNanos = survives ? Math.max(longestNanos, world.nanos() - since) : longestNanos;
+        if (survives) {
+          longestNanos = Math.max(longestNanos, world.nanos() - since);
+          lastSuccessNanos.put(gateway.id(), world.nanos());
+        }
         since = world.nanos();
       } catch (SqlException e) {
         if (!survives) {
@@ -159,6 +175,30 @@ class ZonesTest {
   }
 
   @Test
+  void aTableKeepsItsHistoryForItsOwnTime() {
+    play(
+        6,
+        NodeSettings.DEFAULT
+            .withMvcc(MvccSettings.DEFAULT.withGcInterval(Duration.ofSeconds(1)))
+            .withSnapshotLease(Duration.ofSeconds(1)),
+        () -> {
+          admin.query("CREATE TABLE brief AS SELECT 0 AS balance");
+          configure("TABLE brief", "gc.ttlseconds = 1");
+          String before = admin.query("SELECT now()::text").rows().getFirst().getFirst();
+          world.sleep(Duration.ofMillis(10));
+          admin.query("UPDATE brief SET balance = 1");
+          admin.query("UPDATE accounts SET balance = 1 WHERE id = 1");
+          world.sleep(Duration.ofSeconds(5));
+          String past = " AS OF SYSTEM TIME '" + before + "'";
+          assertThat(admin.query("SELECT max(balance) FROM accounts" + past).rows())
+              .containsExactly(List.of("0"));
+          assertThatThrownBy(() -> admin.query("SELECT balance FROM brief" + past))
+              .isInstanceOfSatisfying(
+                  SqlException.class, e -> assertThat(e.state().code()).isEqualTo("72000"));
+        });
+  }
+
+  @Test
   void aDrainingNodeLosesItsLeasesAndAFullOneItsReplicas() {
     play(
         4,
@@ -175,6 +215,19 @@ class ZonesTest {
                       !draining.id().equals(lease.leader())
                           && lease.descriptor().replicaOn(full.id()).isEmpty()));
           assertThat(draining.replicas()).isNotEmpty();
+          assertThat(
+                  admin
+                      .query(
+                          "SELECT DISTINCT violation FROM"
+                              + " massif_internal.massif_placement_violations")
+                      .rows())
+              .containsExactly(List.of("lease_preference"));
+          assertThat(
+                  machines.stream()
+                      .mapToDouble(it ->
+                          node(it).services().metrics().values().sum("massif_placement_violations"))
+                      .sum())
+              .isPositive();
           node(draining).condition().setDraining(false);
           await(() -> check.violation() == null);
         });

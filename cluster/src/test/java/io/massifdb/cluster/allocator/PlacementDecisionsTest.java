@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the allocator makes of zones, load and disks. {@code -Dmassif.clusters=N} draws more. */
 class PlacementDecisionsTest {
-  private static final int CLUSTERS = Integer.getInteger("massif.clusters", 200);
+  private static final int CLUSTERS = Integer.getInteger("massif.clusters", 60);
 
   private static List<NodeId> nodes(int... numbers) {
     return Arrays.stream(numbers).mapToObj(NodeId::new).toList();

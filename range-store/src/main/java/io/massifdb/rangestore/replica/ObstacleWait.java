@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.CoordinatorStanding;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RecordState;
@@ -303,7 +304,12 @@ final class ObstacleWait {
 
   private boolean isOfLostGateway(Blocker blocker) {
     NodeId gateway = gatewayOf(blocker);
-    return gateway != null && services.statuses().isLost(gateway);
+    // Nothing notices the loss of an advisory lock, so a pause of a second must not cost it.
+    boolean isValidated =
+        blocker.intent() != null
+            || obstacle.strength() == LockStrength.SPECULATIVE
+            || obstacle.key().compareTo(Keys.TABLES_START) >= 0;
+    return gateway != null && isValidated && services.statuses().isLost(gateway);
   }
 
   private void askHolders(List<Blocker> blockers) {
@@ -320,7 +326,10 @@ final class ObstacleWait {
       if (gateway == null) {
         continue;
       }
-      CoordinatorStanding standing = services.statuses().standing(gateway, blocker.transaction());
+      CoordinatorStanding standing =
+          isOfLostGateway(blocker)
+              ? CoordinatorStanding.UNREACHABLE
+              : services.statuses().standing(gateway, blocker.transaction());
       standings.put(blocker.transaction(), standing);
       if (intent == null && isLockLost(blocker.transaction(), standing, now)) {
         concurrency.release(blocker.transaction(), KeySpan.ALL);

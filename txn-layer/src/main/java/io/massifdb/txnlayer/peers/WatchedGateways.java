@@ -5,14 +5,12 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.TransactionStatusSource;
 
-/** Takes a gateway that is lost for unreachable, so that nobody waits long for what it holds. */
+/** Also knows which gateways are lost, so that nobody waits long for what they hold. */
 public record WatchedGateways(TransactionStatusSource gateways, PeerWatch peers)
     implements TransactionStatusSource {
   @Override
   public CoordinatorStanding standing(NodeId gateway, TransactionId transaction) {
-    return isLost(gateway)
-        ? CoordinatorStanding.UNREACHABLE
-        : gateways.standing(gateway, transaction);
+    return gateways.standing(gateway, transaction);
   }
 
   @Override
