@@ -41,6 +41,8 @@ final class DestinationCheck {
   void require(String uri, long unique, boolean mustDelete) {
     Destination destination = destinations.open(uri);
     String folder = "check-" + unique;
+    // A listing tells a missing bucket from missing rights, which a write may not.
+    var _ = destination.list(folder);
     destination.put(folder + "/test" + FileNames.SUFFIX, CONTENT);
     NodeQuestions.Answers answers;
     try {
