@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** BACKUP and RESTORE against a real S3 server; skipped without one. */
@@ -76,9 +77,10 @@ class S3BackupTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "massif.long", matches = "true")
   void aBackupOutlastsTheDeathOfTheServer() throws Exception {
     String uri = server.uri("death");
-    fill("b", 10_000);
+    fill("b", 4_000);
     List<String> before = content("b");
     Destination destination = cluster.nodes().getFirst().node().destinations().open(uri);
     Jobs jobs = cluster.nodes().getFirst().node().services().jobs();

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A real S3 server on loopback: SeaweedFS's {@code weed}, from MASSIF_WEED or the PATH. */
+/**
+ * A real S3 server on loopback: SeaweedFS's {@code weed}, from MASSIF_WEED or the PATH. Version
+ * 4.18 holds up writes until it has run for 15 seconds.
+ */
 public final class SeaweedServer implements AutoCloseable {
   public static final String SECRET = "hush/hush+hush";
 
