@@ -220,6 +220,7 @@ class StartOptionsTest {
           log-min-duration-statement | 99999999999999999999 | more than 100 years
           disk-quota | -1 | is not a size
           disk-quota | 80% | is not a size
+          backup-dir | backups | an absolute path or off
           otlp-endpoint | 127.0.0.1:4318 | must be a URL
           trace-sample-ratio | half | from 0 to 1
           trace-sample-ratio | 2 | from 0 to 1
