@@ -46,9 +46,9 @@ class RestoreClusterTest {
           "ALTER TABLE documents REPLICA IDENTITY FULL",
           "ALTER ROLE alice IN DATABASE other SET work_mem = '8MB'",
           "SET CLUSTER SETTING restore.concurrency = 3",
-          "ALTER RANGE default CONFIGURE ZONE USING num_replicas = 5",
+          "ALTER RANGE default CONFIGURE ZONE USING gc.ttlseconds = 8000",
           "ALTER DATABASE other CONFIGURE ZONE USING gc.ttlseconds = 9000",
-          "ALTER TABLE jobs CONFIGURE ZONE USING constraints = '[+region=eu]'",
+          "ALTER TABLE jobs CONFIGURE ZONE USING num_replicas = 1",
           "CREATE TEMPORARY TABLE fleeting (a int)",
           "CREATE DATABASE defined");
 

@@ -60,10 +60,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** RESTORE of databases and tables on three nodes: moments, refusals, and the job. */
+/** RESTORE of databases and tables on four nodes: moments, refusals, and the job. */
 @Timeout(40)
 class RestoreTest {
-  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
+  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(4);
 
   private static final SimulatedDestinations STORAGE = new SimulatedDestinations();
   private static final AtomicInteger NUMBERS = new AtomicInteger();
@@ -380,7 +380,7 @@ class RestoreTest {
 
   /** A table of six files, each of them a piece. Returns a summary of its rows, and drops it. */
   private List<String> backUpPieces() throws SQLException {
-    for (int i = 0; i < 3; i++) {
+    for (int i = 0; i < 4; i++) {
       node(i).settings().override(RestoreSettings.PIECE_SIZE, 16L << 10);
     }
     run(
