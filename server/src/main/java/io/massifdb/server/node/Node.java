@@ -688,6 +688,10 @@ public final class Node implements ClusterService, AutoCloseable {
     return condition;
   }
 
+  public DroppedData droppedData() {
+    return dropped;
+  }
+
   public Repairs repairs() {
     return repairs;
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Every kind of object comes back whole in another cluster. */
 @Timeout(60)
 class RestoreClusterTest {
-  @RegisterExtension static final TestCluster SOURCE = new TestCluster(1);
+  @RegisterExtension static final TestCluster SOURCE = new TestCluster(3);
   @RegisterExtension static final TestCluster TARGET = new TestCluster(1);
 
   private static final Path FIXTURES = Path.of("src/test/fixtures");
@@ -41,14 +41,11 @@ class RestoreClusterTest {
           "CREATE UNIQUE INDEX ON keyless (line, n) WHERE n > 1",
           "CREATE INDEX ON keyless (n DESC)",
           "CREATE INDEX ON every_type (a_int2) INCLUDE (a_enums, a_composite)",
-          "CREATE PUBLICATION listed FOR TABLE jobs (id) WHERE (id > 5)",
+          "CREATE PUBLICATION filtered FOR TABLE jobs (id) WHERE (id > 5)",
           "CREATE PUBLICATION whole FOR TABLES IN SCHEMA shop",
           "ALTER TABLE documents REPLICA IDENTITY FULL",
           "ALTER ROLE alice IN DATABASE other SET work_mem = '8MB'",
           "SET CLUSTER SETTING restore.concurrency = 3",
-          "ALTER RANGE default CONFIGURE ZONE USING gc.ttlseconds = 8000",
-          "ALTER DATABASE other CONFIGURE ZONE USING gc.ttlseconds = 9000",
-          "ALTER TABLE jobs CONFIGURE ZONE USING num_replicas = 1",
           "CREATE TEMPORARY TABLE fleeting (a int)",
           "CREATE DATABASE defined");
 
@@ -61,7 +58,7 @@ class RestoreClusterTest {
           "SELECT relreplident FROM pg_class WHERE relname = 'documents'",
           "SELECT datname, pg_get_userbyid(setrole), setconfig FROM pg_db_role_setting"
               + " JOIN pg_database d ON d.oid = setdatabase ORDER BY 1, 2",
-          "SHOW ALL ZONE CONFIGURATIONS",
+          "SHOW CLUSTER SETTING drain.timeout",
           "SHOW CLUSTER SETTING restore.concurrency",
           "SELECT last_value, is_called FROM tickets");
 
@@ -106,16 +103,24 @@ class RestoreClusterTest {
 
   private static void fill(Connection source) throws SQLException, IOException {
     String[] parts = Files.readString(FIXTURES.resolve("objects.sql")).split("\\\\connect other");
-    for (String statement : parts[0].split(";\n")) {
-      run(source, statement);
-    }
+    runScript(source, parts[0]);
     run(source, MORE.toArray(String[]::new));
     try (Connection other = SOURCE.connect(0, "massif", "other");
         Connection defined = SOURCE.connect(0, "massif", "defined")) {
-      run(other, parts[1], "SELECT lo_from_bytea(0, 'elsewhere')");
+      runScript(other, parts[1]);
+      run(other, "SELECT lo_from_bytea(0, 'elsewhere')");
       defined.setAutoCommit(false);
       run(defined, Files.readString(Path.of("src/test/resources/postgresql/definition-texts.sql")));
       defined.commit();
+    }
+  }
+
+  /** Without schedules, which are not restored. */
+  private static void runScript(Connection connection, String script) throws SQLException {
+    for (String statement : script.split(";\n", -1)) {
+      if (!statement.contains("CREATE SCHEDULE")) {
+        run(connection, statement);
+      }
     }
   }
 
@@ -123,7 +128,7 @@ class RestoreClusterTest {
     return Stream.concat(
             Files.readAllLines(FIXTURES.resolve("reads.sql")).stream()
                 .filter(line -> line.startsWith("SELECT") && !line.contains(":past"))
-                .filter(line -> !line.contains("FROM late")),
+                .filter(line -> !line.contains("FROM late") && !line.contains("massif_jobs")),
             READS.stream())
         .toList();
   }

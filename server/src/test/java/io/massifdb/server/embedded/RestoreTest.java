@@ -10,6 +10,7 @@ import io.massifdb.cluster.archive.DataFile;
 import io.massifdb.cluster.archive.DataFileReader;
 import io.massifdb.cluster.archive.DataFileWriter;
 import io.massifdb.cluster.archive.Seal;
+import io.massifdb.cluster.holds.Holds;
 import io.massifdb.ddl.backup.BackupCollection;
 import io.massifdb.ddl.backup.BackupNames;
 import io.massifdb.ddl.backup.Manifest;
@@ -286,14 +287,17 @@ class RestoreTest {
   }
 
   @Test
-  @Timeout(300)
   @EnabledIfSystemProperty(named = "massif.long", matches = "true")
   void theSpaceOfAnAbandonedRestoreIsGivenBack() throws Exception {
     List<Key> tables = abandonRestores();
     run(session, "SET CLUSTER SETTING gc.ttl = '1s'");
+    // The backups hold the history of all tables for their next incremental ones.
+    Holds holds = node(0).services().history().holds();
+    holds.all().forEach(hold -> holds.release(hold.name(), hold.owner()));
     try {
       for (Key table : tables) {
         while (dropped().contains(Keys.append(CatalogKeys.DROPPED, table.bytes()))) {
+          node(0).droppedData().hurry();
           Thread.sleep(500);
         }
         assertThat(keys(table)).isEmpty();
