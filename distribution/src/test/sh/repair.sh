@@ -31,7 +31,7 @@ ask() { # NODE SQL
 await() { # WHAT COMMAND...
   local deadline=$((SECONDS + 60))
   until "${@:2}" >/dev/null 2>&1; do
-    [ "$SECONDS" -lt "$deadline" ] || fail "not in 60 s: $1"
+    [ "$SECONDS" -lt "$deadline" ] || fail "not in 60 s: $1; $(df -BM "$work"/data*)"
     sleep 0.3
   done
 }
@@ -194,7 +194,7 @@ step_disk() {
   done
   grep -q 53100 "$work/refusal" || fail "not 53100: $(cat "$work/refusal")"
   echo "  refused after $((first - 1)) rows, with $(available 1), $(available 2) and $(available 3) MiB left"
-  for i in 1 2 3; do leave $i 95; done
+  for i in 1 2 3; do leave $i 98; done
   await "the small table is closed too" is_refused "UPDATE small SET v = 'x' WHERE id = 1"
   is_refused "INSERT INTO small VALUES (4, 'd')" || fail "an insert is not refused"
   is_refused "CREATE INDEX ON big (v)" || fail "an index is not refused: $(cat "$work/refusal")"

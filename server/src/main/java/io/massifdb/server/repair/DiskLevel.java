@@ -21,13 +21,13 @@ enum DiskLevel {
     return percent == 0 ? 0 : Math.min(wanted, settings.get(RepairSettings.RESERVE_MAX));
   }
 
-  /** A level is left only a quarter of the reserve above its threshold: compactions come and go. */
+  /** A level is left only a tenth of the reserve above its threshold: compactions come and go. */
   DiskLevel next(Disk.Space space, ClusterSettings settings) {
     long reserve = reserveBytes(space.capacityBytes(), settings);
     long available = space.availableBytes();
-    if (available < reserve + (this == FULL ? reserve / 4 : 0)) {
+    if (available < reserve + (this == FULL ? reserve / 10 : 0)) {
       return FULL;
     }
-    return available < 2 * reserve + (this == ROOM ? 0 : reserve / 4) ? LOW : ROOM;
+    return available < 2 * reserve + (this == ROOM ? 0 : reserve / 10) ? LOW : ROOM;
   }
 }

@@ -41,8 +41,8 @@ class FullDiskTest {
     assertThat(level(DiskLevel.ROOM, 500 * GIB, 1500 * MIB)).isEqualTo(DiskLevel.LOW);
     assertThat(level(DiskLevel.ROOM, 500 * GIB, 1000 * MIB)).isEqualTo(DiskLevel.FULL);
     assertThat(level(DiskLevel.ROOM, 400 * MIB, 300 * MIB)).isEqualTo(DiskLevel.ROOM);
-    assertThat(level(DiskLevel.ROOM, 400 * MIB, 110 * MIB)).isEqualTo(DiskLevel.LOW);
-    assertThat(level(DiskLevel.FULL, 400 * MIB, 110 * MIB)).isEqualTo(DiskLevel.FULL);
+    assertThat(level(DiskLevel.ROOM, 400 * MIB, 105 * MIB)).isEqualTo(DiskLevel.LOW);
+    assertThat(level(DiskLevel.FULL, 400 * MIB, 105 * MIB)).isEqualTo(DiskLevel.FULL);
     settings.override(RepairSettings.RESERVE_PERCENT, 0L);
     assertThat(level(DiskLevel.FULL, 400 * MIB, 0)).isEqualTo(DiskLevel.ROOM);
   }
