@@ -259,3 +259,36 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: massif}
             exp_annotations: {summary: "A replication slot is lost, and its consumer needs a new snapshot"}
+  - name: repairs
+    interval: 1m
+    input_series:
+      - {series: 'massif_diverged_ranges{job="massif", instance="n1"}', values: '0 0 2x15'}
+      - {series: 'massif_replica_checks_total{job="massif", instance="n1", outcome="repaired"}', values: '0 0 1x15'}
+      - {series: 'massif_store_damaged{job="massif", instance="n1"}', values: '0x17'}
+      - {series: 'massif_replicas_rebuilding{job="massif", instance="n1"}', values: '0 0 3x15'}
+      - {series: 'massif_writes_refused{job="massif", instance="n1"}', values: '0 0 1x15'}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: MassifReplicasDiverged, exp_alerts: []}
+      - {eval_time: 1m, alertname: MassifReplicaReplaced, exp_alerts: []}
+      - {eval_time: 5m, alertname: MassifStoreDamaged, exp_alerts: []}
+      - {eval_time: 1m, alertname: MassifWritesRefused, exp_alerts: []}
+      - eval_time: 3m
+        alertname: MassifReplicasDiverged
+        exp_alerts:
+          - exp_labels: {severity: critical, job: massif}
+            exp_annotations: {summary: "The replicas of 2 ranges differ and were not repaired"}
+      - eval_time: 3m
+        alertname: MassifReplicaReplaced
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "A replica differed from the others and was replaced"}
+      - eval_time: 13m
+        alertname: MassifStoreDamaged
+        exp_alerts:
+          - exp_labels: {severity: critical, job: massif, instance: n1}
+            exp_annotations: {summary: "n1 has not got over a corrupt file"}
+      - eval_time: 3m
+        alertname: MassifWritesRefused
+        exp_alerts:
+          - exp_labels: {severity: critical, job: massif}
+            exp_annotations: {summary: "Writes are refused because disks are full"}

@@ -123,6 +123,27 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "A flush or compaction of {{ $labels.instance }} failed"
+      - alert: MassifReplicasDiverged
+        expr: max by (job) (massif_diverged_ranges) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "The replicas of {{ $value }} ranges differ and were not repaired"
+      - alert: MassifReplicaReplaced
+        expr: sum by (job) (increase(massif_replica_checks_total{outcome="repaired"}[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A replica differed from the others and was replaced"
+      - alert: MassifStoreDamaged
+        expr: massif_store_damaged + massif_replicas_rebuilding > 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has not got over a corrupt file"
+      - alert: MassifWritesRefused
+        expr: max by (job) (massif_writes_refused) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "Writes are refused because disks are full"
       - alert: MassifSnapshotsFailing
         expr: >-
           rate(massif_snapshots_sent_total{outcome="failed"}[5m]) > 0
