@@ -161,6 +161,35 @@ class ChangeFeedTest {
     }
   }
 
+  /** The feed asks its scope about all DDL of a window before it delivers any. */
+  @Test
+  void aSlotSendsALoadThatFollowsARewriteInTheSameBacklog() throws Exception {
+    try (Connection c = CLUSTER.connect(0)) {
+      run(
+          c,
+          "CREATE TABLE d (id INT PRIMARY KEY, v TEXT)",
+          "CREATE PUBLICATION d FOR TABLE d",
+          "SELECT pg_create_logical_replication_slot('d', 'pgoutput')",
+          "ALTER TABLE d ALTER id TYPE BIGINT",
+          "BEGIN; TRUNCATE d; INSERT INTO d SELECT g, repeat('y', 100) FROM generate_series(1,"
+              + " 3000) g; COMMIT");
+      String inserts =
+          "SELECT count(*) FROM pg_logical_slot_get_binary_changes('d', NULL, NULL,"
+              + " 'proto_version', '1', 'publication_names', 'd') WHERE get_byte(data, 0) ="
+              + " ascii('I')";
+      assertThat(TestCluster.rows(c, inserts)).containsExactly("3000");
+      String holds =
+          "SELECT name, status, now() - held_from AS age, expires, tables FROM"
+              + " massif_internal.massif_history_holds ORDER BY held_from";
+      assertThat(TestCluster.rows(c, holds))
+          .singleElement()
+          .asString()
+          .contains("|held|", "massif.public.d");
+      run(c, "SELECT pg_drop_replication_slot('d')");
+      assertThat(TestCluster.rows(c, holds)).isEmpty();
+    }
+  }
+
   @Test
   void theFutureAndUnversionedKeysAreRefused() {
     ChangeQuery future =

@@ -232,9 +232,11 @@ public final class Decoder implements AutoCloseable {
     /** Rows that were loaded in bulk carry no commit timestamp, so the feed reads them whole. */
     @Override
     public List<KeySpan> filledAt(Timestamp commit) {
+      // The feed asks ahead of what it has delivered, so the field before may be older.
+      PublishedSchema earlier = schemaAt(new Timestamp(commit.value() - 1));
       return schemaAt(commit).tables().values().stream()
           .filter(shape ->
-              switch (before.moveTo(shape)) {
+              switch (earlier.moveTo(shape)) {
                 case CREATED, TRUNCATED -> true;
                 case NONE, REWRITTEN -> false;
               })
