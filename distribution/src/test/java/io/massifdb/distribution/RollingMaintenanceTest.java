@@ -76,6 +76,31 @@ class RollingMaintenanceTest {
 
       roll(nodes, bank, null, 0, 1, 2);
 
+      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 5 is active");
+      report("finalize", bank);
+      bank.check();
+      assertThat(errors).isEmpty();
+    }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
+  void finalizingShutsTheLastReleaseOut() throws Exception {
+    Path previous = Path.of(System.getProperty("massif.previous"));
+    try (RealNodes nodes = RealNodes.startWith(previous, directory, 3)) {
+      nodes.terminate(0, 1, 2);
+      for (int node = 0; node < 3; node++) {
+        nodes.relaunch(node, null);
+      }
+      for (int node = 0; node < 3; node++) {
+        nodes.awaitHealthy(node);
+      }
+      finalizeWithoutThirdNode(nodes, previous);
+    }
+  }
+
+  private void finalizeWithoutThirdNode(RealNodes nodes, Path previous) throws Exception {
+    try (PooledBank bank = new PooledBank(nodes.url())) {
       nodes.terminate(2);
       assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 5 is active");
       bank.execute("SET CLUSTER SETTING drain.timeout = '20s'");

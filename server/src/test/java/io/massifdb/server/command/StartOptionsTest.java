@@ -264,6 +264,9 @@ class StartOptionsTest {
         .isEqualTo(place);
     assertThat(start(Map.of(), "--data @d --locality=region=eu,zone=a").advertised().locality())
         .isEqualTo(place);
+    // A pod without topology labels.
+    assertThat(start(Map.of(), "--region= --zone= --data @d").advertised().locality())
+        .isEqualTo(new Locality("", ""));
     assertRefused(Map.of(), "--data @d --locality=zone=a --zone b", "cannot be combined");
     assertRefused(Map.of(), "--data @d --locality=rack=1", "region and zone");
     assertRefused(Map.of(), "--data @d --locality=eu", "has the form");
