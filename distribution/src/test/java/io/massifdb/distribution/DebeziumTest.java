@@ -16,12 +16,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -34,7 +37,8 @@ class DebeziumTest {
   private static final Path SOURCES = Path.of("src/test/debezium").toAbsolutePath();
   private static final int LARGE_ROWS = 20_000;
 
-  @TempDir Path directory;
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path directory;
 
   private final NavigableMap<Long, String> accounts = new ConcurrentSkipListMap<>();
   private final NavigableMap<Long, String> ledger = new ConcurrentSkipListMap<>();
@@ -66,9 +70,10 @@ class DebeziumTest {
         bank.stopLoad();
         List<String> balances = bank.rows("SELECT id || ' ' || balance FROM accounts ORDER BY id");
         List<String> notes = bank.rows("SELECT id || ' ' || note FROM ledger ORDER BY id");
-        bank.await(
-            "the rows are the same",
-            () -> lines(accounts).equals(balances) && lines(ledger).equals(notes));
+        bank.run("INSERT INTO ledger VALUES (" + Long.MAX_VALUE + ", 'last')");
+        bank.await("the last row comes", () -> ledger.remove(Long.MAX_VALUE) != null);
+        assertSame(accounts, balances);
+        assertSame(ledger, notes);
         System.out.printf(
             "%d rows are equal after %d transfers; %d events for the %d rows of the large one%n",
             balances.size() + notes.size(), bank.commits(), largeEvents.get(), LARGE_ROWS);
@@ -109,6 +114,8 @@ class DebeziumTest {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx512m",
+                "-XX:+UseSerialGC",
+                "-Dorg.slf4j.simpleLogger.showDateTime=true",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 classPath,
@@ -150,8 +157,12 @@ class DebeziumTest {
     }
   }
 
-  private static List<String> lines(Map<Long, String> table) {
-    return table.entrySet().stream().map(it -> it.getKey() + " " + it.getValue()).toList();
+  private static void assertSame(Map<Long, String> table, List<String> source) {
+    Set<String> surplus = new TreeSet<>();
+    table.forEach((id, value) -> surplus.add(id + " " + value));
+    List<String> missing = source.stream().filter(row -> !surplus.remove(row)).toList();
+    assertThat(missing.stream().limit(20)).as("of %d missing rows", missing.size()).isEmpty();
+    assertThat(surplus.stream().limit(20)).as("of %d surplus rows", surplus.size()).isEmpty();
   }
 
   /** Gives each connection to the first node that is up, so that the kills hit the stream. */

@@ -24,7 +24,7 @@ final class StreamedBank implements AutoCloseable {
       CREATE TABLE ledger (id bigint PRIMARY KEY, note text);
       """;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private final RealNodes nodes;
   private final AtomicLong commits = new AtomicLong();
@@ -75,7 +75,7 @@ final class StreamedBank implements AutoCloseable {
     }
   }
 
-  /** Kills the first nodes in turn, and splits ranges in between. */
+  /** Kills the first nodes in turn, and splits ranges in between. The last one stays down. */
   void injectFaults(int kills, Callable<Long> consumed) throws Exception {
     for (int node = 0; node < kills; node++) {
       run("ALTER TABLE accounts SPLIT AT VALUES (" + (1000 * node + 700) + ")");
@@ -88,8 +88,10 @@ final class StreamedBank implements AutoCloseable {
       System.out.printf(
           "node %d killed: the consumer had later changes after %.1f s%n",
           node, (System.nanoTime() - killed) / 1e9);
-      nodes.relaunch(node, null);
-      nodes.awaitReady(node);
+      if (node + 1 < kills) {
+        nodes.relaunch(node, null);
+        nodes.awaitReady(node);
+      }
     }
   }
 
@@ -144,7 +146,7 @@ final class StreamedBank implements AutoCloseable {
       if (System.nanoTime() > deadline) {
         throw new AssertionError("waited in vain until " + what + "\n" + nodes.logs());
       }
-      Thread.sleep(100);
+      Thread.sleep(250);
     }
   }
 

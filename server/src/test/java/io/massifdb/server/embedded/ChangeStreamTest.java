@@ -193,6 +193,13 @@ class ChangeStreamTest {
         "BEGIN; DELETE FROM t WHERE id = 1; ALTER TABLE t ALTER v TYPE varchar USING CASE id WHEN 2"
             + " THEN 'two' ELSE v END; INSERT INTO t VALUES (0, 'new'); COMMIT");
     assertThat(changes()).containsExactly("D t K[1, -]", "U t N[2, two]", "I t N[0, new]");
+    // Two schema changes in one backlog: the second is judged against the first.
+    run(
+        admin,
+        "ALTER TABLE t ADD extra int",
+        "BEGIN; TRUNCATE t; INSERT INTO t SELECT g, lpad(g::text, 200, '0') FROM generate_series(1,"
+            + " 2000) g; COMMIT");
+    assertThat(changes().size()).isEqualTo(2001);
   }
 
   @Test
