@@ -227,7 +227,9 @@ class RestoreTest {
     assertThat(rows(session, "TABLE t")).containsExactly("1", "2");
   }
 
+  /** Deriving its keys takes seconds. */
   @Test
+  @EnabledIfSystemProperty(named = "massif.long", matches = "true")
   void anEncryptedBackupNeedsItsPassphrase() throws SQLException {
     String secret = " WITH encryption_passphrase = 'open sesame'";
     run(
