@@ -28,7 +28,7 @@ final class PlacementCheck {
   /** Longer than the pauses of the allocator and of the merges. */
   private static final Duration REST = Duration.ofSeconds(20);
 
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration LOOK = Duration.ofMillis(500);
 
   private final SimulatedCluster cluster;

@@ -135,7 +135,8 @@ class ZonesTest {
         if (!survives) {
           return;
         }
-        assertThat(e.state().code()).as(e.message()).isEqualTo("40001");
+        // Locks go with a lease that is lost, so two transfers may then hold one row each.
+ assertThat(e.state().code()).as(e.message()).isIn("40001", "40P01");
         client.query("ROLLBACK");
       }
     }
@@ -255,7 +256,6 @@ class ZonesTest {
             assertThat(++periods).isLessThan(8);
             layout = check.layout();
             world.sleep(Duration.ofSeconds(25));
-            System.out.println("PEAK " + peakOverMean() + " " + check.leases().size());
           } while (!layout.equals(check.layout()));
           assertThat(peakOverMean()).isLessThan(1.5);
           assertThat(check.violation()).isNull();

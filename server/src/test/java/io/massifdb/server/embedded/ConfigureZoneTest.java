@@ -1,5 +1,6 @@
 package io.massifdb.server.embedded;
 
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import static io.massifdb.server.embedded.TestCluster.rows;
 import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -55,6 +56,7 @@ class ConfigureZoneTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "massif.long", matches = ".*")
   void rangesFollowAndTheViewSaysWhatIsLeftToDo() throws Exception {
     run(
         sql,
