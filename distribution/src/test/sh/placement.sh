@@ -44,7 +44,7 @@ start_node() { # NUMBER
   runs[$1]=$((${runs[$1]:-0} + 1))
   MASSIF_INSECURE_LISTEN=yes ip netns exec "zone-node$1" "$massif" start --data "$work/data$1" --sql "${sql[$1]}" \
     --rpc "${rpc[$1]}" --http "${http[$1]}" --join "$(join_list)" --locality "region=eu,zone=$(zone_of "$1")" \
-    "${security[@]}" >"$work/node$1.${runs[$1]}.log" 2>&1 &
+    --log-level warn,cluster.allocator=info "${security[@]}" >"$work/node$1.${runs[$1]}.log" 2>&1 &
   pid[$1]=$!
 }
 
@@ -160,7 +160,7 @@ skewed_load() {
   # The thresholds are as much lower than the defaults as this load is than a real one.
   ask 'DROP TABLE IF EXISTS skewed' 'ALTER RANGE default CONFIGURE ZONE DISCARD' \
     'CREATE TABLE skewed (id INT PRIMARY KEY, v INT)' 'INSERT INTO skewed SELECT generate_series(1, 10000), 0' \
-    "SET CLUSTER SETTING range.split_load = '100'" "SET CLUSTER SETTING allocator.load_patience = '2s'"
+    "SET CLUSTER SETTING range.split_load = '40'" "SET CLUSTER SETTING allocator.load_patience = '2s'"
   printf '%s\n' '\set id random(1, CASE WHEN random(1, 10) = 1 THEN 10000 ELSE 200 END)' \
     'SELECT v FROM skewed WHERE id = :id;' >"$work/read.sql"
   warm_up "$work/read.sql"
@@ -171,7 +171,10 @@ skewed_load() {
     [ $((SECONDS - begun)) -lt 300 ] || fail "no rest with an even load; the busiest node has $(peak) % of the mean"
     sleep 2
     now=$(layout)
-    [ "$now" = "$last" ] || { last=$now moved=$SECONDS; }
+    if [ "$now" != "$last" ]; then
+      last=$now moved=$SECONDS
+      echo "  after $((moved - begun)) s: $(wc -l <<<"$now") ranges in all, the busiest node has $(peak) % of the mean"
+    fi
   done
   await_conformance
   passed "the busiest node went from $first % to $(peak) % of the mean in $((moved - begun)) s," \

@@ -136,7 +136,7 @@ class ZonesTest {
           return;
         }
         // Locks go with a lease that is lost, so two transfers may then hold one row each.
- assertThat(e.state().code()).as(e.message()).isIn("40001", "40P01");
+        assertThat(e.state().code()).as(e.message()).isIn("40001", "40P01");
         client.query("ROLLBACK");
       }
     }

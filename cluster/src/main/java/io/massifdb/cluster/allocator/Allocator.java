@@ -109,10 +109,12 @@ public final class Allocator implements AutoCloseable {
     if (placements == null) {
       return;
     }
+    Duration deadAfter = surroundings.settings().get(MemberSettings.DEAD_AFTER);
+    long pauseNanos = Math.min(quietPause.toNanos(), deadAfter.toNanos() / LOOKS_PER_DEATH);
     if (quiet
         && placements.equals(lookedAtPlacements)
         && drawsMost == null
-        && now - lookedNanos < quietPause.toNanos()
+        && now - lookedNanos < pauseNanos
         && standings.get().equals(lookedAtStandings)) {
       return;
     }
@@ -125,12 +127,12 @@ public final class Allocator implements AutoCloseable {
     lookedNanos = clock.monotonicNanos();
     List<NodeId> members = report.members().stream().map(NodeDescriptor::id).toList();
     silences.round(lookedNanos, members, report.unreachable());
-    Duration deadAfter = surroundings.settings().get(MemberSettings.DEAD_AFTER);
     ClusterView view =
         survey.view(
             report,
             placements,
-            node -> silences.of(node).compareTo(deadAfter) > 0,
+            node ->
+                surroundings.settings().isLoaded() && silences.of(node).compareTo(deadAfter) > 0,
             drawsMost,
             lookedNanos);
     List<Move> moves = Allocation.decide(view, settings, underWay);

@@ -1,6 +1,5 @@
 package io.massifdb.server.embedded;
 
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import static io.massifdb.server.embedded.TestCluster.rows;
 import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

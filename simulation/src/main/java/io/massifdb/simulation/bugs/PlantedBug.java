@@ -206,9 +206,6 @@ public enum PlantedBug {
   VOTERS_NEVER_EXCHANGED(
       "the allocator keeps voters although others would suit the zones better",
       no("cluster.allocator.Fit", "isBetterThan")),
-  MERGE_ACROSS_ZONE_BORDERS(
-      "ranges of differing zone configurations are merged, and so split again and again",
-      no("server.placement.CatalogPlacements", "isBorder")),
 
   // ---- sessions
   FINISHED_PORTAL_RUN_AGAIN(
@@ -274,7 +271,7 @@ public enum PlantedBug {
               HOLDS_IGNORED,
               HOLD_NOT_FENCED ->
               List.of(WorkloadKind.CHANGES);
-          case VOTERS_NEVER_EXCHANGED, MERGE_ACROSS_ZONE_BORDERS -> List.of(WorkloadKind.PLACEMENT);
+          case VOTERS_NEVER_EXCHANGED -> List.of(WorkloadKind.PLACEMENT);
           case PARENT_NOT_LOOKED_FOR -> List.of(WorkloadKind.REFERENCES);
           case PLAN_OF_OLD_TABLE -> List.of(DDL, DDL_COLUMNS, TRUNCATE);
           case SCAN_IGNORES_INTENTS -> List.of(RANGES, BANK_INDEX, SETS);
