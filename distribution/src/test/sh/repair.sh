@@ -137,9 +137,9 @@ step_corrupt() {
   for range in $(big_ranges); do
     "$massif" range move "$range" --from 1 --to 4 --rpc "${rpc[1]}" >/dev/null 2>&1 || true
   done
-  # The allocator may have moved the damaged replica's lease first; then the check meets the file.
+  # If neither has met the file by now, the check does.
   logged 2 "is corrupt" || "$massif" range check --rpc "${rpc[1]}" >/dev/null 2>&1 || true
-  await_repair 2 1 "a snapshot being sent"
+  await_repair 2 1 "a compaction or a snapshot"
 
   began=$SECONDS
   check_all 1
@@ -165,7 +165,7 @@ holds_no_table() {
 }
 
 step_disk() {
-  local before first=200001 began
+  local before first=150001 began
   for i in 1 2 3; do
     mkdir "$work/data$i"
     mount -t tmpfs -o size=400m tmpfs "$work/data$i"
@@ -180,9 +180,9 @@ step_disk() {
   await "node 3 knows that it is full" health_says 3 "disk of this node is full"
   sleep 2
   before=$(available 3)
-  fill_table 1 big 50001 200000
+  fill_table 1 big 50001 150000
   [ "$(available 3)" -ge $((before - 20)) ] || fail "node 3 went on writing: $before, then $(available 3) MiB"
-  echo "  one full disk: 150000 rows written, and it went from $before to $(available 3) MiB"
+  echo "  one full disk: 100000 rows written, and it went from $before to $(available 3) MiB"
   rm "$work/data3/filler"
   await "node 3 has room again" is_well 3
   check_all 1

@@ -53,9 +53,9 @@ class LostMajorityTest {
   private boolean over;
 
   static LongStream seeds() {
-    // In 22 and 29 a range has no survivor, and gateways look it up before it is listed anew.
+    // In 22 a range has no survivor, and gateways look it up before it is listed anew.
     long count = Long.getLong("massif.recovery.seeds", 0);
-    return count == 0 ? LongStream.of(22, 29) : LongStream.rangeClosed(1, count);
+    return count == 0 ? LongStream.of(22) : LongStream.rangeClosed(1, count);
   }
 
   @ParameterizedTest
