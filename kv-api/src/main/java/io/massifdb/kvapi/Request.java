@@ -367,8 +367,14 @@ public sealed interface Request {
     /**
      * Deletes all versions in the span, which belonged to something dropped at or before {@code
      * droppedAt}; refused while the garbage collection threshold cannot pass that.
+     *
+     * @param hurried a disk is full, so only holds keep the range's history, and no retention does
      */
-    record ClearSpan(KeySpan span, Timestamp droppedAt) implements Upkeep {}
+    record ClearSpan(KeySpan span, Timestamp droppedAt, boolean hurried) implements Upkeep {
+      public ClearSpan(KeySpan span, Timestamp droppedAt) {
+        this(span, droppedAt, false);
+      }
+    }
 
     /**
      * Writes the entries as committed versions of keys that have neither version nor intent, and

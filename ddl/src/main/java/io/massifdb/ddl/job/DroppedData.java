@@ -107,7 +107,7 @@ public final class DroppedData implements AutoCloseable {
     Timestamp now = transactions.now();
     KeptHistory kept = keepers.kept(now, BUDGET);
     if (hurried && kept != null) {
-      kept = new KeptHistory(kept.knownAt(), (_, _) -> Duration.ZERO, kept.holds());
+      kept = kept.onlyHolds();
     }
     for (KeyValue entry : entries) {
       byte[] value = entry.value();
@@ -122,7 +122,7 @@ public final class DroppedData implements AutoCloseable {
       if (kept != null
           && gone.isBefore(oldest)
           && gone.isBefore(kept.oldest(spanOf(entry.key()), settings.get(ttl)))) {
-        clear(entry.key(), gone);
+        clear(entry.key(), gone, hurried);
       }
     }
   }
@@ -137,9 +137,9 @@ public final class DroppedData implements AutoCloseable {
     return KeySpan.prefix(new Key(Arrays.copyOfRange(bytes, skipped, bytes.length)));
   }
 
-  private void clear(Key entry, Timestamp gone) {
+  private void clear(Key entry, Timestamp gone, boolean hurried) {
     KeySpan span = spanOf(entry);
-    Request clear = new Request.Upkeep.ClearSpan(span, gone);
+    Request clear = new Request.Upkeep.ClearSpan(span, gone, hurried);
     boolean done =
         sender.sendAcross(null, List.of(clear), BUDGET, null).stream()
             .allMatch(answer -> answer.answer() instanceof Answer.Done);

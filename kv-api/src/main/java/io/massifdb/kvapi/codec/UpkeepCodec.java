@@ -24,7 +24,8 @@ final class UpkeepCodec {
           into.setClearSpan(
               KvProto.ClearSpan.newBuilder()
                   .setSpan(PartsCodec.span(clear.span()))
-                  .setDroppedAt(clear.droppedAt().value()));
+                  .setDroppedAt(clear.droppedAt().value())
+                  .setHurried(clear.hurried()));
       case Request.Upkeep.Ingest ingest -> into.setIngest(ingest(ingest));
       case Request.Upkeep.ReadChanges read -> into.setReadChanges(ChangesCodec.toProto(read));
       case Request.Upkeep.KeepHistory keep -> into.setKeepHistory(ChangesCodec.toProto(keep));
@@ -112,6 +113,6 @@ final class UpkeepCodec {
 
   static Request of(KvProto.ClearSpan clear) {
     return new Request.Upkeep.ClearSpan(
-        PartsCodec.span(clear.getSpan()), new Timestamp(clear.getDroppedAt()));
+        PartsCodec.span(clear.getSpan()), new Timestamp(clear.getDroppedAt()), clear.getHurried());
   }
 }

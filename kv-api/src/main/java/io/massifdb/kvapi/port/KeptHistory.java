@@ -18,6 +18,11 @@ public record KeptHistory(Timestamp knownAt, Retention retention, List<Held> hol
   /** Reads of the spans at {@code at} or later must stay possible. */
   public record Held(List<KeySpan> spans, Timestamp at) {}
 
+  /** Without any retention, for a disk that is full. */
+  public KeptHistory onlyHolds() {
+    return new KeptHistory(knownAt, (_, _) -> Duration.ZERO, holds);
+  }
+
   public Duration ttl(KeySpan span, Duration clusterTtl) {
     if (!span.overlaps(CATALOG)) {
       return retention.longest(span, clusterTtl);

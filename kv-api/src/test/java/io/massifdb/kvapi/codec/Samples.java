@@ -165,7 +165,7 @@ final class Samples {
       case 17 -> new Request.Split(key(), random.nextBoolean());
       case 18 -> new Request.TransferLease(key(), new NodeId(random.nextInt(9)));
       case 19 -> new Request.Upkeep.CloseTimestamps(key(), timestamp());
-      case 20 -> new Request.Upkeep.ClearSpan(span(), timestamp());
+      case 20 -> new Request.Upkeep.ClearSpan(span(), timestamp(), true);
       case 21 -> new Request.TrimIntents(span(), sequence, random.nextInt(999));
       case 22 -> new Request.Merge(key());
       case 23 ->

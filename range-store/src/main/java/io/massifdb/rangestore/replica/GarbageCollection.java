@@ -181,7 +181,7 @@ final class GarbageCollection {
   /**
    * Deletes everything in the span, which belonged to something dropped before {@code droppedAt}.
    */
-  Answer clear(KeySpan span, Timestamp droppedAt) throws InterruptedException {
+  Answer clear(KeySpan span, Timestamp droppedAt, boolean hurried) throws InterruptedException {
     Tenure tenure = replica.tenures().current(replica.settings().proposalWait());
     if (tenure == null) {
       return notNow();
@@ -190,7 +190,11 @@ final class GarbageCollection {
       // The threshold is the whole range's, so the neighbours of what was dropped must agree.
       KeySpan range = replica.state().span();
       KeptHistory kept = replica.historyGuard().kept(replica.settings().proposalWait());
-      if (kept != null && !replica.services().history().allows(kept, range, droppedAt)) {
+      if (kept != null
+          && !replica
+              .services()
+              .history()
+              .allows(hurried ? kept.onlyHolds() : kept, range, droppedAt)) {
         return new Answer.Refused(Answer.Reason.CONFLICT, "the range's history is still kept");
       }
       if (kept == null || !raise(droppedAt, Timestamp.ZERO, range, kept.knownAt())) {

@@ -375,7 +375,8 @@ public final class Replica {
     return switch (upkeep) {
       case Request.Upkeep.CloseTimestamps close -> closing.run(close.upTo(), deadline);
       case Request.Upkeep.ClearSpan clear ->
-          new BatchResult.Answers(List.of(garbage.clear(clear.span(), clear.droppedAt())));
+          new BatchResult.Answers(
+              List.of(garbage.clear(clear.span(), clear.droppedAt(), clear.hurried())));
       case Request.Upkeep.Merging asked -> new MergeRightSide(this, applier, asked, deadline).run();
       case Request.Upkeep.Ingest ingest -> new IngestExecution(this, batch, ingest, deadline).run();
       case Request.Upkeep.ReadChanges read ->

@@ -92,6 +92,22 @@ class HistoryGuardTest {
   }
 
   @Test
+  void aFullDiskOverridesTheRetentionButNoHold() {
+    h.write("d", "1");
+    assertThat(hold(h.write("b", "1"))).isEqualTo(DONE);
+    KeySpan dropped = new KeySpan(key("d"), key("e"));
+    Request hurried = new Request.Upkeep.ClearSpan(dropped, h.draw(), true);
+    assertThat(h.ask(hurried)).isInstanceOf(Answer.Refused.class);
+
+    h.keepers = (now, _) -> new KeptHistory(now, (_, _) -> Duration.ofHours(4), List.of());
+    assertThat(h.ask(new Request.Upkeep.ClearSpan(dropped, h.draw())))
+        .isInstanceOf(Answer.Refused.class);
+    assertThat(h.begin().read("d")).isEqualTo("1");
+    assertThat(h.ask(hurried)).isEqualTo(DONE);
+    assertThat(h.begin().read("d")).isEqualTo("-");
+  }
+
+  @Test
   void droppedDataStaysWhileANeighbourInItsRangeIsHeld() {
     h.write("d", "1");
     assertThat(hold(h.write("b", "1"))).isEqualTo(DONE);

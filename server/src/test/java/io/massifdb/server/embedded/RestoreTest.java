@@ -292,20 +292,15 @@ class RestoreTest {
   @EnabledIfSystemProperty(named = "massif.long", matches = "true")
   void theSpaceOfAnAbandonedRestoreIsGivenBack() throws Exception {
     List<Key> tables = abandonRestores();
-    run(session, "SET CLUSTER SETTING gc.ttl = '1s'");
     // The backups hold the history of all tables for their next incremental ones.
     Holds holds = node(0).services().history().holds();
     holds.all().forEach(hold -> holds.release(hold.name(), hold.owner()));
-    try {
-      for (Key table : tables) {
-        while (dropped().contains(Keys.append(CatalogKeys.DROPPED, table.bytes()))) {
-          node(0).droppedData().hurry();
-          Thread.sleep(500);
-        }
-        assertThat(keys(table)).isEmpty();
+    for (Key table : tables) {
+      while (dropped().contains(Keys.append(CatalogKeys.DROPPED, table.bytes()))) {
+        node(0).droppedData().hurry();
+        Thread.sleep(500);
       }
-    } finally {
-      run(session, "RESET CLUSTER SETTING gc.ttl");
+      assertThat(keys(table)).isEmpty();
     }
   }
 

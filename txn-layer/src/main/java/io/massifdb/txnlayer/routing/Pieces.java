@@ -33,7 +33,8 @@ final class Pieces {
       case Request.Upkeep.KeepHistory keep ->
           new Request.Upkeep.KeepHistory(part, keep.at(), keep.heldSince());
       case Request.Upkeep.MeasureSpan _ -> new Request.Upkeep.MeasureSpan(part);
-      case Request.Upkeep.ClearSpan clear -> new Request.Upkeep.ClearSpan(part, clear.droppedAt());
+      case Request.Upkeep.ClearSpan clear ->
+          new Request.Upkeep.ClearSpan(part, clear.droppedAt(), clear.hurried());
       case Request.Get _,
           Request.Put _,
           Request.ConditionalPut _,
