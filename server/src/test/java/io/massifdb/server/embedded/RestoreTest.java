@@ -72,11 +72,12 @@ class RestoreTest {
   private final String database = "d" + NUMBERS.incrementAndGet();
   private final String uri = "restoring://" + database;
   private final String latest = " FROM LATEST IN '" + uri + "'";
-  private final NodeDestinations.Mount mount = NodeDestinations.mount("restoring", STORAGE);
+  private NodeDestinations.Mount mount;
   private Connection session;
 
   @BeforeEach
   void connect() throws SQLException {
+    mount = NodeDestinations.mount("restoring", STORAGE);
     try (Connection admin = CLUSTER.connect(1)) {
       run(admin, "CREATE DATABASE " + database);
     }
