@@ -11,6 +11,7 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.rangestore.load.LoadSettings;
+import io.massifdb.rangestore.loop.RaftActivity;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.node.NodeSettings;
 import io.massifdb.testkit.SeededRandom;
@@ -282,5 +283,29 @@ class ZonesTest {
                     .sum())
             .summaryStatistics();
     return loads.getMax() / loads.getAverage();
+  }
+
+  @Test
+  void smallRangesAreMergedButNotAcrossZoneConfigurations() {
+    play(
+        7,
+        NodeSettings.DEFAULT.withSplitCheckInterval(Duration.ofMillis(500)),
+        () -> {
+          await(() -> check.violation() == null);
+          int before = check.leases().size();
+          configure("TABLE accounts", "gc.ttlseconds = 600");
+          assertThat(check.leases()).hasSize(before + 2);
+          long merges = merges();
+          world.sleep(Duration.ofSeconds(3));
+          assertThat(merges()).isEqualTo(merges);
+          admin.query("ALTER TABLE accounts CONFIGURE ZONE DISCARD");
+          await(() -> merges() > merges);
+        });
+  }
+
+  private long merges() {
+    return machines.stream()
+        .mapToLong(it -> node(it).store().activity().count(RaftActivity.Event.MERGE))
+        .sum();
   }
 }
