@@ -156,20 +156,36 @@ public final class StoreRepair {
    */
   public void watch(Node node, Consumer<String> stop) {
     try {
-      boolean keepsFiles = !folder.kept().isEmpty();
+      boolean keepsFiles = true;
       for (int look = 1; !closed; look++) {
-        keepsFiles = keepsFiles && !finishRebuilding(node, look % LOOKS_PER_STATUS == 0);
-        if (clock.await(damage, LOOK) && !closed && giveWay(node)) {
+        boolean asksOthers = look % LOOKS_PER_STATUS == 0;
+        keepsFiles =
+            keepsFiles
+                && !isDone(() -> folder.kept().isEmpty() || finishRebuilding(node, asksOthers));
+        if (clock.await(damage, LOOK) && !closed && isDone(() -> giveWay(node))) {
           stop.accept("a file is corrupt: " + damage.join());
           return;
         }
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  private interface Step {
+    boolean run() throws IOException, InterruptedException;
+  }
+
+  /** A disk that has corrupted a file may fail again, which must not end the watch. */
+  private boolean isDone(Step step) throws InterruptedException {
+    try {
+      return step.run();
     } catch (IOException | RuntimeException e) {
       if (!closed) {
-        LOG.error("the repair of this node has stopped", e);
+        LOG.warn("a step of this node's repair failed and is tried again", e);
+        clock.sleep(LOOK);
       }
+      return false;
     }
   }
 

@@ -26,7 +26,9 @@ import io.massifdb.server.seam.SystemClock;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
@@ -87,6 +89,19 @@ class StoreRepairTest {
       assertThat(repair.wantsRestart()).isFalse();
     }
     assertThat(new EngineFolder(data).kept()).isEmpty();
+  }
+
+  @Test
+  @SuppressWarnings("NullAway") // Without a node every step fails.
+  void theWatchOutlastsAStepThatFails() throws Exception {
+    Files.createDirectory(data.resolve("engine.damaged.1"));
+    StoreRepair repair = repair();
+    Thread watch = Thread.ofPlatform().daemon().start(() -> repair.watch(null, _ -> {}));
+
+    assertThat(watch.join(Duration.ofMillis(300))).isFalse();
+    repair.close();
+    assertThat(watch.join(Duration.ofSeconds(10))).isTrue();
+    assertThat(new EngineFolder(data).kept()).hasSize(1);
   }
 
   private StoreRepair repair() throws IOException {
