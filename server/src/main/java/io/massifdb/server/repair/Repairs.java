@@ -3,6 +3,7 @@ package io.massifdb.server.repair;
 import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
@@ -53,6 +54,7 @@ public final class Repairs implements MetricSource, AutoCloseable {
     Scheduler scheduler = node.seams().scheduler();
     scheduler.spawn("replica-checks", () -> repeat(rounds::pause, rounds::step));
     scheduler.spawn("disk-guard", () -> repeat(() -> DiskGuard.STEP, guard::step));
+    scheduler.spawn("system-range", () -> repeat(() -> COLLECT, this::followSystemRange));
     scheduler.spawn("disk-relief", () -> repeat(() -> RECLAIM, this::reclaim));
   }
 
@@ -70,6 +72,13 @@ public final class Repairs implements MetricSource, AutoCloseable {
         LOG.debug("a step of repair was not done", e);
       }
     }
+  }
+
+  /** No directory lists the system range, and the one voter that a gateway knows may be gone. */
+  private void followSystemRange() {
+    node.store().descriptors().stream()
+        .filter(range -> range.id().equals(RangeId.SYSTEM))
+        .forEach(node.sender().cache()::insert);
   }
 
   private void reclaim() {
