@@ -347,6 +347,11 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return present().stream().flatMap(replica -> replica.descriptor().stream()).toList();
   }
 
+  /** Empty without a replica of the range, or while that waits for its first state. */
+  public Optional<RangeDescriptor> descriptor(RangeId range) {
+    return Optional.ofNullable(replicas.get(range)).flatMap(Replica::descriptor);
+  }
+
   /** Without those that another range has taken over and that are about to end. */
   private Collection<Replica> present() {
     return replicas.values().stream()

@@ -37,21 +37,20 @@ final class LocalRanges implements RangeService, LeaseView {
     if (opened == null) {
       return new BatchResult.Unavailable("the node is starting");
     }
+    if (!request.range().equals(RangeId.SYSTEM)) {
+      return opened.execute(request);
+    }
+    // No directory lists the system range. A sender must learn of new voters while it still
+    // reaches one of those that it knows.
+    RangeDescriptor own = opened.descriptor(RangeId.SYSTEM).orElse(null);
+    if (own != null && own.epoch().isNewerThan(request.epoch())) {
+      return new BatchResult.RangeMismatch(List.of(own));
+    }
     BatchResult result = opened.execute(request);
-    return result instanceof BatchResult.RangeNotFound && request.range().equals(RangeId.SYSTEM)
-        ? systemRange(request, result)
-        : result;
-  }
-
-  /**
-   * Who asks for the system range does not know where it has moved, and cannot look it up in what
-   * it is itself: it is told by whoever it finds.
-   */
-  private BatchResult systemRange(BatchRequest request, BatchResult otherwise) {
     RangeDescriptor known = ranges.system().descriptor();
-    return known.epoch().isNewerThan(request.epoch())
+    return result instanceof BatchResult.RangeNotFound && known.epoch().isNewerThan(request.epoch())
         ? new BatchResult.RangeMismatch(List.of(known))
-        : otherwise;
+        : result;
   }
 
   @Override
@@ -74,8 +73,7 @@ final class LocalRanges implements RangeService, LeaseView {
     if (opened == null) {
       return List.of();
     }
-    return opened.descriptors().stream()
-        .filter(range -> range.id().equals(RangeId.SYSTEM))
+    return opened.descriptor(RangeId.SYSTEM).stream()
         .flatMap(range -> range.replicas().stream())
         .filter(replica -> !replica.learner())
         .map(ReplicaDescriptor::node)

@@ -76,9 +76,7 @@ public final class Repairs implements MetricSource, AutoCloseable {
 
   /** No directory lists the system range, and the one voter that a gateway knows may be gone. */
   private void followSystemRange() {
-    node.store().descriptors().stream()
-        .filter(range -> range.id().equals(RangeId.SYSTEM))
-        .forEach(node.sender().cache()::insert);
+    node.store().descriptor(RangeId.SYSTEM).ifPresent(node.sender().cache()::insert);
   }
 
   private void reclaim() {
