@@ -33,7 +33,10 @@ final class AdvancingClock implements Clock {
 
   @Override
   public Timer schedule(Duration delay, Runnable action) {
-    throw new UnsupportedOperationException("no timers here");
+    CompletableFuture<Void> timer =
+        CompletableFuture.runAsync(
+            action, CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS));
+    return () -> timer.cancel(false);
   }
 
   @Override

@@ -9,7 +9,6 @@ import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.text.TextStyle;
 import io.massifdb.expression.zone.TimeZoneSetting;
 import io.massifdb.expression.zone.Zone;
-import io.massifdb.server.command.config.Setting;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.locks.SessionMonitor;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
