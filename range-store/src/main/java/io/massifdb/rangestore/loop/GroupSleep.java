@@ -151,7 +151,8 @@ final class GroupSleep {
         return;
       }
       NodeLink link = loop.links().to(address);
-      // A silent voter campaigns when it is back. A learner only answers, so we stay awake.
+      // The link wakes us when a silent voter is back. A learner is on its way in, so we stay
+      // awake.
       if (link.isSilent() && members.voters().contains(id)) {
         silent.put(id, link);
       } else if (!link.isSilent() && member.getValue().match() == node.lastIndex()) {

@@ -19,6 +19,10 @@ import java.util.TreeMap;
  * the episode is over. An episode that is over is never counted on again, so that messages may be
  * lost, doubled and reordered.
  *
+ * <p>{@code ledWithout} are the groups led here that fell asleep while the other store was silent.
+ * Any frame from there wakes them, and a slow beat asks for one: a voter that missed its promotion,
+ * or that has no state, never campaigns, and the two stores may have nothing else to say.
+ *
  * <p>Confined to the loop's thread, except {@link #acknowledged}.
  */
 final class NodeLink {
@@ -79,7 +83,8 @@ final class NodeLink {
 
   /** A frame arrived. */
   void heard(long sender) {
-    if (isSilent()) {
+    // Silent or not: the silence may have ended while a group was still asking for consent.
+    if (!ledWithout.isEmpty()) {
       wakeAll(ledWithout);
     }
     heardTick = loop.ticks();
@@ -107,9 +112,16 @@ final class NodeLink {
     if (!followers.isEmpty() && ticksSinceBeat() > loop.settings().electionTicks()) {
       wakeAll(followers);
     }
-    if (!led.isEmpty() && loop.ticks() % loop.settings().heartbeatTicks() == 0) {
+    if (isBeatDue()) {
       beat();
     }
+  }
+
+  private boolean isBeatDue() {
+    if (!led.isEmpty()) {
+      return loop.ticks() % loop.settings().heartbeatTicks() == 0;
+    }
+    return !ledWithout.isEmpty() && loop.ticks() % loop.settings().electionTicks() == 0;
   }
 
   private void beat() {
