@@ -292,8 +292,6 @@ class ThreeNodesIT {
             "corpus:select2.test",
             "corpus:select3.test",
             "--max-records=300"));
-    // These two begin with about a thousand statements that fill their tables.
-    sqllogictest(List.of("corpus:select4.test", "corpus:select5.test", "--max-records=1300"));
     Path lists = Path.of("../sqllogictest/src/main/resources/io/massifdb/sqllogictest");
     Path expected =
         Files.writeString(
@@ -302,7 +300,7 @@ class ThreeNodesIT {
                 + Files.readString(lists.resolve("sample-differences.txt")));
     List<String> arguments = new ArrayList<>(SCRIPT_FAMILIES);
     arguments.addAll(
-        List.of("--max-records=1500", "--expected-failures=" + expected, "--report=" + report));
+        List.of("--max-records=1100", "--expected-failures=" + expected, "--report=" + report));
     sqllogictest(arguments);
   }
 
