@@ -11,6 +11,7 @@ import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.settings.ClusterSetting;
+import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.node.KnownSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -232,6 +233,23 @@ class MaintenanceTest {
         audit.append(Files.readString(file));
       }
       assertThat(audit.toString()).contains("SET CLUSTER SETTING gc.ttl TO", "90 minutes");
+    }
+  }
+
+  @Test
+  void aPlainSetOfAClusterSettingWarns() throws SQLException {
+    try (Connection session = nodes.plain(2);
+        var statement = session.createStatement()) {
+      statement.execute("SET gc.ttl = '25h'");
+      assertThat(statement.getWarnings().getMessage()).contains("use SET CLUSTER SETTING");
+    }
+  }
+
+  @Test
+  void theOnlyCopyOfARangeMayNotBeStopped() {
+    try (EmbeddedCluster single = EmbeddedCluster.start(1, 0, 0, null)) {
+      String rpc = single.nodes().getFirst().rpcAddress();
+      assertThat(Main.run("node", "drain", "1", "--rpc", rpc)).isEqualTo(1);
     }
   }
 

@@ -27,7 +27,7 @@ final class MaintenanceCalls {
     List<Long> needy = rangesThatNeed(node, NodeCommand.report(connection));
     if (!needy.isEmpty()) {
       throw new IllegalStateException(
-          "node %d is drained, but must not be stopped: other nodes are down, and ranges %s would lose their majority"
+          "node %d is drained, but ranges %s would lose their majority if it stopped"
               .formatted(node.value(), needy.subList(0, Math.min(needy.size(), 20))));
     }
     System.out.println("node " + node.value() + " is drained and may be stopped");
@@ -57,15 +57,12 @@ final class MaintenanceCalls {
     }
   }
 
-  /** A range with fewer than three voters survives no stop, whichever node it is. */
   private static List<Long> rangesThatNeed(NodeId node, StatusReport report) {
     List<NodeId> down = new ArrayList<>(report.unreachable());
     down.add(node);
     RangeHealth without = new RangeHealth(down, 0, SpanPlacements.DEFAULT);
     return report.ranges().stream()
-        .filter(range ->
-            range.replicas().contains(node)
-                && range.replicas().size() - range.learners().size() >= 3)
+        .filter(range -> range.replicas().contains(node))
         .filter(range ->
             without.state(range.start(), range.replicas(), range.learners())
                 == RangeHealth.State.UNAVAILABLE)

@@ -209,6 +209,12 @@ public final class LossReport {
   /** The skip is a guess; the column knows better. */
   private void checkSequence(Relation relation) {
     if (relation instanceof SequenceDescriptor sequence) {
+      if (sequence.ownerTableId() == 0) {
+        run(
+            sequence,
+            "-- No column owns sequence %s: use setval to move it past the values in use."
+                .formatted(quoted(sequence).replaceAll("[\\r\\n]", " ")));
+      }
       plan.catalog()
           .table(sequence.ownerTableId())
           .ifPresent(table ->
@@ -239,10 +245,10 @@ public final class LossReport {
     return Quoting.identifier(schema(relation)) + "." + Quoting.identifier(relation.name());
   }
 
-  private void run(TableDescriptor table, String statement) {
-    if (!CatalogNames.isTemporary(schema(table))) {
+  private void run(Relation relation, String statement) {
+    if (!CatalogNames.isTemporary(schema(relation))) {
       statements
-          .computeIfAbsent(String.valueOf(names.database(table)), _ -> new TreeSet<>())
+          .computeIfAbsent(String.valueOf(names.database(relation)), _ -> new TreeSet<>())
           .add(statement);
     }
   }

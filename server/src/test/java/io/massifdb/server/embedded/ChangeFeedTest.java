@@ -185,6 +185,12 @@ class ChangeFeedTest {
           .singleElement()
           .asString()
           .contains("|held|", "massif.public.d");
+      assertThat(
+              TestCluster.rows(
+                  c,
+                  "SELECT name FROM massif_internal.massif_history_holds WHERE held_from"
+                      + " BETWEEN now() - interval '1 hour' AND now() + interval '1 minute'"))
+          .hasSize(1);
       run(c, "SELECT pg_drop_replication_slot('d')");
       assertThat(TestCluster.rows(c, holds)).isEmpty();
     }

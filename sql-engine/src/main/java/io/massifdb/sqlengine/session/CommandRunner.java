@@ -90,7 +90,10 @@ final class CommandRunner {
       case Statement.SetConstraints(var names, boolean deferred) ->
           transactions.setConstraints(names, deferred);
       case Statement.LockTable lock -> transactions.lockTable(lock);
-      case Statement.SetVariable set -> settings.set(set);
+      case Statement.SetVariable set -> {
+        clusterSettings.warnIfNamed(set.name());
+        settings.set(set);
+      }
       case Statement.Reset(String name) -> settings.reset(name);
       case Statement.Show(String name) when name.equals("jobs") -> showJobs.run(describeRows);
       case Statement.Show(String name) -> settings.show(name, describeRows);

@@ -90,6 +90,17 @@ public final class ClusterSettingCommands {
     }
   }
 
+  /** A plain SET takes any name with a dot, so a forgotten CLUSTER SETTING is no error. */
+  public void warnIfNamed(String variable) {
+    if (variable.contains(".")
+        && services.settings().all().stream().anyMatch(it -> it.name().equals(variable))) {
+      writer.notice(
+          "WARNING",
+          "01000",
+          "SET does not change the cluster setting \"" + variable + "\"; use SET CLUSTER SETTING");
+    }
+  }
+
   private void set(String name, @Nullable String value) {
     String command = value == null ? "RESET CLUSTER SETTING" : "SET CLUSTER SETTING";
     if (transaction.inBlock()) {

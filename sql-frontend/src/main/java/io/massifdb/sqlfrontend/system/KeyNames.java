@@ -104,8 +104,8 @@ public final class KeyNames {
         + table.name();
   }
 
-  public @Nullable String database(TableDescriptor table) {
-    return catalog.database(table.databaseId()).map(DatabaseDescriptor::name).orElse(null);
+  public @Nullable String database(Relation relation) {
+    return catalog.database(relation.databaseId()).map(DatabaseDescriptor::name).orElse(null);
   }
 
   /// A key of the index as `(7, 'a')`; a border may have fewer values than the index has columns.

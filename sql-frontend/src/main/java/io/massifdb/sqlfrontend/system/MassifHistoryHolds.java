@@ -18,7 +18,6 @@ import java.util.List;
 /// `massif_internal.massif_history_holds`: what keeps old versions from garbage collection. Only
 /// superusers and members of `pg_read_all_stats` see rows.
 final class MassifHistoryHolds extends ListedTable {
-  private static final long UNIX_TO_2000_MILLIS = 946_684_800_000L;
 
   MassifHistoryHolds() {
     super(SystemSchemas.MASSIF_INTERNAL, "massif_history_holds");
@@ -42,7 +41,7 @@ final class MassifHistoryHolds extends ListedTable {
   }
 
   private static long micros(long unixMillis) {
-    return (unixMillis - UNIX_TO_2000_MILLIS) * 1000;
+    return unixMillis * 1000;
   }
 
   /// Those that exist today, of all databases.
