@@ -138,7 +138,8 @@ public final class Drain implements AutoCloseable {
       LOG.info("draining: sessions={}", sql.sessions());
       node.drain(true);
       sql.drain(true);
-      scheduler.spawn("drain", () -> keepLeasesAway(drain));
+      scheduler.spawn(
+          "drain", () -> keepLeasesAway(clock, () -> goesOn(drain), () -> handOver(drain)));
       return drain;
     } finally {
       switching.unlock();
@@ -154,18 +155,25 @@ public final class Drain implements AutoCloseable {
     return sql.sessions() > 0;
   }
 
-  private void keepLeasesAway(Object drain) {
+  interface HandOver {
+    void run() throws InterruptedException;
+  }
+
+  static void keepLeasesAway(Clock clock, BooleanSupplier goesOn, HandOver handOver) {
     try {
-      while (goesOn(drain)) {
-        var _ = handOver(drain);
+      while (goesOn.getAsBoolean()) {
+        try {
+          handOver.run();
+        } catch (RuntimeException e) {
+          if (goesOn.getAsBoolean()) {
+            LOG.warn("a draining node could not hand its leases over, and tries again", e);
+            clock.sleep(LEASE_ROUND);
+          }
+        }
         clock.sleep(LEASE_WATCH);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-    } catch (RuntimeException e) {
-      if (!closed) {
-        LOG.warn("a draining node no longer hands its leases over", e);
-      }
     }
   }
 
