@@ -79,6 +79,20 @@ public final class EngineFolder {
     }
   }
 
+  /**
+   * Saves the old files from their deletion. Empty folders stay in their place, by which the node
+   * knows that replicas may be missing. May be repeated.
+   */
+  public void moveKeptTo(Path target) throws IOException {
+    for (Path kept : kept()) {
+      Path saved = target.resolve(kept.getFileName());
+      if (!Files.exists(saved)) {
+        Folders.move(kept, saved);
+        Files.createDirectory(kept);
+      }
+    }
+  }
+
   /** The folders of old files. */
   public List<Path> kept() throws IOException {
     return Folders.list(data).stream()

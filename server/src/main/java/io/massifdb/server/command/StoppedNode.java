@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * recovery/            the copy; deleted at any time while it has no file READY
  * recovery.plan        a recovery has begun: the node does not start
  * recovery/READY       the copy is rewritten, and is moved into place
- * before-recovery.ID/  what it replaced, for the operator to delete
+ * before-recovery.ID/  what it replaced and any damaged engines, for the operator to delete
  * identity             has the new cluster id: done
  * </pre>
  */
@@ -166,6 +166,8 @@ final class StoppedNode implements AutoCloseable {
       }
     }
     Folders.write(before.resolve("report.txt"), report.getBytes(StandardCharsets.UTF_8));
+    // They may be the last copy of a range that now begins empty.
+    new EngineFolder(data).moveKeptTo(before);
     for (String name : List.of(ENGINE, Store.LOG_DIRECTORY)) {
       if (Files.exists(copy.resolve(name))) {
         if (Files.exists(data.resolve(name))) {

@@ -63,7 +63,9 @@ class RepairCommandsTest {
     nodes.values().forEach(node -> node.process().kill());
     stop();
     nodes.clear();
-    recoverNodeThree();
+    Files.writeString(
+        Files.createDirectory(folder.resolve("3/engine.damaged.1")).resolve("7.sst"), "last copy");
+    Path before = recoverNodeThree();
 
     start(3);
     assertThat(ask(3, SUM)).isEqualTo(total);
@@ -72,6 +74,8 @@ class RepairCommandsTest {
     assertThat(nodes.get(3).process().node().status().standings())
         .containsEntry(new NodeId(1), NodeStanding.RETIRED)
         .containsEntry(new NodeId(2), NodeStanding.RETIRED);
+    eventually(() -> assertThat(new EngineFolder(folder.resolve("3")).kept()).isEmpty());
+    assertThat(before.resolve("engine.damaged.1/7.sst")).hasContent("last copy");
   }
 
   private void corruptUnderALeaseholder(String total) throws Throwable {
@@ -102,7 +106,8 @@ class RepairCommandsTest {
         .isEqualTo("consistent");
   }
 
-  private void recoverNodeThree() throws IOException {
+  /** Returns the folder of what was replaced. */
+  private Path recoverNodeThree() throws IOException {
     assertThat(massif("node recover --data @1 --data @2").succeeds()).contains("just start them");
     assertThat(massif("node recover --data @nowhere").fails(1)).contains("not the data directory");
     byte[] identity = Files.readAllBytes(folder.resolve("3/identity"));
@@ -132,6 +137,7 @@ class RepairCommandsTest {
     assertThat(massif("node recover --data @3 --yes").succeeds()).contains("node 3 is recovered");
     assertThat(massif("node recover apply @plan --data @3 --yes").succeeds())
         .contains("node 3 is recovered");
+    return before;
   }
 
   private Massif massif(String line) {
