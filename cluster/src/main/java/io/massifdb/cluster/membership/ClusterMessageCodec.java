@@ -365,6 +365,7 @@ public final class ClusterMessageCodec {
         .setDraining(report.draining())
         .setFull(report.full())
         .setDamaged(report.damaged())
+        .setRebuilding(report.rebuilding())
         .setDiskCapacityBytes(disk == null ? 0 : disk.capacityBytes())
         .setDiskAvailableBytes(disk == null ? 0 : disk.availableBytes())
         .build();
@@ -376,6 +377,7 @@ public final class ClusterMessageCodec {
         node.getDraining(),
         node.getFull(),
         node.getDamaged(),
+        node.getRebuilding(),
         capacity == 0 ? null : new Disk.Space(capacity, node.getDiskAvailableBytes()));
   }
 

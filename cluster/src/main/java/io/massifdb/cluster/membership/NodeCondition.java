@@ -8,6 +8,7 @@ public final class NodeCondition {
   private volatile boolean draining;
   private volatile boolean full;
   private volatile boolean damaged;
+  private volatile boolean rebuilding;
 
   /** The node gets nothing new and loses its leases. It keeps its replicas. */
   public void setDraining(boolean now) {
@@ -24,7 +25,12 @@ public final class NodeCondition {
     damaged = now;
   }
 
+  /** Other damaged nodes put their repair off. */
+  public void setRebuilding(boolean now) {
+    rebuilding = now;
+  }
+
   public NodeReport report(Disk.@Nullable Space disk) {
-    return new NodeReport(draining, full, damaged, disk);
+    return new NodeReport(draining, full, damaged, rebuilding, disk);
   }
 }

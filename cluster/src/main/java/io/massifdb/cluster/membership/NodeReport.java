@@ -9,10 +9,15 @@ import org.jspecify.annotations.Nullable;
  * @param draining it is about to stop, and will come back
  * @param full its disk is nearly full
  * @param damaged it has found corrupt data
+ * @param rebuilding it waits for replicas that it has lost with a corrupt file
  * @param disk null when it does not know
  */
 public record NodeReport(
-    boolean draining, boolean full, boolean damaged, Disk.@Nullable Space disk) {
+    boolean draining,
+    boolean full,
+    boolean damaged,
+    boolean rebuilding,
+    Disk.@Nullable Space disk) {
   /** Also stands for a node of a release that does not say. */
-  public static final NodeReport WELL = new NodeReport(false, false, false, null);
+  public static final NodeReport WELL = new NodeReport(false, false, false, false, null);
 }

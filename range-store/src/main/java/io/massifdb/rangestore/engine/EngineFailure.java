@@ -18,4 +18,12 @@ public final class EngineFailure extends RuntimeException {
         && e.getStatus() != null
         && e.getStatus().getCode() == Status.Code.Corruption;
   }
+
+  /** Whether a file is corrupt or missing. Other failures, as for lack of memory, may pass. */
+  public boolean isLossOfData() {
+    // The Java binding has no code for a missing file.
+    return isCorruption()
+        || (getCause() instanceof RocksDBException e
+            && String.valueOf(e.getMessage()).contains("No such file or directory"));
+  }
 }

@@ -74,7 +74,10 @@ public final class Salvage {
         it.next();
       }
       return true;
-    } catch (EngineFailure _) {
+    } catch (EngineFailure e) {
+      if (!e.isLossOfData()) {
+        throw e;
+      }
       return false;
     }
   }

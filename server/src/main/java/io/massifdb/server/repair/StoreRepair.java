@@ -1,6 +1,7 @@
 package io.massifdb.server.repair;
 
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.KnownClusterFile;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeId;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -127,6 +129,9 @@ public final class StoreRepair {
     try {
       return RocksEngine.openDamaged(folder.path(), settings);
     } catch (EngineFailure e) {
+      if (!e.isLossOfData()) {
+        throw e;
+      }
       LOG.error("nothing of the engine can be read", e);
       return null;
     }
@@ -194,18 +199,35 @@ public final class StoreRepair {
     node.repairs().setDamaged();
     Set<NodeId> down = node.health().liveness().down();
     var _ = node.store().handOverLeases(HAND_OVER, heir -> !down.contains(heir));
-    if (wantsRestart()
-        && node.store().descriptors().stream().allMatch(it -> canSpare(it, node.id(), down))) {
-      return true;
+    if (wantsRestart()) {
+      // Each node says that it is damaged before it asks, so of two at least one sees the other.
+      Set<NodeId> unsound = unsound(down, node.status());
+      if (node.store().descriptors().stream().allMatch(it -> canSpare(it, node.id(), unsound))) {
+        return true;
+      }
     }
     clock.sleep(LOOK);
     return false;
   }
 
-  private static boolean canSpare(RangeDescriptor range, NodeId self, Set<NodeId> down) {
+  /** The nodes whose replicas may be missing or corrupt. A silent one may be at its own repair. */
+  static Set<NodeId> unsound(Set<NodeId> down, StatusReport status) {
+    Set<NodeId> unsound = new TreeSet<>(down);
+    unsound.addAll(status.unreachable());
+    status
+        .nodes()
+        .forEach((node, said) -> {
+          if (said.damaged() || said.rebuilding()) {
+            unsound.add(node);
+          }
+        });
+    return unsound;
+  }
+
+  static boolean canSpare(RangeDescriptor range, NodeId self, Set<NodeId> unsound) {
     List<NodeId> voters =
         range.replicas().stream().filter(it -> !it.learner()).map(ReplicaDescriptor::node).toList();
-    return 2 * voters.stream().filter(it -> !it.equals(self) && !down.contains(it)).count()
+    return 2 * voters.stream().filter(it -> !it.equals(self) && !unsound.contains(it)).count()
         > voters.size();
   }
 

@@ -3,6 +3,10 @@ package io.massifdb.server.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.cluster.membership.ClusterMessageCodec;
+import io.massifdb.cluster.membership.ClusterReply.StatusReport;
+import io.massifdb.cluster.membership.NodeCondition;
+import io.massifdb.cluster.membership.NodeReport;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
@@ -31,11 +35,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What becomes of an engine with a corrupt file. */
 class StoreRepairTest {
@@ -104,11 +112,75 @@ class StoreRepairTest {
     assertThat(new EngineFolder(data).kept()).hasSize(1);
   }
 
+  @Test
+  void aFailureThatIsNoDamageCostsNoReplica() throws IOException {
+    build(3);
+    EngineFolder folder = new EngineFolder(data);
+    folder.setMark();
+    Path current = folder.path().resolve("CURRENT");
+    Path aside = Files.move(current, data.resolve("aside"));
+    // Unlike a lack of permission, this also fails a read by root.
+    Files.createDirectory(current);
+
+    assertThatThrownBy(() -> repair().open(SETTINGS)).isInstanceOf(EngineFailure.class);
+    assertThat(folder.isMarked()).isTrue();
+    assertThat(folder.kept()).isEmpty();
+
+    Files.delete(current);
+    Files.move(aside, current);
+    try (RocksEngine repaired = repair().open(SETTINGS)) {
+      assertThat(StoredGroups.all(repaired)).containsExactly(SOUND);
+    }
+  }
+
+  @Test
+  void aMissingFileCostsItsReplica() throws IOException {
+    Files.delete(build(3));
+    new EngineFolder(data).setMark();
+    try (RocksEngine repaired = repair().open(SETTINGS)) {
+      assertThat(StoredGroups.all(repaired)).doesNotContain(DAMAGED);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"MANIFEST-999999\n", "garbage"})
+  void aMissingOrUnknownManifestIsALossOfData(String current) throws IOException {
+    build(3);
+    Files.writeString(data.resolve("engine/CURRENT"), current);
+    assertThatThrownBy(() -> RocksEngine.openDamaged(data.resolve("engine"), SETTINGS))
+        .isInstanceOfSatisfying(EngineFailure.class, e -> assertThat(e.isLossOfData()).isTrue());
+  }
+
+  @Test
+  void aNodeGivesWayOnlyToAMajorityOfSoundPeers() {
+    NodeCondition peer = new NodeCondition();
+    assertThat(canSpare(3, peer, List.of())).isTrue();
+    assertThat(canSpare(3, peer, List.of(new NodeId(3)))).isFalse();
+    peer.setRebuilding(true);
+    assertThat(canSpare(3, peer, List.of())).isFalse();
+    assertThat(canSpare(5, peer, List.of())).isTrue();
+    peer.setRebuilding(false);
+    peer.setDamaged(true);
+    assertThat(canSpare(3, peer, List.of())).isFalse();
+  }
+
+  /** What node 1 makes of the status that node 2 sends. */
+  private static boolean canSpare(int voters, NodeCondition second, List<NodeId> silent) {
+    Map<NodeId, NodeReport> said = Map.of(new NodeId(2), second.report(null));
+    byte[] sent =
+        ClusterMessageCodec.encode(
+            new StatusReport(List.of(), List.of(), silent, Map.of(), List.of(), said));
+    StatusReport status = (StatusReport) ClusterMessageCodec.decodeReply(sent);
+    return StoreRepair.canSpare(
+        range(SOUND, voters), new NodeId(1), StoreRepair.unsound(Set.of(), status));
+  }
+
   private StoreRepair repair() throws IOException {
     return new StoreRepair(data, new FileDisk(data), clock);
   }
 
-  private void build(int voters) throws IOException {
+  /** Returns the corrupt file. */
+  private Path build(int voters) throws IOException {
     try (RocksEngine engine = repair().open(SETTINGS)) {
       write(engine, SOUND, voters, 1000);
       write(engine, DAMAGED, voters, 2000);
@@ -122,20 +194,20 @@ class StoreRepairTest {
       file.seek(file.length() / 2);
       file.writeLong(0x0123456789abcdefL);
     }
+    return largest;
   }
 
-  private static void write(Engine engine, RangeId id, int voters, int rows) {
+  private static RangeDescriptor range(RangeId id, int voters) {
     List<ReplicaDescriptor> replicas =
         IntStream.rangeClosed(1, voters)
             .mapToObj(it -> new ReplicaDescriptor(new NodeId(it), it, false))
             .toList();
-    RangeDescriptor range =
-        new RangeDescriptor(
-            id,
-            KeySpan.prefix(Key.of((int) id.value())),
-            replicas,
-            voters + 1,
-            new RangeEpoch(1, 1));
+    return new RangeDescriptor(
+        id, KeySpan.prefix(Key.of((int) id.value())), replicas, voters + 1, new RangeEpoch(1, 1));
+  }
+
+  private static void write(Engine engine, RangeId id, int voters, int rows) {
+    RangeDescriptor range = range(id, voters);
     WriteBatch batch = new WriteBatch();
     FirstState.write(range, batch);
     RaftLoop.writeFirstState(range, 1, batch);
