@@ -168,6 +168,17 @@ public final class Holds implements HistoryKeepers {
         && !entries.compareAndRemove(key, stored));
   }
 
+  /**
+   * Marks the hold as lost before its bound. False if its owner has changed it since it was read.
+   */
+  public boolean revoke(Hold hold) {
+    Key key = HoldCodec.key(hold.name());
+    byte[] stored = entries.get(key);
+    return stored != null
+        && HoldCodec.decode(stored).equals(hold)
+        && entries.compareAndSet(key, stored, HoldCodec.encode(hold.asLost()));
+  }
+
   public Optional<Hold> find(String name) {
     return Optional.ofNullable(entries.get(HoldCodec.key(name))).map(HoldCodec::decode);
   }

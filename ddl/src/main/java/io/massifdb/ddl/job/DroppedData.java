@@ -50,6 +50,9 @@ public final class DroppedData implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DroppedData.class);
   private static final Duration BUDGET = Duration.ofSeconds(30);
 
+  /** Dropped data that no transaction needs. Holds at or before {@code gone} keep it. */
+  public record Waiting(KeySpan span, Timestamp gone) {}
+
   private final TransactionCoordinator transactions;
   private final RangeSender sender;
   private final GarbageHorizon horizon;
@@ -91,17 +94,22 @@ public final class DroppedData implements AutoCloseable {
     rounds.close();
   }
 
-  /** A round that does not wait for the retention, because a disk is full. Blocks. */
-  public void hurry() {
-    round(true);
+  /**
+   * A round that does not wait for the retention, because a disk is full. Blocks.
+   *
+   * @return what was due and is still there
+   */
+  public List<Waiting> hurry() {
+    return round(true);
   }
 
-  private void round(boolean hurried) {
+  private List<Waiting> round(boolean hurried) {
+    List<Waiting> waiting = new ArrayList<>();
     List<KeyValue> entries = entries();
     List<KeyValue> pending = loads.all();
     Timestamp oldest = entries.isEmpty() && pending.isEmpty() ? null : horizon.oldestNeeded(BUDGET);
     if (oldest == null || !settings.isLoaded()) {
-      return;
+      return waiting;
     }
     pending.forEach(load -> loads.sweep(load, oldest));
     Timestamp now = transactions.now();
@@ -119,12 +127,16 @@ public final class DroppedData implements AutoCloseable {
         continue;
       }
       Timestamp gone = afterAllLeases(new Timestamp(CatalogKeys.longValue(value)));
-      if (kept != null
-          && gone.isBefore(oldest)
-          && gone.isBefore(kept.oldest(spanOf(entry.key()), settings.get(ttl)))) {
-        clear(entry.key(), gone, hurried);
+      if (kept == null || !gone.isBefore(Timestamp.min(oldest, now))) {
+        continue;
+      }
+      KeySpan span = spanOf(entry.key());
+      if (!gone.isBefore(kept.oldest(span, settings.get(ttl)))
+          || !clear(entry.key(), gone, hurried)) {
+        waiting.add(new Waiting(span, gone));
       }
     }
+    return waiting;
   }
 
   private Timestamp afterAllLeases(Timestamp seen) {
@@ -137,7 +149,7 @@ public final class DroppedData implements AutoCloseable {
     return KeySpan.prefix(new Key(Arrays.copyOfRange(bytes, skipped, bytes.length)));
   }
 
-  private void clear(Key entry, Timestamp gone, boolean hurried) {
+  private boolean clear(Key entry, Timestamp gone, boolean hurried) {
     KeySpan span = spanOf(entry);
     Request clear = new Request.Upkeep.ClearSpan(span, gone, hurried);
     boolean done =
@@ -148,6 +160,7 @@ public final class DroppedData implements AutoCloseable {
       LOG.info(
           "space of dropped data given back: table_id={}", KeyCodec.tableId(span.start().bytes()));
     }
+    return done;
   }
 
   private List<KeyValue> entries() {

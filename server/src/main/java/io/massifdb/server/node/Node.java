@@ -385,7 +385,8 @@ public final class Node implements ClusterService, AutoCloseable {
                 addresses,
                 condition,
                 status::gather,
-                dropped));
+                dropped,
+                holds));
     metrics.source(repairs);
     metrics.source(diskWatch);
     metrics.source(slotUpkeep);

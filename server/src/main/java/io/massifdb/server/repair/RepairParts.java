@@ -1,5 +1,6 @@
 package io.massifdb.server.repair;
 
+import io.massifdb.cluster.holds.Holds;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeAddresses;
@@ -28,7 +29,8 @@ public record RepairParts(
     NodeAddresses members,
     NodeCondition condition,
     Supplier<StatusReport> status,
-    DroppedData dropped) {
+    DroppedData dropped,
+    Holds holds) {
   /** The format version from which nodes know the channel REPAIR and its system keys. */
   static final int FORMAT = 5;
 

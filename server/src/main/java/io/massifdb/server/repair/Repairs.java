@@ -81,8 +81,13 @@ public final class Repairs implements MetricSource, AutoCloseable {
 
   private void reclaim() {
     if (guard.isAnyDiskFull() && node.leadsSystemRange()) {
-      node.dropped().hurry();
+      makeRoom();
     }
+  }
+
+  /** One round of clearing dropped data for a full disk. Blocks. */
+  public void makeRoom() {
+    IdleHolds.revoke(node, node.dropped().hurry());
   }
 
   /** Checks a range now. Blocks. */
@@ -159,6 +164,7 @@ public final class Repairs implements MetricSource, AutoCloseable {
 
   void setRebuilding(int replicas) {
     rebuilding = replicas;
+    node.condition().setRebuilding(replicas > 0);
   }
 
   /** How many checks this node ran with that outcome. */

@@ -23,6 +23,11 @@ import java.util.List;
  * after its end for the next incremental one, in place of the earlier backups of its series.
  */
 public final class BackupHolds {
+  /** How the name of a schedule's hold begins. */
+  public static final String OF_SCHEDULE = "schedule ";
+
+  private static final String AFTER_BACKUP = "after backup ";
+
   /** So that a job that was paused and forgotten does not fill the disks. */
   private static final Duration JOB_HOLD = Duration.ofDays(2);
 
@@ -85,7 +90,12 @@ public final class BackupHolds {
   }
 
   private static String afterHold(String backup) {
-    return "after backup " + backup;
+    return AFTER_BACKUP + backup;
+  }
+
+  /** Whether the hold only serves a backup that has not begun, which can be a full one instead. */
+  public static boolean awaitsNextBackup(Hold hold) {
+    return hold.name().startsWith(AFTER_BACKUP) || hold.name().startsWith(OF_SCHEDULE);
   }
 
   /** Says what to do if the failure is that history is gone. */

@@ -70,6 +70,6 @@ final class ScheduleHolds {
   }
 
   private static String name(long schedule) {
-    return "schedule " + schedule;
+    return BackupHolds.OF_SCHEDULE + schedule;
   }
 }

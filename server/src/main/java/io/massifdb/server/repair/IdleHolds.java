@@ -1,0 +1,63 @@
+package io.massifdb.server.repair;
+
+import io.massifdb.cluster.holds.Hold;
+import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.ddl.job.DroppedData.Waiting;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.sqlengine.backup.BackupHolds;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The holds that finished backups leave for the next incremental one. No statement ends them, so a
+ * full disk does, where nothing else keeps dropped data.
+ */
+final class IdleHolds {
+  private static final Logger LOG = LoggerFactory.getLogger(IdleHolds.class);
+
+  private IdleHolds() {}
+
+  /** Blocks. */
+  static void revoke(RepairParts node, List<Waiting> waiting) {
+    if (waiting.isEmpty()) {
+      return;
+    }
+    List<Hold> held = node.holds().all().stream().filter(hold -> !hold.lost()).toList();
+    if (held.stream().noneMatch(BackupHolds::awaitsNextBackup)) {
+      return;
+    }
+    List<RangeReport> ranges = node.status().get().ranges();
+    List<Hold> obstacles =
+        waiting.stream()
+            .map(dropped -> keepers(dropped, held, ranges))
+            .filter(keepers -> keepers.stream().allMatch(BackupHolds::awaitsNextBackup))
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
+    for (Hold hold : obstacles) {
+      if (node.holds().revoke(hold)) {
+        LOG.warn(
+            "a full disk ends a hold on dropped data, so make a full backup next: hold={}",
+            hold.name());
+      }
+    }
+  }
+
+  /** A range gives up its history as a whole, so holds on the neighbours count too. */
+  private static List<Hold> keepers(Waiting dropped, List<Hold> held, List<RangeReport> ranges) {
+    List<KeySpan> affected =
+        Stream.concat(
+                Stream.of(dropped.span()),
+                ranges.stream()
+                    .map(range -> new KeySpan(range.start(), range.end()))
+                    .filter(dropped.span()::overlaps))
+            .toList();
+    return held.stream()
+        .filter(hold -> !hold.at().isAfter(dropped.gone()))
+        .filter(hold ->
+            hold.spans().stream().anyMatch(span -> affected.stream().anyMatch(span::overlaps)))
+        .toList();
+  }
+}
