@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.rangestore.ReplicaStatus;
+import io.massifdb.server.node.NodeSettings;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +15,13 @@ import org.junit.jupiter.api.Test;
 
 /** Reads by a secondary index: how many calls they take, and that they see what they must. */
 class IndexReadsTest {
-  private final ScriptedCluster world = new ScriptedCluster();
+  /** The allocator would take leases away from where the test puts them. */
+  private final ScriptedCluster world =
+      new ScriptedCluster(
+          3,
+          NodeSettings.DEFAULT.withAllocator(
+              NodeSettings.DEFAULT.allocator().withInterval(Duration.ofHours(1))));
+
   private final SimulatedCluster cluster = world.cluster();
   private SimulatedMachine gateway;
   private SimulatedMachine third;
