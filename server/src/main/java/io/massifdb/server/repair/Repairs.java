@@ -93,7 +93,7 @@ public final class Repairs implements MetricSource, AutoCloseable {
   /** Checks a range now. Blocks. */
   public ClusterReply check(long id, @Nullable NodeId trusted) throws InterruptedException {
     if (!node.settings().isActive(RepairParts.FORMAT)) {
-      return new ClusterReply.Refused("replicas can be compared once the upgrade is finalised");
+      return new ClusterReply.Refused("replicas can be compared once the upgrade is finalized");
     }
     for (int tries = 1; ; tries++) {
       RangeReport range = CheckRounds.find(node.status().get(), id);
