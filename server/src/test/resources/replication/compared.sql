@@ -116,6 +116,9 @@ SELECT * FROM pg_logical_slot_peek_binary_changes('text', NULL, NULL, 'proto_ver
 SELECT * FROM pg_logical_slot_peek_binary_changes('text', NULL, NULL, 'proto_version', '1', 'publication_names', 'p,')
 SELECT * FROM pg_logical_slot_peek_binary_changes('text', NULL, NULL, 'proto_version', '1', 'publication_names', 'p', 'streaming', 'on')
 SELECT * FROM pg_logical_slot_peek_changes('text', NULL, NULL, 'proto_version', '1', 'publication_names', 'p')
+SELECT * FROM pg_logical_slot_get_changes('nowhere', NULL, NULL)
+SELECT * FROM pg_logical_slot_get_binary_changes('nowhere', NULL, NULL)
+SELECT relid::regclass::text FROM pg_get_publication_tables('nowhere')
 -- The type pg_lsn.
 SELECT '16/b374d848'::pg_lsn, 'FFFFFFFF/0'::pg_lsn - '0/1', '0/10'::pg_lsn + 16, '1/0'::pg_lsn - 1::numeric, pg_typeof('0/0'::pg_lsn)::text
 SELECT min(l), max(l), count(DISTINCT l), bool_or(l > '80000000/0') FROM unnest('{0/2,F0000000/0,0/2}'::pg_lsn[]) l

@@ -104,7 +104,7 @@ class DriverApiTest {
     arguments.addAll(List.of("-implicit:none", "-cp", System.getProperty("java.class.path")));
     try (FileSystem zip = FileSystems.newFileSystem(sources);
         Stream<Path> files = Files.walk(zip.getPath("jdbc-driver"))) {
-      for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
+      for (Path file : files.filter(DriverApiTest::isCompared).toList()) {
         Path copy = folder.resolve(file.toString());
         Files.createDirectories(copy.getParent());
         Files.writeString(copy, edit.apply(Files.readString(file)));
@@ -113,6 +113,11 @@ class DriverApiTest {
     }
     run("javac", arguments.toArray(String[]::new));
     return jar(classes);
+  }
+
+  /** Only Spring calls the package {@code spring}, and this module has no Spring to compile it. */
+  private static boolean isCompared(Path file) {
+    return file.toString().endsWith(".java") && !file.getParent().endsWith("spring");
   }
 
   private static Path jar(Path classes) throws IOException {

@@ -29,6 +29,9 @@ final class FunctionCoverageTest {
   private static final Pattern OURS =
       Pattern.compile("massif_.*|follower_read_timestamp|any_value|uuid_generate_v4|crc32");
 
+  /// It exists only to say that physical replication is not supported.
+  private static final String REFUSED = "pg_create_physical_replication_slot";
+
   @Test
   void noFunctionIsWithoutRecordedAnswer() throws IOException {
     StringBuilder asked =
@@ -40,6 +43,10 @@ final class FunctionCoverageTest {
           .filter(step -> step.differs().isEmpty())
           .forEach(step -> asked.append(' ').append(step.sql()));
     }
+    // These are compared with a running PostgreSQL.
+    asked
+        .append(' ')
+        .append(Files.readString(Path.of("src/test/resources/replication/compared.sql")));
     Set<String> words =
         Pattern.compile("\\W+")
             .splitAsStream(asked.toString().toLowerCase(Locale.ROOT))
@@ -52,6 +59,7 @@ final class FunctionCoverageTest {
                     name.matches("\\w+")
                         && !words.contains(name)
                         && !UNNAMED.contains(name)
+                        && !name.equals(REFUSED)
                         && !OURS.matcher(name).matches()))
         .isEmpty();
   }
