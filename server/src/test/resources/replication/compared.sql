@@ -116,7 +116,7 @@ SELECT * FROM pg_logical_slot_peek_binary_changes('text', NULL, NULL, 'proto_ver
 SELECT * FROM pg_logical_slot_peek_binary_changes('text', NULL, NULL, 'proto_version', '1', 'publication_names', 'p,')
 SELECT * FROM pg_logical_slot_peek_binary_changes('text', NULL, NULL, 'proto_version', '1', 'publication_names', 'p', 'streaming', 'on')
 SELECT * FROM pg_logical_slot_peek_changes('text', NULL, NULL, 'proto_version', '1', 'publication_names', 'p')
-SELECT * FROM pg_logical_slot_get_changes('nowhere', NULL, NULL)
+SELECT * FROM pg_logical_slot_get_changes('text', NULL, NULL, 'proto_version', '1', 'publication_names', 'p')
 SELECT * FROM pg_logical_slot_get_binary_changes('nowhere', NULL, NULL)
 SELECT relid::regclass::text FROM pg_get_publication_tables('nowhere')
 -- The type pg_lsn.
