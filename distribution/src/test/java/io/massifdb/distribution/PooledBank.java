@@ -90,7 +90,7 @@ final class PooledBank implements AutoCloseable {
   }
 
   private int inBlock(Connection connection, Random random) throws SQLException {
-    int from = 1 + random.nextInt(ACCOUNTS / 2);
+    int from = 1 + 2 * random.nextInt(ACCOUNTS / 4);
     connection.setAutoCommit(false);
     try (PreparedStatement update =
             connection.prepareStatement("UPDATE accounts SET balance = balance + ? WHERE id = ?");
@@ -111,7 +111,9 @@ final class PooledBank implements AutoCloseable {
   }
 
   private int inOneStatement(Connection connection, Random random) throws SQLException {
-    int from = 1 + random.nextInt(ACCOUNTS / 2);
+    // Not the accounts of the blocks: one statement locks its rows in any order, and could
+    // deadlock.
+    int from = 2 + 2 * random.nextInt(ACCOUNTS / 4);
     try (PreparedStatement transfer =
         connection.prepareStatement(
             "WITH moved AS (UPDATE accounts SET balance = balance + CASE id WHEN ? THEN -1 ELSE 1"
