@@ -62,7 +62,7 @@ class RollingMaintenanceTest {
         PooledBank bank = new PooledBank(nodes.url())) {
       report("start", bank);
       roll(nodes, bank, null, 0, 1);
-      assertThat(nodes.admin(0, "finalize")).startsWith("1 ").contains("node 3 speaks 2-4");
+      assertThat(nodes.admin(0, "finalize")).startsWith("1 ").contains("node 3 speaks 2-5");
       roll(nodes, bank, null, 2);
       changeSchema(bank, "by_new");
       assertThat(nodes.admin(0, "status")).contains("is not finalized");
@@ -76,7 +76,7 @@ class RollingMaintenanceTest {
 
       roll(nodes, bank, null, 0, 1, 2);
 
-      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 5 is active");
+      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 6 is active");
       report("finalize", bank);
       bank.check();
       assertThat(errors).isEmpty();
@@ -102,11 +102,11 @@ class RollingMaintenanceTest {
   private void finalizeWithoutThirdNode(RealNodes nodes, Path previous) throws Exception {
     try (PooledBank bank = new PooledBank(nodes.url())) {
       nodes.terminate(2);
-      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 5 is active");
+      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 6 is active");
       bank.execute("SET CLUSTER SETTING drain.timeout = '20s'");
       // Node 3 was down, so its directory is not marked: the cluster turns the old build away.
       nodes.relaunch(2, previous);
-      while (!nodes.logOf(2).contains("the cluster's active version is 5: upgrade it")) {
+      while (!nodes.logOf(2).contains("the cluster's active version is 6: upgrade it")) {
         Thread.sleep(100);
       }
       report("finalize", bank);
@@ -115,7 +115,7 @@ class RollingMaintenanceTest {
       stopAtOnce(nodes, 0, 1, 2);
       assertThat(nodes.relaunch(1, previous).waitFor()).isEqualTo(1);
       assertThat(nodes.logOf(1))
-          .contains("has format version 5, and this build reads versions up to 4");
+          .contains("has format version 6, and this build reads versions up to 5");
       assertThat(errors).isEmpty();
     }
   }

@@ -53,14 +53,14 @@ class FinalizeTest {
       assertThat(formats(directory)).containsExactly("4", "4", "4");
 
       cluster.node(2).close();
-      statement.execute("SET CLUSTER SETTING version = '5'");
+      statement.execute("SET CLUSTER SETTING version = '6'");
       statement.execute("SET CLUSTER SETTING drain.timeout = '9s'");
       // Node 2 has acknowledged that write, so it has marked its directory before.
-      assertThat(formats(directory)).containsExactly("5", "5", "4");
+      assertThat(formats(directory)).containsExactly("6", "6", "4");
       assertThat(Main.run("node", "finalize", "--rpc", cluster.node(1).rpcAddress())).isZero();
 
       NodeProcess back = cluster.restart(2);
-      assertThat(formats(directory)).containsExactly("5", "5", "5");
+      assertThat(formats(directory)).containsExactly("6", "6", "6");
       assertThat(Objects.requireNonNull(back.node()).settings().get(MemberSettings.DRAIN_TIMEOUT))
           .hasSeconds(9);
     }

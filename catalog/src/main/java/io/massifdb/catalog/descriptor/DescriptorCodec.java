@@ -15,6 +15,11 @@ public final class DescriptorCodec {
   private DescriptorCodec() {}
 
   public static byte[] encode(Descriptor descriptor) {
+    byte[] message = message(descriptor).toByteArray();
+    return ByteBuffer.allocate(1 + message.length).put(ENCODING).put(message).array();
+  }
+
+  static Stored message(Descriptor descriptor) {
     Stored.Builder stored =
         Stored.newBuilder()
             .setId(descriptor.id())
@@ -30,8 +35,7 @@ public final class DescriptorCodec {
       case SequenceDescriptor sequence -> stored.setSequence(encodeSequence(sequence));
       case TypeDescriptor type -> stored.setType(TypeCodec.encode(type));
     }
-    byte[] message = stored.build().toByteArray();
-    return ByteBuffer.allocate(1 + message.length).put(ENCODING).put(message).array();
+    return stored.build();
   }
 
   /// Whether an earlier release wrote these bytes.

@@ -3,7 +3,7 @@ package io.massifdb.cluster.version;
 /** The format versions that a build speaks with other nodes; both ends are included. */
 public record VersionRange(int oldest, int newest) {
   /** What this build speaks. */
-  public static final VersionRange THIS_BUILD = new VersionRange(2, 5);
+  public static final VersionRange THIS_BUILD = new VersionRange(2, 6);
 
   /** What a build speaks that tells no versions. */
   public static final VersionRange FIRST_RELEASE = new VersionRange(1, 1);

@@ -1,7 +1,11 @@
 package io.massifdb.ddl.store;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.DescriptorFormat;
 import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.job.SchemaJobs;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.LeaseBook;
@@ -25,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -73,7 +77,7 @@ public final class CatalogStore implements AutoCloseable {
   private final MetaEntries entries;
   private final Scheduler scheduler;
   private final Waits waits;
-  private final BooleanSupplier formatIsActive;
+  private final Supplier<ClusterVersion> formats;
   private final LeaseBook book;
   private final CatalogCache cache;
   private final LeaseRenewal renewal;
@@ -91,7 +95,7 @@ public final class CatalogStore implements AutoCloseable {
   /**
    * @param leaseLength how long a dead node holds a schema change up, at most; the same on all
    *     nodes
-   * @param formatIsActive whether all nodes read {@link #FORMAT}; may block
+   * @param formats what all nodes read; it is kept in this store's entries, so it comes later
    */
   public CatalogStore(
       NodeId self,
@@ -101,11 +105,11 @@ public final class CatalogStore implements AutoCloseable {
       Clock clock,
       Scheduler scheduler,
       CatalogPeers peers,
-      BooleanSupplier formatIsActive) {
+      Supplier<ClusterVersion> formats) {
     this.entries = new MetaEntries(sender);
     this.scheduler = scheduler;
     this.waits = new Waits(clock);
-    this.formatIsActive = formatIsActive;
+    this.formats = formats;
     this.book = new LeaseBook(clock);
     this.cache = new CatalogCache(transactions, book);
     this.renewal =
@@ -218,7 +222,7 @@ public final class CatalogStore implements AutoCloseable {
 
   /** False while a node may run that cannot read what this one writes. */
   public boolean isWritable() {
-    return formatIsActive.getAsBoolean();
+    return formats.get().confirmActive(FORMAT);
   }
 
   /** For a transaction's first DDL; 55000 unless {@link #isWritable}. */
@@ -237,8 +241,23 @@ public final class CatalogStore implements AutoCloseable {
     }
   }
 
+  private void requireReadable(CatalogSnapshot before, CatalogSnapshot after) {
+    if (formats.get().confirmActive(DescriptorFormat.NEWEST)) {
+      return;
+    }
+    for (DescriptorChange change : after.changesSince(before)) {
+      Descriptor changed = change.after();
+      if (changed != null && DescriptorFormat.needsNewest(changed)) {
+        formats
+            .get()
+            .require(DescriptorFormat.NEWEST, "this definition of \"" + changed.name() + "\"");
+      }
+    }
+  }
+
   /** Makes {@code after} the draft's catalog. */
   public void change(Transaction transaction, CatalogDraft draft, CatalogSnapshot after) {
+    requireReadable(draft.catalog(), after);
     if (!transaction.hasWrites()) {
       // Only a transaction that has written has a token, by which a client can ask for its fate.
       byte[] id = CatalogKeys.longBytes(transaction.id().begin().value());
@@ -277,6 +296,7 @@ public final class CatalogStore implements AutoCloseable {
     if (after == newest) {
       return Optional.empty();
     }
+    requireReadable(newest, after);
     CatalogWriter.noteDropped(transaction, newest, after);
     return Optional.of(CatalogWriter.write(transaction, newest, after, locked.readAt(), Set.of()));
   }

@@ -24,6 +24,7 @@ public enum Ignored {
 
   DISABLED_TRIGGERS(true, "Foreign keys are still enforced."),
   LOCALE(true, "Text is sorted by code point and classified as in C.UTF-8."),
+  QUOTING(true, "Names are quoted only where they need it."),
   ENCODING(true, "Every database is encoded in UTF8."),
   TABLESPACE(true, "MassifDB has no tablespaces."),
   ACCESS_METHOD(true, "MassifDB stores all tables in the same way."),

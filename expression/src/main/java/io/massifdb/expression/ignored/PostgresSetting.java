@@ -66,9 +66,12 @@ public record PostgresSetting(
     return name.equalsIgnoreCase("log_min_duration_statement");
   }
 
-  /// `pg_dump` turns on `restrict_nonsystem_relation_kind` if `pg_settings` lists it.
+  /// `pg_dump` turns on `restrict_nonsystem_relation_kind` if `pg_settings` lists it. The others
+  /// are obsolete, and PostgreSQL hides them.
   public boolean isListed() {
-    return !name.equals("restrict_nonsystem_relation_kind");
+    return !List.of(
+            "restrict_nonsystem_relation_kind", "default_with_oids", "ssl_renegotiation_limit")
+        .contains(name);
   }
 
   /// The value as `pg_settings` has it.

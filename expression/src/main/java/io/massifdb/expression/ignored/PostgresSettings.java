@@ -28,6 +28,7 @@ final class PostgresSettings {
     only("off", "allow_system_table_mods bool off");
     only("on", "array_nulls bool on");
     only("safe_encoding|on", "backslash_quote enum safe_encoding safe_encoding,on,off");
+    only("off", "default_with_oids bool off");
     only("off", "exit_on_error bool off");
     only("off", "ignore_checksum_failure bool off");
     only(C_OR_ENGLISH, "lc_messages string C.UTF-8");
@@ -37,7 +38,7 @@ final class PostgresSettings {
     only("off", "lo_compat_privileges bool off");
     only("", "local_preload_libraries string ''");
     only("scram-sha-256", "password_encryption enum scram-sha-256 md5,scram-sha-256");
-    only("off", "quote_all_identifiers bool off");
+    only("0", "ssl_renegotiation_limit integer 0 0 0");
     only("", "restrict_nonsystem_relation_kind string ''");
     only("", "session_preload_libraries string ''");
     only("origin|local", "session_replication_role enum origin origin,replica,local");
@@ -187,6 +188,7 @@ final class PostgresSettings {
         """
         xmlbinary enum base64 base64,hex
         """);
+    ignored(Ignored.QUOTING, "quote_all_identifiers bool off");
     // These hold with either value.
     ignored(
         null,

@@ -239,7 +239,7 @@ public final class Node implements ClusterService, AutoCloseable {
             seams.clock(),
             seams.scheduler(),
             this::askCatalog,
-            this::catalogFormatIsActive);
+            this::version);
     this.registry =
         new NodeRegistry(
             catalog.entries(),
@@ -729,10 +729,6 @@ public final class Node implements ClusterService, AutoCloseable {
 
   private void requireHistory() {
     version.require(5, "reading and holding history");
-  }
-
-  private boolean catalogFormatIsActive() {
-    return version.confirmActive(CatalogStore.FORMAT);
   }
 
   @Override

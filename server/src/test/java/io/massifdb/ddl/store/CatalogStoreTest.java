@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.cluster.version.ClusterVersion;
+import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.ddl.lease.LeaseBook;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.Keys;
@@ -182,6 +185,23 @@ class CatalogStoreTest {
 
   @Test
   void nothingIsWrittenWhileANodeOfAnOlderFormatMayRun() {
+    ClusterVersion old =
+        new ClusterVersion(
+            new NodeId(9),
+            new VersionRange(2, 2),
+            new MetaEntries(new InMemoryEntries()),
+            new ClusterVersion.Members() {
+              @Override
+              public List<NodeId> all() {
+                return List.of(new NodeId(9));
+              }
+
+              @Override
+              public boolean hasLeft(NodeId node) {
+                return false;
+              }
+            },
+            _ -> {});
     CatalogStore mixed =
         new CatalogStore(
             new NodeId(9),
@@ -191,7 +211,7 @@ class CatalogStoreTest {
             services.clock(),
             new VirtualThreadScheduler(),
             (_, _, _) -> new CompletableFuture<>(),
-            () -> false);
+            () -> old);
     Transaction writer = services.transactions().begin(IsolationLevel.SERIALIZABLE, false);
     assertThatThrownBy(() -> mixed.draft(CatalogSnapshot.empty()))
         .isInstanceOf(SqlException.class)

@@ -22,6 +22,7 @@ import io.massifdb.sqlengine.settings.Timeouts;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.RetryUndo;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.lexer.LegacyStrings;
 import io.massifdb.sqlfrontend.system.SystemState;
 import io.massifdb.sqlfrontend.system.activity.Activity;
 import java.time.Duration;
@@ -168,7 +169,7 @@ public final class Session implements SessionPort {
   @Override
   public void simpleQuery(String sql) {
     if (replication == null || !replication.run(sql)) {
-      simple.simpleQuery(sql);
+      simple.simpleQuery(conforming(sql));
     }
   }
 
@@ -200,7 +201,15 @@ public final class Session implements SessionPort {
 
   @Override
   public void parse(FrontendMessage.Parse message) {
-    extended.parse(message);
+    extended.parse(
+        new FrontendMessage.Parse(
+            message.name(), conforming(message.sql()), message.parameterOids()));
+  }
+
+  private String conforming(String sql) {
+    return context.settings().get("standard_conforming_strings").equals("on")
+        ? sql
+        : LegacyStrings.conforming(sql);
   }
 
   @Override

@@ -91,7 +91,13 @@ public record SettingDefinition(
     define("IntervalStyle", Kind.INTERVAL_STYLE, "postgres", true, null, "Form of intervals");
     define("TimeZone", Kind.TIME_ZONE, "UTC", true, null, "Time zone of the session");
     define("application_name", Kind.TEXT, "", true, null, "Name the client gives itself");
-    define("standard_conforming_strings", Kind.BOOLEAN, "on", true, null, "Always on");
+    define(
+        "standard_conforming_strings",
+        Kind.BOOLEAN,
+        "on",
+        true,
+        null,
+        "Off: a backslash escapes in every string that the client sends");
     define(
         "default_transaction_read_only",
         Kind.BOOLEAN,
@@ -350,20 +356,14 @@ public record SettingDefinition(
   }
 
   private String bool(String value) {
-    String on =
-        switch (value.toLowerCase(Locale.ROOT)) {
-          case "on", "true", "yes", "1", "t", "y" -> "on";
-          case "off", "false", "no", "0", "f", "n" -> "off";
-          default ->
-              throw new SqlException(
-                  SqlState.INVALID_PARAMETER_VALUE,
-                  "parameter \"" + name + "\" requires a Boolean value");
-        };
-    if (name.equals("standard_conforming_strings") && on.equals("off")) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "standard_conforming_strings is always on");
-    }
-    return on;
+    return switch (value.toLowerCase(Locale.ROOT)) {
+      case "on", "true", "yes", "1", "t", "y" -> "on";
+      case "off", "false", "no", "0", "f", "n" -> "off";
+      default ->
+          throw new SqlException(
+              SqlState.INVALID_PARAMETER_VALUE,
+              "parameter \"" + name + "\" requires a Boolean value");
+    };
   }
 
   private String integer(String value) {

@@ -28,22 +28,31 @@ public final class Lexer {
   private static final Map<String, Integer> KEYWORDS = keywords();
 
   private final String sql;
+  private final boolean alwaysEscapes;
   private final List<SqlToken> tokens = new ArrayList<>();
   private final List<String> notices = new ArrayList<>();
   private final Deque<SqlToken> open = new ArrayDeque<>();
   private int at;
 
-  private Lexer(String sql) {
+  private Lexer(String sql, boolean alwaysEscapes) {
     this.sql = sql;
+    this.alwaysEscapes = alwaysEscapes;
   }
 
   /// What a text consists of.
   public record Result(List<SqlToken> tokens, List<String> notices) {}
 
   public static Result tokens(String sql) {
-    Lexer lexer = new Lexer(sql);
+    Lexer lexer = new Lexer(sql, false);
     lexer.run();
     return new Result(lexer.tokens, lexer.notices);
+  }
+
+  /// With backslash escapes in plain strings too.
+  static List<SqlToken> tokensWithEscapes(String sql) {
+    Lexer lexer = new Lexer(sql, true);
+    lexer.run();
+    return lexer.tokens;
   }
 
   private static Map<String, Integer> keywords() {
@@ -136,11 +145,11 @@ public final class Lexer {
     char c = sql.charAt(at);
     char next = peek(1);
     if (c == '\'') {
-      quotedString(at, at, false);
+      quotedString(at, at, alwaysEscapes);
     } else if ((c == 'e' || c == 'E') && next == '\'') {
       quotedString(at, at + 1, true);
     } else if ((c == 'n' || c == 'N') && next == '\'') {
-      quotedString(at, at + 1, false);
+      quotedString(at, at + 1, alwaysEscapes);
     } else if ((c == 'b' || c == 'B' || c == 'x' || c == 'X') && next == '\'') {
       bitString();
     } else if ((c == 'u' || c == 'U') && next == '&' && (peek(2) == '\'' || peek(2) == '"')) {
