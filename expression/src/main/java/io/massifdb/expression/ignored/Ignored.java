@@ -20,6 +20,7 @@ public enum Ignored {
   DIAGNOSTIC_SETTING(false, "MassifDB has no such switch for logs, traces or statistics."),
   SYNCHRONOUS_COMMIT(false, "Every commit waits for a majority of replicas."),
   COMMENT(false, "Comments are stored for tables, views, columns, indexes and constraints only."),
+  LANGUAGE(false, "PL/pgSQL is built in."),
   XML(false, "MassifDB has no XML type."),
 
   DISABLED_TRIGGERS(true, "Foreign keys are still enforced."),

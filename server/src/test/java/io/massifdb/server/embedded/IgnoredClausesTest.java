@@ -80,6 +80,10 @@ class IgnoredClausesTest {
           00000 | REINDEX TABLE pg_catalog.pg_attribute
           00000 | REINDEX INDEX pg_class_oid_index
           00000 | CHECKPOINT
+          00000 | CREATE OR REPLACE PROCEDURAL LANGUAGE plpgsql
+          00000 | CREATE STATISTICS pairs ON a, b FROM t
+          01000 | SET quote_all_identifiers = true
+          none  | CREATE USER mapping
           00000 | EXPLAIN (BUFFERS) SELECT 1
           00000 | SET enable_seqscan = off
           00000 | SET synchronous_commit = off
@@ -108,6 +112,12 @@ class IgnoredClausesTest {
       delimiter = '|',
       textBlock =
           """
+          0A000 | CREATE OR REPLACE RULE r AS ON DELETE TO t DO INSTEAD NOTHING
+          0A000 | CREATE TABLE heir () INHERITS (t)
+          0A000 | CREATE FOREIGN DATA WRAPPER w
+          0A000 | CREATE USER MAPPING FOR PUBLIC SERVER s
+          0A000 | ALTER FOREIGN TABLE f OWNER TO massif
+          0A000 | CREATE TRUSTED LANGUAGE plperl
           0A000 | CREATE DATABASE twin TEMPLATE massif
           0A000 | ALTER TABLE t ALTER b SET EXPRESSION AS (1)
           42601 | ALTER TABLE t SET nonsense

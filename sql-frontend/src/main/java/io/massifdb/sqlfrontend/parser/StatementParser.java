@@ -96,6 +96,10 @@ final class StatementParser {
     if (ScheduleParser.applies(in)) {
       return new ScheduleParser(this).statement();
     }
+    Statement absent = AbsentObjects.read(this);
+    if (absent != null) {
+      return absent;
+    }
     return switch (first.value) {
       case "insert" -> new DmlParser(this).insert(null);
       case "update" -> new DmlParser(this).update(null);
