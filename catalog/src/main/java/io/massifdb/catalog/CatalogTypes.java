@@ -42,11 +42,20 @@ public final class CatalogTypes {
     if (found.isPresent() && found.get() instanceof TypeDescriptor descriptor) {
       return descriptor.type();
     }
+    SqlType added = added(name);
+    if (added != null) {
+      return added;
+    }
     if (found.isPresent() && found.get() instanceof TableDescriptor table) {
       return SqlType.row(rowType(table));
     }
     throw new SqlException(
         SqlState.UNDEFINED_OBJECT, "type \"" + name.name() + "\" does not exist");
+  }
+
+  /// The built-in type of a name that a user's type may have, too.
+  private static @Nullable SqlType added(UserType.Name name) {
+    return name.parts().size() == 1 ? SqlType.fromName(name.parts().getFirst()) : null;
   }
 
   /// The type of a whole row of the table.

@@ -8,6 +8,7 @@ import io.massifdb.expression.function.json.JsonPathText;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
@@ -50,6 +51,11 @@ public final class BinaryFormat {
   }
 
   private static void write(ByteWriter out, Object value, SqlType type, TextEncoding encoding) {
+    DataType own = type.kind().dataType();
+    if (own != null) {
+      own.send(out, value, type, encoding);
+      return;
+    }
     switch (type.kind()) {
       case BOOLEAN -> out.writeByte((Boolean) value ? 1 : 0);
       case INT2 -> out.writeShort(((Long) value).intValue());
@@ -130,11 +136,16 @@ public final class BinaryFormat {
     return value;
   }
 
-  private static SqlException malformed(String message) {
+  /// The 22P03 of bytes that are no value.
+  public static SqlException malformed(String message) {
     return new SqlException(SqlState.INVALID_BINARY_REPRESENTATION, message);
   }
 
   private static Object read(ByteReader in, SqlType type, TextEncoding encoding) {
+    DataType own = type.kind().dataType();
+    if (own != null) {
+      return Casts.applyModifiers(own.receive(in, type, encoding), type, false);
+    }
     return switch (type.kind()) {
       case BOOLEAN -> in.readByte() != 0;
       case INT2 -> (long) in.readShort();

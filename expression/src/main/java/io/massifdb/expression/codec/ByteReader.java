@@ -74,7 +74,7 @@ public final class ByteReader {
     return buffer[advance(1)] & 0xff;
   }
 
-  int readShort() {
+  public int readShort() {
     int at = advance(2);
     return (short) ((buffer[at] << 8) | (buffer[at + 1] & 0xff));
   }
@@ -95,7 +95,7 @@ public final class ByteReader {
     return (long) LONG.get(bytes, at);
   }
 
-  long readVarint() {
+  public long readVarint() {
     long value = 0;
     for (int shift = 0; shift < 64; shift += 7) {
       int next = readByte();

@@ -110,11 +110,12 @@ public final class DatumCodec {
       case LONG -> type.kind() == TypeKind.BOOLEAN ? in.readByte() != 0 : (Object) in.readSigned();
       case DOUBLE -> Double.longBitsToDouble(in.readLong());
       case BYTES ->
-          switch (type.kind()) {
-            case BYTEA, INET, CIDR, MACADDR, PG_LSN -> in.readBytes(in.remaining());
-            case UUID -> new UUID(in.readLong(), in.readLong());
-            default -> new String(in.readBytes(in.remaining()), StandardCharsets.UTF_8);
-          };
+          type.kind().isBytes()
+              ? in.readBytes(in.remaining())
+              : switch (type.kind()) {
+                case UUID -> new UUID(in.readLong(), in.readLong());
+                default -> new String(in.readBytes(in.remaining()), StandardCharsets.UTF_8);
+              };
       case OBJECT ->
           switch (type.kind()) {
             case NUMERIC -> readNumeric(in, in.readByte());

@@ -1,5 +1,7 @@
 package io.massifdb.expression.codec;
 
+import io.massifdb.expression.type.DataType;
+import io.massifdb.expression.type.KeyOrder;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.Arrays;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// | float4, float8 | IEEE bits, sign flipped, all bits flipped when negative; -0 as 0 |
 /// | text, bytea | bytes with 00 written as 00 FF, then 00 01; char(n) without trailing blanks, numbers in jsonb without trailing zeros |
 /// | uuid | 16 bytes |
+/// | with a [KeyOrder] | its key, as bytea |
 /// | numeric | class (-Infinity 1, negative 2, 0 3, positive 4, Infinity 5, NaN 6), decimal exponent as int4, digit pairs + 1, 00; exponent and digits inverted when negative |
 /// | interval | whole days as int8, rest in µs as int8 (a month has 30 days) |
 /// | array | for each element 02 and its value or 03 for NULL, then 01, number of dimensions, their lengths and lower bounds |
@@ -29,6 +32,10 @@ public final class KeyCodec {
   /// Whether a value that is decoded from a key is the one that was encoded. If not (`1.00` comes
   /// back as `1`), a column must be stored in the row value as well.
   public static boolean isExact(SqlType type) {
+    KeyOrder order = type.keyOrder();
+    if (order != null) {
+      return order.isExact();
+    }
     return switch (type.kind()) {
       case NUMERIC, FLOAT4, FLOAT8, INTERVAL, JSONB -> false;
       case CHAR -> type.precision() > 0;
@@ -44,6 +51,10 @@ public final class KeyCodec {
 
   /// Whether values of the type can stand in a key.
   public static boolean isSupported(SqlType type) {
+    DataType own = type.kind().dataType();
+    if (own != null) {
+      return own.isOrdered();
+    }
     return switch (type.kind()) {
       case ARRAY -> isSupported(type.elementType());
       case JSON, JSONPATH, RECORD, UNKNOWN, NAMED, VOID, CSTRING, TRIGGER, INTERNAL, XID -> false;

@@ -1,5 +1,6 @@
 package io.massifdb.expression.codec;
 
+import io.massifdb.expression.type.KeyOrder;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
@@ -132,6 +133,10 @@ public final class KeyReader {
         break;
       }
       bytes.writeByte(next);
+    }
+    KeyOrder order = type.keyOrder();
+    if (order != null) {
+      return order.value(bytes.toBytes());
     }
     if (type.kind().isBytes()) {
       return bytes.toBytes();

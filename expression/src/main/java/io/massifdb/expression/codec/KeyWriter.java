@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.KeyOrder;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
@@ -61,6 +62,11 @@ public final class KeyWriter {
   }
 
   private void writeValue(Object value, SqlType type) {
+    KeyOrder order = type.keyOrder();
+    if (order != null) {
+      writeEscaped(order.key(value));
+      return;
+    }
     switch (value) {
       case Boolean truth -> out.writeByte(truth ? 1 : 0);
       case Long number -> writeLong(number, type.kind());

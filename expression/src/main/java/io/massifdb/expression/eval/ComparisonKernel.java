@@ -1,5 +1,6 @@
 package io.massifdb.expression.eval;
 
+import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.type.Comparisons;
 import io.massifdb.expression.type.SqlType;
@@ -61,6 +62,9 @@ final class ComparisonKernel extends CompiledExpression {
   }
 
   private static boolean hasKernel(SqlType left, SqlType right) {
+    if (left.keyOrder() != null || right.keyOrder() != null) {
+      return false;
+    }
     if (left.kind() != right.kind() && !(left.kind().isInteger() && right.kind().isInteger())) {
       return false;
     }
@@ -69,7 +73,7 @@ final class ComparisonKernel extends CompiledExpression {
       case BYTES ->
           switch (left.kind()) {
             case TEXT, VARCHAR, NAME, CHAR, BYTEA, UUID, INET, CIDR, MACADDR, PG_LSN -> true;
-            default -> false;
+            default -> left.kind().dataType() != null && KeyCodec.isSupported(left);
           };
       case OBJECT -> left.kind() == TypeKind.NUMERIC;
     };

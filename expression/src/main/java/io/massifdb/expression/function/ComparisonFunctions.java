@@ -2,9 +2,13 @@ package io.massifdb.expression.function;
 
 import io.massifdb.expression.function.Function.CallSite;
 import io.massifdb.expression.type.Comparisons;
+import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// `= <> < <= > >=` for every type with an order, and the functions made of them.
@@ -57,12 +61,9 @@ final class ComparisonFunctions {
   private ComparisonFunctions() {}
 
   static void register(FunctionRegistry registry) {
-    operator(registry, "=", order -> order == 0);
-    operator(registry, "<>", order -> order != 0);
-    operator(registry, "<", order -> order < 0);
-    operator(registry, "<=", order -> order <= 0);
-    operator(registry, ">", order -> order > 0);
-    operator(registry, ">=", order -> order >= 0);
+    operators(
+        registry,
+        Stream.concat(TYPES.stream().map(ComparisonFunctions::twice), MIXED.stream()).toList());
     registry.strict("=(xid,xid) bool", (a, _) -> a[0] != null && a[0].equals(a[1]));
     registry.strict("=(xid,int4) bool", (a, _) -> a[0] != null && a[0].equals(a[1]));
     registry.lax(
@@ -75,13 +76,34 @@ final class ComparisonFunctions {
     registry.strict("texteq(text,text) bool", (a, _) -> compare(a, SqlType.TEXT) == 0);
   }
 
-  private static void operator(FunctionRegistry registry, String name, IntPredicate test) {
-    for (String type : TYPES) {
-      registry.strict(
-          name + "(" + type + "," + type + ") bool",
-          (a, site) -> test.test(compare(a, site.arguments().getFirst())));
+  /// For each [DataType] with an order; ranges share theirs.
+  static void registerDataTypes(FunctionRegistry registry) {
+    List<String> pairs = new ArrayList<>(List.of(twice("anyrange"), twice("anymultirange")));
+    for (TypeKind kind : TypeKind.values()) {
+      DataType own = kind.dataType();
+      if (own != null && own.isOrdered() && kind.category() != 'R') {
+        pairs.add(twice(kind.catalogName()));
+      }
     }
-    for (String pair : MIXED) {
+    operators(registry, pairs);
+  }
+
+  private static String twice(String type) {
+    return type + "," + type;
+  }
+
+  private static void operators(FunctionRegistry registry, List<String> pairs) {
+    operator(registry, pairs, "=", order -> order == 0);
+    operator(registry, pairs, "<>", order -> order != 0);
+    operator(registry, pairs, "<", order -> order < 0);
+    operator(registry, pairs, "<=", order -> order <= 0);
+    operator(registry, pairs, ">", order -> order > 0);
+    operator(registry, pairs, ">=", order -> order >= 0);
+  }
+
+  private static void operator(
+      FunctionRegistry registry, List<String> pairs, String name, IntPredicate test) {
+    for (String pair : pairs) {
       registry.strict(
           name + "(" + pair + ") bool",
           (a, site) -> test.test(compare(a, site.arguments().getFirst())));

@@ -43,6 +43,8 @@ public record Function(
     STABLE,
     /// Needs the catalogue, the session or a sequence: never part of a program at a range.
     GATEWAY_ONLY,
+    /// Unknown to nodes before format version 6.
+    SINCE_VERSION_6,
     /// An aggregate that may be computed of parts of the rows and merged in their order: it gives
     /// the same value then, in its last digit, and fails on the same rows.
     MERGEABLE

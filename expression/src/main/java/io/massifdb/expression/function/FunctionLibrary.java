@@ -76,6 +76,8 @@ public final class FunctionLibrary {
     SetFunctions.register(registry);
     EnumFunctions.register(registry);
     AggregateFunctions.register(registry);
+    registry.since(6);
+    ComparisonFunctions.registerDataTypes(registry);
     List<Function> functions = new ArrayList<>(registry.build());
     functions.addAll(DerivedFunctions.of(functions));
     return List.copyOf(functions);

@@ -14,6 +14,7 @@ import java.util.function.BiFunction;
 /// an argument that may be left out, `variadic type` the last one that may be repeated.
 public final class FunctionRegistry {
   private final List<Entry> entries = new ArrayList<>();
+  private int since = 5;
 
   /// One entry under construction.
   public static final class Entry {
@@ -73,7 +74,15 @@ public final class FunctionRegistry {
     }
   }
 
+  /// What is registered from now on is unknown to nodes before this format version.
+  void since(int formatVersion) {
+    since = formatVersion;
+  }
+
   private Entry add(Entry entry) {
+    if (since >= 6) {
+      entry.with(Flag.SINCE_VERSION_6);
+    }
     entries.add(entry);
     return entry;
   }

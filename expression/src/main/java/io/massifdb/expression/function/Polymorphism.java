@@ -41,12 +41,19 @@ record Polymorphism(@Nullable SqlType element, @Nullable SqlType compatible) {
         return null;
       }
     }
+    if (declared.stream().anyMatch(it -> isRange(it.kind()))) {
+      return null;
+    }
     boolean unknownEnum =
         element == null && declared.stream().anyMatch(it -> it.kind() == TypeKind.ANYENUM);
     SqlType common = compatible.isEmpty() ? null : CommonType.of(compatible);
     return unknownEnum || (common == null && !compatible.isEmpty())
         ? null
         : new Polymorphism(element, common);
+  }
+
+  private static boolean isRange(TypeKind kind) {
+    return kind.catalogName().endsWith("range");
   }
 
   /// The type that an actual argument must have; literals alone count as text.

@@ -8,6 +8,7 @@ import io.massifdb.expression.codec.ExpressionCodec;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.RowColumn;
 import io.massifdb.expression.codec.RowLayout;
+import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.KeyFilter;
@@ -206,7 +207,9 @@ public record ScanProgram(
   /// Conversions of timestamptz depend on the session's time zone, those of `reg*` on the
   /// catalogue.
   private static boolean isSessionFree(SqlType type) {
-    return !type.kind().isRegistered()
+    DataType own = type.kind().dataType();
+    return (own == null || !own.hasStyledText())
+        && !type.kind().isRegistered()
         && type.kind() != TypeKind.TIMESTAMPTZ
         && type.kind() != TypeKind.RECORD
         && (!type.isArray() || isSessionFree(type.elementType()));

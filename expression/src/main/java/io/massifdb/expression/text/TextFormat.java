@@ -1,6 +1,7 @@
 package io.massifdb.expression.text;
 
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
@@ -60,7 +61,10 @@ public final class TextFormat {
       case RECORD -> formatRecord((RecordValue) value, context);
       case VOID -> "";
       case ENUM -> type.label((Long) value);
-      default -> value.toString();
+      default -> {
+        DataType own = type.kind().dataType();
+        yield own == null ? value.toString() : own.format(value, type, context);
+      }
     };
   }
 

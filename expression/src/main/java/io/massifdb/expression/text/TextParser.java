@@ -7,6 +7,7 @@ import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.function.json.JsonPathParser;
 import io.massifdb.expression.function.json.JsonPathText;
 import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -95,19 +96,15 @@ public final class TextParser {
         }
         yield row.checked(RecordParser.parse(text, row, context), context);
       }
-      case NAMED,
-          TRIGGER,
-          INTERNAL,
-          ANY,
-          ANYELEMENT,
-          ANYARRAY,
-          ANYNONARRAY,
-          ANYENUM,
-          ANYCOMPATIBLE,
-          ANYCOMPATIBLEARRAY ->
+      default -> {
+        DataType own = type.kind().dataType();
+        if (own == null) {
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED,
               "cannot accept a value of type " + type.displayName());
+        }
+        yield Casts.applyModifiers(own.parse(text, type, context), type, false);
+      }
     };
   }
 
@@ -368,7 +365,7 @@ public final class TextParser {
     return new UUID(value.shiftRight(64).longValue(), value.longValue());
   }
 
-  static String trim(String text) {
+  public static String trim(String text) {
     int start = 0;
     int end = text.length();
     while (start < end && isSpace(text.charAt(start))) {
@@ -380,7 +377,7 @@ public final class TextParser {
     return text.substring(start, end);
   }
 
-  static boolean isSpace(char c) {
+  public static boolean isSpace(char c) {
     return c == ' ' || (c >= 9 && c <= 13);
   }
 }

@@ -156,6 +156,14 @@ public final class Casts {
     add(pairs, Context.ASSIGNMENT, "json>jsonb jsonb>json");
     add(pairs, Context.EXPLICIT, "jsonb>bool,int2,int4,int8,numeric,float4,float8");
     add(pairs, Context.IMPLICIT, "pg_node_tree>text");
+    for (TypeKind kind : TypeKind.values()) {
+      DataType own = kind.dataType();
+      for (Context context : Context.values()) {
+        if (own != null && !own.casts(context).isEmpty()) {
+          add(pairs, context, own.casts(context));
+        }
+      }
+    }
     return pairs;
   }
 
@@ -210,6 +218,10 @@ public final class Casts {
     if (isString(from) || from.kind() == TypeKind.UNKNOWN) {
       return parseText((String) value, to, explicit, context);
     }
+    DataType converter = converter(from.kind(), to.kind());
+    if (converter != null) {
+      return applyModifiers(converter.convert(value, from, to, explicit, context), to, explicit);
+    }
     boolean fromTimestamp =
         from.kind() == TypeKind.TIMESTAMP || from.kind() == TypeKind.TIMESTAMPTZ;
     boolean toTimeOfDay = to.kind() == TypeKind.TIME || to.kind() == TypeKind.TIMETZ;
@@ -217,6 +229,10 @@ public final class Casts {
       return null;
     }
     return applyModifiers(convert(value, from, to, context), to, explicit);
+  }
+
+  private static @Nullable DataType converter(TypeKind from, TypeKind to) {
+    return to.dataType() != null ? to.dataType() : from.dataType();
   }
 
   private static ArrayValue castArray(
@@ -457,6 +473,10 @@ public final class Casts {
     }
     if (type.precision() < 0) {
       return value;
+    }
+    DataType own = type.kind().dataType();
+    if (own != null) {
+      return own.fit(value, type, explicit);
     }
     return switch (type.kind()) {
       case NUMERIC -> applyNumeric((Numeric) value, type);

@@ -23,11 +23,14 @@ public final class Comparisons {
 
   /// Order of two values of one type.
   public static int compare(Object left, Object right, SqlType type) {
+    KeyOrder order = type.keyOrder();
+    if (order != null) {
+      return order.compare(left, right);
+    }
     return switch (type.kind()) {
       case FLOAT4, FLOAT8 -> compareDoubles((Double) left, (Double) right);
       case CHAR -> compareText(Casts.stripBlanks((String) left), Casts.stripBlanks((String) right));
-      case BYTEA, INET, CIDR, MACADDR, PG_LSN ->
-          Arrays.compareUnsigned((byte[]) left, (byte[]) right);
+
       case UUID -> compareUuids((UUID) left, (UUID) right);
       case ARRAY, INT2VECTOR, OIDVECTOR -> compareArrays((ArrayValue) left, (ArrayValue) right);
       case RECORD -> compareRecords((RecordValue) left, (RecordValue) right);
@@ -35,6 +38,7 @@ public final class Comparisons {
       default ->
           switch (left) {
             case Long number -> number.compareTo((Long) right);
+            case byte[] bytes -> Arrays.compareUnsigned(bytes, (byte[]) right);
             case String text -> compareText(text, (String) right);
             case Boolean truth -> truth.compareTo((Boolean) right);
             case Numeric numeric -> numeric.compareTo((Numeric) right);
@@ -45,11 +49,17 @@ public final class Comparisons {
   }
 
   public static boolean equal(Object left, Object right, SqlType type) {
-    return type.kind() == TypeKind.TEXT ? left.equals(right) : compare(left, right, type) == 0;
+    return (type.kind() == TypeKind.TEXT && type.user() == null)
+        ? left.equals(right)
+        : compare(left, right, type) == 0;
   }
 
   /// Hash that agrees with [#equal].
   public static int hash(Object value, SqlType type) {
+    KeyOrder order = type.keyOrder();
+    if (order != null && !order.isExact()) {
+      return Arrays.hashCode(order.key(value));
+    }
     return switch (value) {
       case Double number -> Double.hashCode(number == 0 ? 0.0 : number);
       case byte[] bytes -> Arrays.hashCode(bytes);

@@ -252,7 +252,7 @@ public record SqlType(
             null);
       }
       case TIME, TIMETZ, TIMESTAMP, TIMESTAMPTZ -> new SqlType(kind, typmod, -1, null);
-      default -> this;
+      default -> kind.category() == 'V' ? new SqlType(kind, typmod, -1, null) : this;
     };
   }
 
@@ -296,7 +296,7 @@ public record SqlType(
       case TIMESTAMP -> "timestamp(" + precision + ") without time zone";
       case TIMESTAMPTZ -> "timestamp(" + precision + ") with time zone";
       case VARCHAR, CHAR, INTERVAL -> kind.sqlName() + "(" + precision + ")";
-      default -> kind.sqlName();
+      default -> kind.category() == 'V' ? kind.sqlName() + "(" + precision + ")" : kind.sqlName();
     };
   }
 
@@ -345,6 +345,31 @@ public record SqlType(
     List<SqlType> parts =
         row != null ? row.types() : isArray() ? List.of(elementWithDomain()) : List.of();
     return Each.any(parts, part -> part.domain() != null || part.hasDomainParts());
+  }
+
+  /// Null when values are ordered and equal as their datums are.
+  public @Nullable KeyOrder keyOrder() {
+    DataType own = kind.dataType();
+    return own == null ? null : own.order();
+  }
+
+  /// Whether it has a [#keyOrder], or its elements or fields have.
+  public boolean hasKeyOrder() {
+    if (element != null) {
+      return element.hasKeyOrder();
+    }
+    RowType row = row();
+    return row != null ? Each.any(row.types(), SqlType::hasKeyOrder) : keyOrder() != null;
+  }
+
+  /// The oldest format version whose nodes know the type and all its parts.
+  public int since() {
+    int since = element == null ? kind.since() : element.since();
+    RowType row = row();
+    for (SqlType field : row == null ? List.<SqlType>of() : row.types()) {
+      since = Math.max(since, field.since());
+    }
+    return since;
   }
 
   /// Same type when modifiers are left aside.

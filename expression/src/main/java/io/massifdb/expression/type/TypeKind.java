@@ -5,12 +5,17 @@ import static io.massifdb.expression.type.TypeKind.Representation.DOUBLE;
 import static io.massifdb.expression.type.TypeKind.Representation.LONG;
 import static io.massifdb.expression.type.TypeKind.Representation.OBJECT;
 
+import io.massifdb.expression.citext.CitextType;
+import io.massifdb.expression.type.DataType.Datum;
 import io.massifdb.expression.vector.Vector;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The types of PostgreSQL that MassifDB knows, with what `pg_type` says about them: identifiers,
 /// names, category (the letter of `typcategory`), whether the type is preferred in its category,
 /// and the width (`typlen`). The representation says which [Vector] and which Java class hold a
 /// value.
+@SuppressWarnings("ImmutableEnumChecker") // a DataType has no state
 public enum TypeKind {
   BOOLEAN(16, 1000, "bool", "boolean", 'B', true, 1, LONG),
   INT2(21, 1005, "int2", "smallint", 'N', false, 2, LONG),
@@ -52,6 +57,7 @@ public enum TypeKind {
   JSONPATH(4072, 4073, "jsonpath", "jsonpath", 'U', false, -1, BYTES),
   PG_NODE_TREE(194, 0, "pg_node_tree", "pg_node_tree", 'Z', false, -1, BYTES),
   ACLITEM(1033, 1034, "aclitem", "aclitem", 'U', false, 12, BYTES),
+  CITEXT(8000, 8001, "citext", 'S', -1, Datum.TEXT, CitextType::new),
   ARRAY(0, 0, "anyarray", "anyarray", 'A', false, -1, OBJECT),
   /// A type of a user's: which one, [SqlType#labels] says.
   ENUM(0, 0, "anyenum", "anyenum", 'E', false, 4, LONG),
@@ -70,6 +76,11 @@ public enum TypeKind {
   ANYARRAY(2277, 0, "anyarray", "anyarray", 'P', false, -1, OBJECT),
   ANYNONARRAY(2776, 0, "anynonarray", "anynonarray", 'P', false, 4, OBJECT),
   ANYENUM(3500, 0, "anyenum", "anyenum", 'P', false, 4, LONG),
+  ANYRANGE(3831, 0, "anyrange", "anyrange", 'P', false, -1, BYTES),
+  ANYMULTIRANGE(4537, 0, "anymultirange", "anymultirange", 'P', false, -1, BYTES),
+  ANYCOMPATIBLERANGE(5080, 0, "anycompatiblerange", "anycompatiblerange", 'P', false, -1, BYTES),
+  ANYCOMPATIBLEMULTIRANGE(
+      4538, 0, "anycompatiblemultirange", "anycompatiblemultirange", 'P', false, -1, BYTES),
   ANYCOMPATIBLE(5077, 0, "anycompatible", "anycompatible", 'P', false, 4, OBJECT),
   ANYCOMPATIBLEARRAY(5078, 0, "anycompatiblearray", "anycompatiblearray", 'P', false, -1, OBJECT);
 
@@ -89,6 +100,49 @@ public enum TypeKind {
   private final boolean preferred;
   private final int length;
   private final Representation representation;
+  private @Nullable Datum datum;
+  private @Nullable Supplier<DataType> maker;
+  private @Nullable DataType dataType;
+
+  @SuppressWarnings("UnusedMethod")
+  TypeKind(
+      int oid, int arrayOid, String name, char category, int length, Supplier<DataType> maker) {
+    this(oid, arrayOid, name, category, length, Datum.BYTES, maker);
+  }
+
+  TypeKind(
+      int oid,
+      int arrayOid,
+      String name,
+      char category,
+      int length,
+      Datum datum,
+      Supplier<DataType> maker) {
+    this(oid, arrayOid, name, name, category, false, length, datum, maker);
+  }
+
+  TypeKind(
+      int oid,
+      int arrayOid,
+      String catalogName,
+      String sqlName,
+      char category,
+      boolean preferred,
+      int length,
+      Datum datum,
+      Supplier<DataType> maker) {
+    this(
+        oid,
+        arrayOid,
+        catalogName,
+        sqlName,
+        category,
+        preferred,
+        length,
+        datum == Datum.LONG ? LONG : BYTES);
+    this.datum = datum;
+    this.maker = maker;
+  }
 
   TypeKind(
       int oid,
@@ -148,16 +202,33 @@ public enum TypeKind {
     return representation;
   }
 
+  /// Null for the types that the codecs, casts and comparisons know by themselves.
+  public @Nullable DataType dataType() {
+    // Made late, since its class may name other types. Two threads may each make one.
+    if (dataType == null && maker != null) {
+      dataType = maker.get();
+    }
+    return dataType;
+  }
+
+  /// The oldest format version whose nodes know the type, as far as that matters to this build.
+  public int since() {
+    return maker != null || catalogName.equals("regconfig") || catalogName.equals("regdictionary")
+        ? 6
+        : 5;
+  }
+
   /// Types whose value is a Java String.
   public boolean isText() {
     return representation == BYTES && !isBytes() && this != UUID;
   }
 
-  /// Types whose value is a Java `byte[]`, in PostgreSQL's order when compared without signs.
+  /// Types whose value is a Java `byte[]`, in PostgreSQL's order when compared without signs unless
+  /// they have a [KeyOrder].
   public boolean isBytes() {
     return switch (this) {
       case BYTEA, INET, CIDR, MACADDR, PG_LSN -> true;
-      default -> false;
+      default -> datum == Datum.BYTES;
     };
   }
 
@@ -185,6 +256,7 @@ public enum TypeKind {
   /// Types that stand for others in signatures of polymorphic functions.
   public boolean isPolymorphic() {
     return switch (this) {
+      case ANYRANGE, ANYMULTIRANGE, ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> true;
       case ANY, ANYELEMENT, ANYARRAY, ANYNONARRAY, ANYENUM, ANYCOMPATIBLE, ANYCOMPATIBLEARRAY ->
           true;
       default -> false;

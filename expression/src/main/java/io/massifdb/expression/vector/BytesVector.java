@@ -120,8 +120,10 @@ public final class BytesVector extends Vector {
 
   @Override
   Object value(int row) {
+    if (type().kind().isBytes()) {
+      return getBytes(row);
+    }
     return switch (type().kind()) {
-      case BYTEA, INET, CIDR, MACADDR, PG_LSN -> getBytes(row);
       case UUID -> {
         ByteBuffer buffer = ByteBuffer.wrap(data);
         yield new UUID(buffer.getLong(starts[row]), buffer.getLong(starts[row] + 8));

@@ -2,6 +2,7 @@ package io.massifdb.expression.vector;
 
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.KeyOrder;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
@@ -84,8 +85,9 @@ public final class KeyBytes {
     switch (vector) {
       case LongVector longs -> putLong(longs.getLong(row));
       case DoubleVector doubles -> putDouble(doubles.getDouble(row));
-      case BytesVector json when json.type().kind() == TypeKind.JSONB ->
-          putObject(json.get(row), json.type());
+      case BytesVector coded
+          when coded.type().kind() == TypeKind.JSONB || hasEqualForms(coded.type()) ->
+          putObject(coded.get(row), coded.type());
       case BytesVector text -> {
         int end = text.type().kind() == TypeKind.CHAR ? text.unpaddedEnd(row) : text.end(row);
         putBytes(text.data(), text.start(row), end);
@@ -106,7 +108,18 @@ public final class KeyBytes {
     putLong(number);
   }
 
+  private static boolean hasEqualForms(SqlType type) {
+    KeyOrder order = type.keyOrder();
+    return order != null && !order.isExact();
+  }
+
   private void putObject(@Nullable Object value, SqlType type) {
+    KeyOrder order = type.keyOrder();
+    if (value != null && order != null && !order.isExact()) {
+      byte[] key = order.key(value);
+      putBytes(key, 0, key.length);
+      return;
+    }
     switch (value) {
       case null -> putByte(0);
       case Numeric numeric -> putNumeric(numeric);

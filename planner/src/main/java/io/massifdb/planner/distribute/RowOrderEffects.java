@@ -1,5 +1,6 @@
 package io.massifdb.planner.distribute;
 
+import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.plan.AggregateCall;
@@ -33,6 +34,9 @@ final class RowOrderEffects {
   }
 
   private static boolean hasOneForm(SqlType type) {
+    if (type.keyOrder() != null) {
+      return KeyCodec.isExact(type);
+    }
     return switch (type.kind()) {
       case NUMERIC, CHAR -> type.precision() >= 0;
       case JSONB -> false;

@@ -20,6 +20,7 @@ import io.massifdb.expression.Expression.Parameter;
 import io.massifdb.expression.Expression.Quantified;
 import io.massifdb.expression.Expression.RowConstructor;
 import io.massifdb.expression.Expression.When;
+import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.admission.Work;
@@ -239,7 +240,10 @@ public final class ExpressionTree {
     TypeKind kind = type.kind();
     return switch (kind) {
       case DATE, TIME, TIMETZ, TIMESTAMP, TIMESTAMPTZ, INTERVAL, ARRAY, RECORD -> false;
-      default -> !kind.isRegistered();
+      default -> {
+        DataType own = kind.dataType();
+        yield own == null ? !kind.isRegistered() : !own.hasStyledText();
+      }
     };
   }
 

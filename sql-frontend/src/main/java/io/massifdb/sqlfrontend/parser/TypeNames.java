@@ -94,6 +94,12 @@ final class TypeNames {
     if (type == null) {
       type = alias(name);
     }
+    // Users could give these names to types of their own before there were such built-in ones.
+    if (type != null
+        && parts.size() == 1
+        && (type.isArray() ? type.elementType() : type).kind().dataType() != null) {
+      return SqlType.named(parts);
+    }
     if (type == null && parts.size() == 1) {
       return SqlType.named(parts);
     }

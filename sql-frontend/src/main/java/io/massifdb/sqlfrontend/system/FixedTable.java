@@ -4,6 +4,7 @@ import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.TextParser;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A table whose rows are the same in every database of every cluster: a file of its name on the
@@ -12,6 +13,11 @@ public final class FixedTable extends ListedTable {
   private final List<List<@Nullable Object>> content = new ArrayList<>();
 
   public FixedTable(String name) {
+    this(name, _ -> true);
+  }
+
+  /// With those rows of the file that pass the test.
+  public FixedTable(String name, Predicate<List<@Nullable Object>> test) {
     super(name);
     List<SystemColumn> columns = columns();
     for (String line : ResourceLines.of(name + ".txt")) {
@@ -23,7 +29,9 @@ public final class FixedTable extends ListedTable {
                 ? null
                 : TextParser.parse(fields[i], columns.get(i).type(), EvaluationContext.NONE));
       }
-      content.add(row);
+      if (test.test(row)) {
+        content.add(row);
+      }
     }
   }
 

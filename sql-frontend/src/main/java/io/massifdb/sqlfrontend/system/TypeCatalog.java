@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What `pg_type` and `pg_opclass` say of a type, for the tables that repeat it.
 public final class TypeCatalog {
-  public static final FixedTable TYPES = new FixedTable("pg_type");
+  public static final FixedTable TYPES = new FixedTable("pg_type", TypeCatalog::isKnown);
   static final FixedTable OPERATOR_CLASSES = new FixedTable("pg_opclass");
 
   private static final long TEXT = SqlType.TEXT.oid();
@@ -39,6 +39,10 @@ public final class TypeCatalog {
   }
 
   private TypeCatalog() {}
+
+  private static boolean isKnown(List<@Nullable Object> row) {
+    return SqlType.fromOid((int) number(row.getFirst()), -1) != null;
+  }
 
   public static PgType of(SqlType type) {
     UserType user = (type.user() != null || !type.isArray() ? type : type.elementType()).user();

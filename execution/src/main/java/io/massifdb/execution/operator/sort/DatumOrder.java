@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.sort;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.Comparisons;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -43,9 +44,9 @@ public final class DatumOrder {
   }
 
   private static int compareBytes(BytesVector left, int leftRow, BytesVector right, int rightRow) {
-    if (left.type().kind() == TypeKind.JSONB) {
+    if (left.type().kind() == TypeKind.JSONB || left.type().keyOrder() != null) {
       return Comparisons.compare(
-          present(left.get(leftRow)), present(right.get(rightRow)), SqlType.JSONB);
+          present(left.get(leftRow)), present(right.get(rightRow)), left.type());
     }
     if (left.type().kind() != TypeKind.CHAR) {
       return left.compare(leftRow, right, rightRow);
@@ -74,6 +75,10 @@ public final class DatumOrder {
     return switch (left) {
       case Numeric numeric -> numeric.compareTo((Numeric) right);
       case Interval interval -> interval.compareTo((Interval) right);
+      case ArrayValue array when array.element().hasKeyOrder() ->
+          Comparisons.compare(left, right, SqlType.array(array.element()));
+      case RecordValue row when Each.any(row.types(), SqlType::hasKeyOrder) ->
+          Comparisons.compare(left, right, SqlType.RECORD);
       case ArrayValue array -> compareArrays(array, (ArrayValue) right);
       case RecordValue row -> compareLists(row.values(), ((RecordValue) right).values());
       case Boolean truth -> Boolean.compare(truth, (Boolean) right);
