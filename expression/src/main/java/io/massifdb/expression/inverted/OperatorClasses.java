@@ -1,0 +1,34 @@
+package io.massifdb.expression.inverted;
+
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// All operator classes of inverted indexes.
+public final class OperatorClasses {
+  private static final List<OperatorClass> ALL = list();
+
+  private OperatorClasses() {}
+
+  private static List<OperatorClass> list() {
+    List<OperatorClass> classes = new ArrayList<>();
+    return List.copyOf(classes);
+  }
+
+  public static List<OperatorClass> all() {
+    return ALL;
+  }
+
+  public static Optional<OperatorClass> named(String method, String name) {
+    return ALL.stream()
+        .filter(it -> it.method().equals(method) && it.name().equals(name))
+        .findFirst();
+  }
+
+  public static Optional<OperatorClass> defaultFor(String method, SqlType type) {
+    return ALL.stream()
+        .filter(it -> it.method().equals(method) && it.isDefault() && it.accepts().test(type))
+        .findFirst();
+  }
+}

@@ -1,0 +1,54 @@
+package io.massifdb.expression.inverted;
+
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.type.SqlType;
+import java.util.function.Consumer;
+
+/// Takes the values of a type apart into *terms*, strings of bytes under which an inverted index
+/// lists the rows.
+///
+/// The one rule: **when a condition is true of a value, the value's terms satisfy the condition's
+/// query.** The opposite need not hold, because every row that an index finds is tested again.
+///
+/// Terms are stored, so those of a value must never change (docs/formats/rows.md).
+public interface TermScheme {
+  /// Gives the terms of a value that is not NULL: of any length, in any order, repeated or not.
+  void terms(Object value, SqlType type, Consumer<byte[]> terms);
+
+  /// Whether [#query] knows the operator. It must not be true when an argument is NULL.
+  boolean supports(Operator operator);
+
+  /// The query for a supported operator whose other argument is not NULL.
+  TermQuery query(Operator operator, Object operand, EvaluationContext context);
+
+  /// An operator between an indexed column and an operand.
+  ///
+  /// @param columnFirst whether the column is the left argument
+  record Operator(String name, SqlType column, SqlType operand, boolean columnFirst) {
+    /// The name that it has with the column on the left: `@>` for `operand <@ column`. One without
+    /// a known mirror image gets a mark that no operator has.
+    public String nameWithColumnFirst() {
+      if (columnFirst) {
+        return name;
+      }
+      return switch (name) {
+        case "=", "<>", "&&", "@@", "@@@", "%", "-|-", "~=" -> name;
+        case "@>" -> "<@";
+        case "<@" -> "@>";
+        case "<" -> ">";
+        case ">" -> "<";
+        case "<=" -> ">=";
+        case ">=" -> "<=";
+        case "<<" -> ">>";
+        case ">>" -> "<<";
+        case "<<=" -> ">>=";
+        case ">>=" -> "<<=";
+        case "<%" -> "%>";
+        case "%>" -> "<%";
+        case "<<%" -> "%>>";
+        case "%>>" -> "<<%";
+        default -> "reversed " + name;
+      };
+    }
+  }
+}
