@@ -26,7 +26,7 @@ import org.postgresql.jdbc.PgConnection;
  *     isolation, read-only, schema, role, settings, client info and network timeout; statements are
  *     prepared again when used. Nobody notices.</td></tr>
  * <tr><td>while a query runs in autocommit mode</td><td>it runs again elsewhere; no row was seen
- *     yet.</td></tr>
+ *     yet. One that calls a user's volatile function counts as a write.</td></tr>
  * <tr><td>while the first statement of a transaction runs</td><td>the same, writes too: without
  *     COMMIT they left no trace.</td></tr>
  * <tr><td>later in a transaction</td><td>08006; the transaction is gone. Until {@code rollback()}

@@ -197,10 +197,28 @@ final class PhysicalLink {
           throw e;
         }
         dropPhysical();
-        if (!first || !mayRepeat(traits, inTransaction, e)) {
-          throw afterLoss(traits, inTransaction, e);
+        StatementTraits known = inTransaction ? traits : withFunctions(traits, e);
+        if (!first || !mayRepeat(known, inTransaction, e)) {
+          throw afterLoss(known, inTransaction, e);
         }
       }
+    }
+  }
+
+  /** A query in autocommit mode counts as a write unless another host says that it cannot be one. */
+  private StatementTraits withFunctions(StatementTraits traits, SQLException failure) {
+    if (!state.autoCommit || !traits.readOnly() || didNotRun(traits, failure)) {
+      return traits;
+    }
+    CalledFunctions called = new CalledFunctions(traits.sql());
+    if (called.isEmpty()) {
+      return traits;
+    }
+    try (Connection other = cluster.connect().connection()) {
+      return called.mayWrite(other) ? traits.writing() : traits;
+    } catch (SQLException e) {
+      failure.addSuppressed(e);
+      return traits.writing();
     }
   }
 

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
  * What the text of a statement tells about repeating it on another host. The guess is one-sided: a
  * text that looks doubtful counts as not repeatable and as leaving state behind.
  *
- * @param readOnly running it twice changes nothing
+ * @param sql the text; empty for a batch
+ * @param readOnly running it twice changes nothing, unless one of its {@link CalledFunctions} writes
  * @param mayCommit its outcome is unknown when the connection dies while it runs, even when it is
  *     the first of a transaction
  * @param rollsBack it ends the transaction without a trace
@@ -17,6 +18,7 @@ import java.util.regex.Pattern;
  * @param oneRequest the server answers it once, so it cannot have run in part between two answers
  */
 record StatementTraits(
+    String sql,
     boolean readOnly,
     boolean mayCommit,
     boolean rollsBack,
@@ -25,7 +27,7 @@ record StatementTraits(
     boolean oneRequest) {
 
   static final StatementTraits EMPTY =
-      new StatementTraits(true, false, false, false, SessionEffects.NONE, true);
+      new StatementTraits("", true, false, false, false, SessionEffects.NONE, true);
 
   private static final int FLAGS = Pattern.CASE_INSENSITIVE | Pattern.DOTALL;
   private static final Pattern LEADING_NOISE =
@@ -63,18 +65,25 @@ record StatementTraits(
     SessionEffects effects = SessionEffects.of(sql);
     boolean state = effects.untracked() || SESSION_STATE.matcher(text).find();
     boolean rollsBack = !several && isWholeRollback(word, text);
-    return new StatementTraits(reads, commits, rollsBack, state, effects, !several);
+    return new StatementTraits(sql, reads, commits, rollsBack, state, effects, !several);
   }
 
   /** The traits of a batch that gets another statement. A batch is never repeated as a read. */
   StatementTraits batchedWith(StatementTraits next) {
     return new StatementTraits(
+        "",
         false,
         mayCommit || next.mayCommit,
         false,
         leavesSessionState || next.leavesSessionState,
         effects.and(next.effects),
         false);
+  }
+
+  /** The traits of a query that turned out to call a function that may write. */
+  StatementTraits writing() {
+    return new StatementTraits(
+        sql, false, mayCommit, rollsBack, leavesSessionState, effects, oneRequest);
   }
 
   private static boolean isWholeRollback(String word, String text) {

@@ -129,6 +129,26 @@ class FailoverTest {
   }
 
   @Test
+  void aQueryIsRepeatedOnlyIfItsFunctionsCannotWrite() throws SQLException {
+    try (Connection c = connect();
+        Statement s = c.createStatement()) {
+      s.execute(
+          """
+          create function "Touch"(key int) returns int language sql
+            as 'update t set b = b where a = key returning a';
+          create function look(key int) returns text stable language sql
+            as 'select b from t where a = key'
+          """);
+      terminate();
+      assertThat(ask(c, "select upper(look(7))")).isEqualTo("ROW 7");
+      terminate();
+      assertThatThrownBy(() -> ask(c, "select public.\"Touch\" (7)"))
+          .satisfies(e -> assertThat(((SQLException) e).getSQLState()).isEqualTo("08007"));
+      assertThat(ask(c, "select \"Touch\"(7)")).isEqualTo("7");
+    }
+  }
+
+  @Test
   void theFirstStatementOfATransactionMoves() throws SQLException {
     try (Connection c = connect();
         Statement s = c.createStatement()) {
