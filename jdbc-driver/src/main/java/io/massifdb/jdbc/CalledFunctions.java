@@ -16,8 +16,28 @@ final class CalledFunctions {
   /** Words before a parenthesis that are not worth a question. */
   private static final Set<String> SYNTAX_AND_AGGREGATES =
       Set.of(
-          "all", "and", "any", "as", "avg", "cast", "coalesce", "count", "exists", "from", "in",
-          "join", "max", "min", "not", "on", "or", "over", "select", "sum", "using", "values",
+          "all",
+          "and",
+          "any",
+          "as",
+          "avg",
+          "cast",
+          "coalesce",
+          "count",
+          "exists",
+          "from",
+          "in",
+          "join",
+          "max",
+          "min",
+          "not",
+          "on",
+          "or",
+          "over",
+          "select",
+          "sum",
+          "using",
+          "values",
           "where");
 
   private static final String ANY_VOLATILE =

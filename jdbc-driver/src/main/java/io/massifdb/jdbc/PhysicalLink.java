@@ -205,7 +205,9 @@ final class PhysicalLink {
     }
   }
 
-  /** A query in autocommit mode counts as a write unless another host says that it cannot be one. */
+  /**
+   * A query in autocommit mode counts as a write unless another host says that it cannot be one.
+   */
   private StatementTraits withFunctions(StatementTraits traits, SQLException failure) {
     if (!state.autoCommit || !traits.readOnly() || didNotRun(traits, failure)) {
       return traits;

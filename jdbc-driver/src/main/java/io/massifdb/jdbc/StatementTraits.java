@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
  * text that looks doubtful counts as not repeatable and as leaving state behind.
  *
  * @param sql the text; empty for a batch
- * @param readOnly running it twice changes nothing, unless one of its {@link CalledFunctions} writes
+ * @param readOnly running it twice changes nothing, unless one of its {@link CalledFunctions}
+ *     writes
  * @param mayCommit its outcome is unknown when the connection dies while it runs, even when it is
  *     the first of a transaction
  * @param rollsBack it ends the transaction without a trace

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,10 +79,11 @@ class PsqlComparisonTest {
     assertThat(ours.errors()).isEqualTo(Files.readString(errors).replace("psql:", ""));
   }
 
-  @Test
-  void aScriptLooksAsInPsql() throws IOException, InterruptedException {
-    Path script = folder.resolve("like-psql.sql");
-    try (InputStream resource = getClass().getResourceAsStream("like-psql.sql")) {
+  @ParameterizedTest
+  @ValueSource(strings = {"like-psql.sql", "routines-like-psql.sql"})
+  void aScriptLooksAsInPsql(String name) throws IOException, InterruptedException {
+    Path script = folder.resolve(name);
+    try (InputStream resource = getClass().getResourceAsStream(name)) {
       String text = new String(resource.readAllBytes(), UTF_8);
       Files.writeString(
           script, text.replace("shell-copy.csv", folder.resolve("copy.csv").toString()));

@@ -382,6 +382,10 @@ public final class Session implements AutoCloseable {
     return target.isEmbedded() ? target.toString() : link.address();
   }
 
+  public boolean hasConformingStrings() {
+    return link.executor().getStandardConformingStrings();
+  }
+
   public String serverVersion() {
     return link.executor().getServerVersion();
   }

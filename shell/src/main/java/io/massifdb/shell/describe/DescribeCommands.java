@@ -1,6 +1,7 @@
 package io.massifdb.shell.describe;
 
 import io.massifdb.shell.input.MetaArguments;
+import io.massifdb.shell.input.SqlToken;
 import io.massifdb.shell.output.Output;
 import io.massifdb.shell.output.ResultTable;
 import io.massifdb.shell.system.ShellException;
@@ -43,8 +44,8 @@ public final class DescribeCommands {
       case "dx" -> extensions(arguments.nextName(), plus);
       case "l", "list" -> databases(arguments.nextName());
       case "dp", "z" -> privileges(arguments.nextName());
-      case "sv" -> show("pg_get_viewdef", "pg_class", "relname", arguments.require(name));
-      case "sf" -> show("pg_get_functiondef", "pg_proc", "proname", arguments.require(name));
+      case "sv" -> view(arguments.require(name));
+      case "sf" -> function(arguments.rest());
       default -> {
         return false;
       }
@@ -308,23 +309,28 @@ public final class DescribeCommands {
             .titled("Access privileges"));
   }
 
-  /** The text of a view or function. */
-  private void show(String function, String table, String column, String name)
-      throws SQLException, ShellException {
-    boolean isView = table.equals("pg_class");
+  private void view(String name) throws SQLException, ShellException {
     ResultTable found =
         catalog.query(
-            "SELECT pg_catalog."
-                + function
-                + "(o.oid) FROM pg_catalog."
-                + table
-                + " o WHERE true"
-                + NamePattern.parse(name.replaceFirst(".*\\.", "").replaceFirst("\\(.*", ""))
-                    .conditions("", "o." + column, isView ? "o.relkind IN ('v','m')" : ""));
+            "SELECT pg_catalog.pg_get_viewdef(o.oid) FROM pg_catalog.pg_class o WHERE true"
+                + NamePattern.parse(name.replaceFirst(".*\\.", ""))
+                    .conditions("", "o.relname", "o.relkind IN ('v','m')"));
     if (found.rows().isEmpty()) {
-      throw new ShellException((isView ? "view" : "function") + " \"" + name + "\" does not exist");
+      throw new ShellException("view \"" + name + "\" does not exist");
     }
-    String head = isView ? "CREATE OR REPLACE VIEW " + name + " AS\n" : "";
-    output.message(head + found.value(0, 0, ""));
+    output.message("CREATE OR REPLACE VIEW " + name + " AS\n" + found.value(0, 0, ""));
+  }
+
+  /** The server finds the routine: by its name if that is unique, or by its argument types. */
+  private void function(String signature) throws SQLException, ShellException {
+    if (signature.isBlank()) {
+      throw new ShellException("function name is required");
+    }
+    String sql =
+        "SELECT pg_catalog.pg_get_functiondef(%s::pg_catalog.%s)"
+            .formatted(
+                SqlToken.literal(signature.strip()),
+                signature.contains("(") ? "regprocedure" : "regproc");
+    output.message(catalog.query(sql).value(0, 0, "").stripTrailing());
   }
 }

@@ -64,7 +64,7 @@ final class DescribeRelation {
         heads,
         heads.stream().map(head -> false).toList(),
         rows,
-        footers(oid, kind, plus));
+        RelationFooters.of(catalog, oid, kind, plus));
   }
 
   private static String title(char kind) {
@@ -90,99 +90,9 @@ final class DescribeRelation {
     };
   }
 
-  private List<String> footers(String oid, char kind, boolean plus) throws SQLException {
-    List<String> footers = new ArrayList<>();
-    if (kind == 'v' || kind == 'm') {
-      if (plus) {
-        footers.add("View definition:");
-        footers.add(one("SELECT pg_catalog.pg_get_viewdef('" + oid + "'::pg_catalog.oid, true)"));
-      }
-      return footers;
-    }
-    indexes(oid, footers);
-    constraints(oid, "c", "Check constraints:", "conrelid", "    \"", footers);
-    constraints(oid, "f", "Foreign-key constraints:", "conrelid", "    \"", footers);
-    references(oid, footers);
-    return footers;
-  }
-
   private String one(String sql) throws SQLException {
     ResultTable table = catalog.query(sql);
     return table.rows().isEmpty() ? "" : table.value(0, 0, "");
-  }
-
-  private void indexes(String oid, List<String> footers) throws SQLException {
-    ResultTable raw =
-        catalog.query(
-            "SELECT c.relname, i.indisprimary, i.indisunique,"
-                + " pg_catalog.pg_get_indexdef(i.indexrelid, 0, true), con.contype, i.indisvalid"
-                + " FROM pg_catalog.pg_index i"
-                + " JOIN pg_catalog.pg_class c ON c.oid = i.indexrelid"
-                + " LEFT JOIN pg_catalog.pg_constraint con ON con.conrelid = i.indrelid"
-                + " AND con.conindid = i.indexrelid AND con.contype IN ('p','u','x')"
-                + " WHERE i.indrelid = '"
-                + oid
-                + "' ORDER BY i.indisprimary DESC, c.relname");
-    for (int i = 0; i < raw.rows().size(); i++) {
-      if (i == 0) {
-        footers.add("Indexes:");
-      }
-      String definition = raw.value(i, 3, "");
-      int using = definition.indexOf(" USING ");
-      StringBuilder line = new StringBuilder("    \"").append(raw.value(i, 0, "")).append('"');
-      if (raw.value(i, 1, "f").equals("t")) {
-        line.append(" PRIMARY KEY,");
-      } else if (raw.value(i, 2, "f").equals("t")) {
-        line.append(raw.value(i, 4, "").equals("u") ? " UNIQUE CONSTRAINT," : " UNIQUE,");
-      }
-      line.append(' ').append(using < 0 ? definition : definition.substring(using + 7));
-      line.append(raw.value(i, 5, "t").equals("t") ? "" : " INVALID");
-      footers.add(line.toString());
-    }
-  }
-
-  private void constraints(
-      String oid, String type, String head, String column, String prefix, List<String> footers)
-      throws SQLException {
-    ResultTable raw =
-        catalog.query(
-            "SELECT r.conname, pg_catalog.pg_get_constraintdef(r.oid, true)"
-                + " FROM pg_catalog.pg_constraint r WHERE r."
-                + column
-                + " = '"
-                + oid
-                + "' AND r.contype = '"
-                + type
-                + "' ORDER BY r.conname");
-    for (int i = 0; i < raw.rows().size(); i++) {
-      if (i == 0) {
-        footers.add(head);
-      }
-      footers.add(prefix + raw.value(i, 0, "") + "\" " + raw.value(i, 1, ""));
-    }
-  }
-
-  private void references(String oid, List<String> footers) throws SQLException {
-    ResultTable raw =
-        catalog.query(
-            "SELECT c.relname, r.conname, pg_catalog.pg_get_constraintdef(r.oid, true)"
-                + " FROM pg_catalog.pg_constraint r"
-                + " JOIN pg_catalog.pg_class c ON c.oid = r.conrelid"
-                + " WHERE r.confrelid = '"
-                + oid
-                + "' AND r.contype = 'f' ORDER BY r.conname");
-    for (int i = 0; i < raw.rows().size(); i++) {
-      if (i == 0) {
-        footers.add("Referenced by:");
-      }
-      footers.add(
-          "    TABLE \""
-              + raw.value(i, 0, "")
-              + "\" CONSTRAINT \""
-              + raw.value(i, 1, "")
-              + "\" "
-              + raw.value(i, 2, ""));
-    }
   }
 
   private ResultTable sequence(String oid, String name) throws SQLException {

@@ -34,6 +34,8 @@ public final class SqlLexer {
   private boolean escapes;
   private String dollarTag = "";
   private Stop stop = Stop.LINE_END;
+  private RoutineBody body = RoutineBody.START;
+  private boolean alwaysEscapes;
 
   public SqlLexer() {}
 
@@ -43,12 +45,20 @@ public final class SqlLexer {
     comments = other.comments;
     escapes = other.escapes;
     dollarTag = other.dollarTag;
+    body = other.body;
+    alwaysEscapes = other.alwaysEscapes;
+  }
+
+  /** Follows the session's {@code standard_conforming_strings}. */
+  public void conformingStrings(boolean on) {
+    alwaysEscapes = !on;
   }
 
   public void reset() {
     mode = Mode.NORMAL;
     parentheses = 0;
     comments = 0;
+    body = RoutineBody.START;
   }
 
   public Mode mode() {
@@ -94,7 +104,7 @@ public final class SqlLexer {
     switch (c) {
       case '\'' -> {
         mode = Mode.QUOTE;
-        escapes = isEscapePrefix(line, at);
+        escapes = alwaysEscapes || isEscapePrefix(line, at);
         return at + 1;
       }
       case '"' -> {
@@ -105,7 +115,8 @@ public final class SqlLexer {
       case '(', '[' -> parentheses++;
       case ')', ']' -> parentheses = Math.max(0, parentheses - 1);
       case ';' -> {
-        if (parentheses == 0) {
+        if (parentheses == 0 && body.depth() == 0) {
+          body = RoutineBody.START;
           stop = Stop.SEMICOLON;
           return at;
         }
@@ -130,7 +141,9 @@ public final class SqlLexer {
           return at + 2;
         }
         if (isWord(c)) {
-          return wordEnd(line, at);
+          int end = wordEnd(line, at);
+          body = parentheses == 0 ? body.after(line, at, end) : body;
+          return end;
         }
       }
     }

@@ -99,14 +99,23 @@ public final class HelpText {
         "BEGIN",
         "BEGIN [ISOLATION LEVEL SERIALIZABLE | REPEATABLE READ | READ COMMITTED] [READ ONLY | READ"
             + " WRITE]");
+    STATEMENTS.put("CALL", "CALL procedure(argument, ...)");
     STATEMENTS.put("COMMIT", "COMMIT [WORK]");
     STATEMENTS.put(
         "COPY",
         "COPY table [(column, ...)] FROM STDIN | TO STDOUT [WITH (FORMAT csv, HEADER, ...)]");
     STATEMENTS.put(
+        "CREATE FUNCTION",
+        "CREATE [OR REPLACE] FUNCTION name([OUT] [argument] type [DEFAULT expression], ...) RETURNS"
+            + " [SETOF] type LANGUAGE sql | plpgsql [IMMUTABLE | STABLE] [STRICT] AS $$ body $$");
+    STATEMENTS.put(
         "CREATE INDEX",
         "CREATE [UNIQUE] INDEX [IF NOT EXISTS] [name] ON table (column [ASC|DESC], ...) [INCLUDE"
             + " (column, ...)] [WHERE condition]");
+    STATEMENTS.put(
+        "CREATE POLICY",
+        "CREATE POLICY name ON table [FOR SELECT | INSERT | UPDATE | DELETE] [TO role, ...] [USING"
+            + " (condition)] [WITH CHECK (condition)]");
     STATEMENTS.put(
         "CREATE SEQUENCE",
         "CREATE SEQUENCE [IF NOT EXISTS] name [INCREMENT n] [START n] [MINVALUE n] [MAXVALUE n]"
@@ -115,9 +124,14 @@ public final class HelpText {
         "CREATE TABLE",
         "CREATE TABLE [IF NOT EXISTS] name (column type [NOT NULL] [DEFAULT expression] [PRIMARY"
             + " KEY] [UNIQUE] [REFERENCES table], ..., [constraint, ...])");
+    STATEMENTS.put(
+        "CREATE TRIGGER",
+        "CREATE TRIGGER name BEFORE | AFTER | INSTEAD OF event [OR event] ON table [FOR EACH ROW]"
+            + " [WHEN (condition)] EXECUTE FUNCTION function(argument, ...)");
     STATEMENTS.put("CREATE VIEW", "CREATE [OR REPLACE] VIEW name [(column, ...)] AS query");
     STATEMENTS.put(
         "DELETE", "DELETE FROM table [USING from] [WHERE condition] [RETURNING expression, ...]");
+    STATEMENTS.put("DO", "DO $$ [DECLARE name type; ...] BEGIN statement; ... END $$");
     STATEMENTS.put("DROP INDEX", "DROP INDEX [IF EXISTS] name, ... [CASCADE | RESTRICT]");
     STATEMENTS.put("DROP TABLE", "DROP TABLE [IF EXISTS] name, ... [CASCADE | RESTRICT]");
     STATEMENTS.put("DROP VIEW", "DROP VIEW [IF EXISTS] name, ... [CASCADE | RESTRICT]");

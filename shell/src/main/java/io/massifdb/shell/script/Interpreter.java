@@ -175,6 +175,7 @@ public final class Interpreter {
       if (query.isEmpty()) {
         at = skipBlanks(line, at);
         queryLine = source.line();
+        lexer.conformingStrings(session.hasConformingStrings());
       }
       int stop = lexer.advance(line, at);
       SqlLexer.Stop why = lexer.stop();
