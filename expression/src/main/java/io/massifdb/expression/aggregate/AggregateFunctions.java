@@ -1,5 +1,7 @@
 package io.massifdb.expression.aggregate;
 
+import java.util.function.BinaryOperator;
+
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
@@ -75,7 +77,12 @@ public final class AggregateFunctions {
     registerOrderedSets(registry);
   }
 
-  private static void registerPairs(FunctionRegistry registry) {
+  /// An aggregate that combines the values that are not NULL by an associative step.
+public static Accumulator fold(SqlType type, BinaryOperator<Object> step) {
+return new FoldAccumulator(type, step);
+}
+
+private static void registerPairs(FunctionRegistry registry) {
     for (PairAccumulator.Kind kind : PairAccumulator.Kind.values()) {
       String result = kind == PairAccumulator.Kind.REGR_COUNT ? "int8" : "float8";
       registry.aggregate(

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// An accumulator that keeps one object of state for each group.
 ///
 /// @param <S> the state of a group
-abstract class BoxedAccumulator<S> implements Accumulator {
+public abstract class BoxedAccumulator<S> implements Accumulator {
   private static final long GROUP_BYTES = 96;
 
   private final List<@Nullable S> states = new ArrayList<>();
@@ -24,11 +24,11 @@ abstract class BoxedAccumulator<S> implements Accumulator {
     }
   }
 
-  final @Nullable S get(int group) {
+  protected final @Nullable S get(int group) {
     return states.get(group);
   }
 
-  final S getOrMake(int group, Supplier<S> empty) {
+  protected final S getOrMake(int group, Supplier<S> empty) {
     S state = states.get(group);
     if (state == null) {
       state = empty.get();
@@ -47,7 +47,12 @@ abstract class BoxedAccumulator<S> implements Accumulator {
     keptBytes += Footprint.of(value);
   }
 
-  /// As [#kept], for a value that takes the place of another.
+  /// As [#kept], for what is no datum; negative when a state has shrunk.
+protected final void grown(long bytes) {
+keptBytes += bytes;
+}
+
+/// As [#kept], for a value that takes the place of another.
   final void replaced(@Nullable Object before, Object after) {
     keptBytes += Footprint.of(after) - (before == null ? 0 : Footprint.of(before));
   }

@@ -1,5 +1,7 @@
 package io.massifdb.expression.eval;
 
+import io.massifdb.expression.type.TypeKind;
+
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.BytesVector;
@@ -31,6 +33,7 @@ final class LikeKernel extends CompiledExpression {
     boolean isLike = call.function().isOperator() && (name.equals("~~") || name.equals("!~~"));
     if (!isLike
         || !text.type().kind().isText()
+|| text.type().kind() == TypeKind.CITEXT
         || !(call.arguments().get(1) instanceof Expression.Constant constant)
         || !(constant.value() instanceof String pattern)
         || pattern.indexOf('_') >= 0

@@ -1,5 +1,10 @@
 package io.massifdb.expression.function;
 
+import io.massifdb.expression.bit.BitFunctions;
+import io.massifdb.expression.citext.CitextFunctions;
+import io.massifdb.expression.money.MoneyFunctions;
+import io.massifdb.expression.range.RangeFunctions;
+
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.aggregate.AggregateFunctions;
@@ -78,6 +83,10 @@ public final class FunctionLibrary {
     AggregateFunctions.register(registry);
     registry.since(6);
     ComparisonFunctions.registerDataTypes(registry);
+BitFunctions.register(registry);
+RangeFunctions.register(registry);
+MoneyFunctions.register(registry);
+CitextFunctions.register(registry);
     List<Function> functions = new ArrayList<>(registry.build());
     functions.addAll(DerivedFunctions.of(functions));
     return List.copyOf(functions);

@@ -1,5 +1,7 @@
 package io.massifdb.expression.function;
 
+import io.massifdb.expression.range.RangeType;
+
 import io.massifdb.expression.type.CommonType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -19,6 +21,7 @@ record Polymorphism(@Nullable SqlType element, @Nullable SqlType compatible) {
       return NONE;
     }
     SqlType element = null;
+boolean hasRange = false;
     List<SqlType> compatible = new ArrayList<>();
     for (int i = 0; i < actual.size(); i++) {
       SqlType from = actual.get(i);
@@ -33,7 +36,15 @@ record Polymorphism(@Nullable SqlType element, @Nullable SqlType compatible) {
         return null;
       }
       SqlType part = (isArray ? from.elementType() : from).withoutModifiers();
-      if (kind == TypeKind.ANYCOMPATIBLE || kind == TypeKind.ANYCOMPATIBLEARRAY) {
+      if (isRange(kind)) {
+RangeType ranges = RangeType.of(from);
+if (ranges == null || ranges.isMultirange() != isMultirange(kind)) {
+return null;
+}
+hasRange = true;
+part = ranges.subtype();
+}
+if (kind == TypeKind.ANYCOMPATIBLERANGE || kind == TypeKind.ANYCOMPATIBLEMULTIRANGE || kind == TypeKind.ANYCOMPATIBLE || kind == TypeKind.ANYCOMPATIBLEARRAY) {
         compatible.add(part);
       } else if (element == null) {
         element = part;
@@ -41,9 +52,10 @@ record Polymorphism(@Nullable SqlType element, @Nullable SqlType compatible) {
         return null;
       }
     }
-    if (declared.stream().anyMatch(it -> isRange(it.kind()))) {
-      return null;
-    }
+    // The subtype alone does not say which range type is meant.
+if (!hasRange && declared.stream().anyMatch(it -> isRange(it.kind()))) {
+return null;
+}
     boolean unknownEnum =
         element == null && declared.stream().anyMatch(it -> it.kind() == TypeKind.ANYENUM);
     SqlType common = compatible.isEmpty() ? null : CommonType.of(compatible);
@@ -53,8 +65,18 @@ record Polymorphism(@Nullable SqlType element, @Nullable SqlType compatible) {
   }
 
   private static boolean isRange(TypeKind kind) {
-    return kind.catalogName().endsWith("range");
-  }
+    return kind == TypeKind.ANYRANGE || kind == TypeKind.ANYCOMPATIBLERANGE || isMultirange(kind);
+}
+
+private static boolean isMultirange(TypeKind kind) {
+return kind == TypeKind.ANYMULTIRANGE || kind == TypeKind.ANYCOMPATIBLEMULTIRANGE;
+}
+
+/// The declared type itself, to which nothing converts, when the subtype has no such ranges.
+private static SqlType rangeOf(@Nullable SqlType subtype, SqlType declared) {
+SqlType range = subtype == null ? null : RangeType.over(subtype, isMultirange(declared.kind()));
+return range == null ? declared : range;
+}
 
   /// The type that an actual argument must have; literals alone count as text.
   SqlType argument(SqlType declared, SqlType actual) {
@@ -62,6 +84,8 @@ record Polymorphism(@Nullable SqlType element, @Nullable SqlType compatible) {
       case ANY -> actual.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : actual;
       case ANYELEMENT, ANYNONARRAY, ANYENUM -> element == null ? SqlType.TEXT : element;
       case ANYARRAY -> arrayOf(element, actual);
+case ANYRANGE, ANYMULTIRANGE -> rangeOf(element, declared);
+case ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> rangeOf(compatible, declared);
       case ANYCOMPATIBLE -> compatible == null ? SqlType.TEXT : compatible;
       case ANYCOMPATIBLEARRAY -> arrayOf(compatible, actual);
       default -> declared;
@@ -84,7 +108,10 @@ record Polymorphism(@Nullable SqlType element, @Nullable SqlType compatible) {
           element != null && element.isArray()
               ? element
               : SqlType.array(element == null ? SqlType.TEXT : element);
-      case ANYCOMPATIBLEARRAY -> SqlType.array(compatible == null ? SqlType.TEXT : compatible);
+      case ANYRANGE, ANYMULTIRANGE -> rangeOf(element, declared);
+case ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> rangeOf(compatible, declared);
+case ARRAY -> isRange(declared.elementType().kind()) ? SqlType.array(rangeOf(element, declared.elementType())) : declared;
+case ANYCOMPATIBLEARRAY -> SqlType.array(compatible == null ? SqlType.TEXT : compatible);
       default -> declared;
     };
   }

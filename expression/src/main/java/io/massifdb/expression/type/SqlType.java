@@ -287,7 +287,7 @@ public record SqlType(
           + (precision < 0 ? "" : "(" + precision + ")");
     }
     if (precision < 0) {
-      return kind == TypeKind.CHAR ? "bpchar" : kind.sqlName();
+      return kind == TypeKind.CHAR ? "bpchar" : kind == TypeKind.BIT ? "\"bit\"" : kind.sqlName();
     }
     return switch (kind) {
       case NUMERIC -> "numeric(" + precision + "," + scale + ")";

@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.expression.bit.BitType;
+
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -83,7 +85,8 @@ final class TypeNames {
       case "float" -> new Read(floating(in), false);
       case "time", "timestamp" -> new Read(dateTime(in, name), false);
       case "interval" -> new Read(intervalFields(in, SqlType.INTERVAL), false);
-      case "bit", "varbit" -> throw in.unsupported("type " + name, word);
+      case "bit" -> new Read(bits(in, qualified), false);
+case "varbit" -> new Read(withLength(in, SqlType.of(TypeKind.VARBIT)), false);
       default -> new Read(modified(in, named(in, word, name, parts)), false);
     };
   }
@@ -97,7 +100,7 @@ final class TypeNames {
     // Users could give these names to types of their own before there were such built-in ones.
     if (type != null
         && parts.size() == 1
-        && (type.isArray() ? type.elementType() : type).kind().dataType() != null) {
+        && type.kind().category() != 'V' && (type.isArray() ? type.elementType() : type).kind().dataType() != null) {
       return SqlType.named(parts);
     }
     if (type == null && parts.size() == 1) {
@@ -132,19 +135,27 @@ final class TypeNames {
     return type.precision() < 0 ? SqlType.character(1) : type;
   }
 
-  private static SqlType withLength(QueryParser in, SqlType type) {
+  private static SqlType bits(QueryParser in, boolean qualified) {
+boolean varying = in.accept("varying");
+SqlType type = withLength(in, SqlType.of(varying ? TypeKind.VARBIT : TypeKind.BIT));
+boolean hasLength = varying || qualified || type.precision() >= 0 || in.at(MassifGrammarConstants.SCONST);
+return hasLength ? type : new SqlType(TypeKind.BIT, 1, -1, null);
+}
+
+private static SqlType withLength(QueryParser in, SqlType type) {
     if (!in.at(MassifGrammarConstants.LPAREN)) {
       return type;
     }
     SqlToken at = in.peek(2);
     List<Integer> modifiers = modifiers(in);
     int length = modifiers.getFirst();
-    String name = type.kind() == TypeKind.CHAR ? "char" : "varchar";
+    String name = type.kind() == TypeKind.CHAR ? "char" : type.kind().catalogName();
+int lengthMax = type.kind().category() == 'V' ? BitType.LENGTH_MAX : 10_485_760;
     if (length < 1) {
       throw invalidModifier(in, at, "length for type " + name + " must be at least 1");
     }
-    if (length > 10_485_760) {
-      throw invalidModifier(in, at, "length for type " + name + " cannot exceed 10485760");
+    if (length > lengthMax) {
+      throw invalidModifier(in, at, "length for type " + name + " cannot exceed " + lengthMax);
     }
     return new SqlType(type.kind(), length, -1, null);
   }
@@ -241,7 +252,7 @@ final class TypeNames {
         }
         yield SqlType.numeric(precision, scale);
       }
-      case TEXT, VARCHAR, CHAR ->
+      case TEXT, VARCHAR, CHAR, BIT, VARBIT ->
           withLength(in, type.kind() == TypeKind.TEXT ? SqlType.VARCHAR : type);
       case TIMESTAMPTZ, TIMESTAMP, TIME, TIMETZ ->
           new SqlType(type.kind(), Math.min(modifiers(in).getFirst(), 6), -1, null);
@@ -290,7 +301,7 @@ final class TypeNames {
       return false;
     }
     switch (word.value) {
-      case "double", "character", "char", "nchar", "national" -> {
+      case "bit", "varbit", "double", "character", "char", "nchar", "national" -> {
         while (in.peek(i).is("precision") || in.peek(i).is("varying") || in.peek(i).is("char")) {
           i++;
         }

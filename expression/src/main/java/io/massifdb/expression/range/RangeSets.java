@@ -1,0 +1,69 @@
+package io.massifdb.expression.range;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Sets of values as lists of ranges that are in order, not empty, and neither overlap nor touch.
+final class RangeSets {
+  private RangeSets() {}
+
+  /// The set that any ranges cover.
+  static List<Range> of(List<Range> ranges) {
+    List<Range> set = new ArrayList<>();
+    for (Range range : ranges.stream().filter(it -> !it.isEmpty()).sorted().toList()) {
+      if (!set.isEmpty() && (set.getLast().overlaps(range) || set.getLast().isAdjacent(range))) {
+        set.add(set.removeLast().hull(range));
+      } else {
+        set.add(range);
+      }
+    }
+    return set;
+  }
+
+  static Range hull(List<Range> set) {
+    return set.isEmpty() ? Range.EMPTY : new Range(set.getFirst().lower(), set.getLast().upper());
+  }
+
+  static List<Range> union(List<Range> left, List<Range> right) {
+    return of(Stream.concat(left.stream(), right.stream()).toList());
+  }
+
+  static List<Range> intersection(List<Range> left, List<Range> right) {
+    List<Range> set = new ArrayList<>();
+    int i = 0;
+    int j = 0;
+    while (i < left.size() && j < right.size()) {
+      Range common = left.get(i).intersection(right.get(j));
+      if (!common.isEmpty()) {
+        set.add(common);
+      }
+      if (left.get(i).upper().compareTo(right.get(j).upper()) < 0) {
+        i++;
+      } else {
+        j++;
+      }
+    }
+    return set;
+  }
+
+  static List<Range> difference(List<Range> left, List<Range> right) {
+    return intersection(left, complement(right));
+  }
+
+  private static List<Range> complement(List<Range> set) {
+    List<Range> gaps = new ArrayList<>();
+    Bound from = new Bound(null, false, true);
+    for (Range range : set) {
+      if (range.lower().value() != null) {
+        gaps.add(new Range(from, range.lower().opposite()));
+      }
+      if (range.upper().value() == null) {
+        return gaps;
+      }
+      from = range.upper().opposite();
+    }
+    gaps.add(new Range(from, new Bound(null, false, false)));
+    return gaps;
+  }
+}

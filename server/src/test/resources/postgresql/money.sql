@@ -1,0 +1,14 @@
+SELECT '12.345'::money, '$1,234,567.8'::money, '-$3'::money, '($4.50)'::money, ' $ -5 '::money, '.5'::money, '-92233720368547758.08'::money, 12::money, 12.345::money, 5::int8::money, '12.34'::money::numeric;
+SELECT '92233720368547758.08'::money;
+SELECT '12x'::money;
+SELECT 1.5::float8::money;
+SELECT m + m, m - '1', m * 3, 3 * m, m * 1.5::float8, m / 3, m / 3.0::float8, m / '2'::money, m * 0.5, m > '10', m::text, to_json(m) FROM (VALUES ('10.01'::money)) v (m);
+SELECT '1'::money / 0;
+SELECT '1'::money + 1;
+SELECT '92233720368547758.07'::money + '1';
+CREATE TABLE prices (p money PRIMARY KEY, q money DEFAULT 0, a money[]);
+INSERT INTO prices VALUES (5, 1.25, '{1,"$2,000"}'), ('-7.5', NULL, NULL);
+INSERT INTO prices (p) VALUES (1000);
+SELECT * FROM prices WHERE p > '-100' ORDER BY p;
+SELECT sum(p), min(p), max(q), count(DISTINCT q) FROM prices;
+DROP TABLE prices;
