@@ -16,7 +16,7 @@ SELECT '{[1,2)'::int4multirange;
 SELECT '[1,2)'::int4multirange;
 CREATE TABLE spans (r numrange PRIMARY KEY);
 INSERT INTO spans VALUES ('empty'), ('(,)'), ('(,2)'), ('(,2]'), ('[1,2.0)'), ('(1,2]'), ('[2,2]'), ('[2,3)'), ('(2,)'), ('[1,5]');
-INSERT INTO spans VALUES ('[1.0,2)');
+INSERT INTO spans VALUES ('[1,2)');
 SELECT r, lower(r), upper(r), isempty(r), lower_inc(r), upper_inc(r), lower_inf(r), upper_inf(r), r @> 2.0, 1.0 <@ r FROM spans ORDER BY r;
 SELECT a.r, b.r, a.r < b.r, a.r @> b.r, a.r <@ b.r, a.r && b.r, a.r << b.r, a.r >> b.r, a.r &< b.r, a.r &> b.r, a.r -|- b.r, a.r * b.r = b.r * a.r, range_merge(a.r, b.r) = range_merge(b.r, a.r) FROM spans a, spans b ORDER BY 1, 2;
 SELECT r FROM spans WHERE r > '[1,2)' AND r <= '[2,3)' ORDER BY r DESC;

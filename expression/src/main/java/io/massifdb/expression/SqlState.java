@@ -15,9 +15,9 @@ public record SqlState(String code) {
   public static final SqlState DATA_EXCEPTION = new SqlState("22000");
   public static final SqlState STRING_DATA_RIGHT_TRUNCATION = new SqlState("22001");
   public static final SqlState STRING_DATA_LENGTH_MISMATCH = new SqlState("22026");
-public static final SqlState COLLATION_MISMATCH = new SqlState("42P21");
-public static final SqlState INDETERMINATE_COLLATION = new SqlState("42P22");
-public static final SqlState NUMERIC_VALUE_OUT_OF_RANGE = new SqlState("22003");
+  public static final SqlState COLLATION_MISMATCH = new SqlState("42P21");
+  public static final SqlState INDETERMINATE_COLLATION = new SqlState("42P22");
+  public static final SqlState NUMERIC_VALUE_OUT_OF_RANGE = new SqlState("22003");
   public static final SqlState NULL_VALUE_NOT_ALLOWED = new SqlState("22004");
   public static final SqlState INVALID_DATETIME_FORMAT = new SqlState("22007");
   public static final SqlState DATETIME_FIELD_OVERFLOW = new SqlState("22008");

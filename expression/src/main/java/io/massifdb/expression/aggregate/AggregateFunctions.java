@@ -1,7 +1,5 @@
 package io.massifdb.expression.aggregate;
 
-import java.util.function.BinaryOperator;
-
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
@@ -9,6 +7,7 @@ import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BinaryOperator;
 
 /// The aggregates: what they take and give, and which accumulator computes them.
 public final class AggregateFunctions {
@@ -78,11 +77,11 @@ public final class AggregateFunctions {
   }
 
   /// An aggregate that combines the values that are not NULL by an associative step.
-public static Accumulator fold(SqlType type, BinaryOperator<Object> step) {
-return new FoldAccumulator(type, step);
-}
+  public static Accumulator fold(SqlType type, BinaryOperator<Object> step) {
+    return new FoldAccumulator(type, step);
+  }
 
-private static void registerPairs(FunctionRegistry registry) {
+  private static void registerPairs(FunctionRegistry registry) {
     for (PairAccumulator.Kind kind : PairAccumulator.Kind.values()) {
       String result = kind == PairAccumulator.Kind.REGR_COUNT ? "int8" : "float8";
       registry.aggregate(

@@ -48,11 +48,11 @@ public abstract class BoxedAccumulator<S> implements Accumulator {
   }
 
   /// As [#kept], for what is no datum; negative when a state has shrunk.
-protected final void grown(long bytes) {
-keptBytes += bytes;
-}
+  protected final void grown(long bytes) {
+    keptBytes += bytes;
+  }
 
-/// As [#kept], for a value that takes the place of another.
+  /// As [#kept], for a value that takes the place of another.
   final void replaced(@Nullable Object before, Object after) {
     keptBytes += Footprint.of(after) - (before == null ? 0 : Footprint.of(before));
   }

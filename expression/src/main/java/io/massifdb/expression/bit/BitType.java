@@ -1,20 +1,20 @@
 package io.massifdb.expression.bit;
 
-import java.util.Arrays;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.BinaryFormat;
 import io.massifdb.expression.codec.ByteReader;
 import io.massifdb.expression.codec.ByteWriter;
-import io.massifdb.expression.type.Casts;
-import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.memory.Headroom;
-import io.massifdb.expression.type.KeyOrder;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.SqlType;
-import java.nio.charset.StandardCharsets;
 import io.massifdb.expression.text.TextEncoding;
+import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.DataType;
+import io.massifdb.expression.type.KeyOrder;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /// `bit` and `bit varying`. A datum is the bits from the left, filled up to bytes with zeros, and a
 /// last byte that counts those zeros. Functions work on the digits.
@@ -58,8 +58,10 @@ public final class BitType implements DataType, KeyOrder {
       int point = text.codePointAt(i);
       int digit = point < 128 ? Character.digit(point, radix) : -1;
       if (digit < 0) {
-        throw new SqlException(SqlState.INVALID_TEXT_REPRESENTATION,
-            "\"%s\" is not a valid %s digit".formatted(Character.toString(point), radix == 2 ? "binary" : "hexadecimal"));
+        throw new SqlException(
+            SqlState.INVALID_TEXT_REPRESENTATION,
+            "\"%s\" is not a valid %s digit"
+                .formatted(Character.toString(point), radix == 2 ? "binary" : "hexadecimal"));
       }
       digits.append(Integer.toBinaryString(digit + radix).substring(1));
     }
@@ -103,7 +105,8 @@ public final class BitType implements DataType, KeyOrder {
   }
 
   @Override
-  public Object convert(Object value, SqlType from, SqlType to, boolean explicit, EvaluationContext context) {
+  public Object convert(
+      Object value, SqlType from, SqlType to, boolean explicit, EvaluationContext context) {
     if (value instanceof Long number) {
       int length = Math.max(1, to.precision());
       StringBuilder digits = new StringBuilder(length);
@@ -132,12 +135,17 @@ public final class BitType implements DataType, KeyOrder {
     }
     if (!explicit) {
       throw varying
-          ? new SqlException(SqlState.STRING_DATA_RIGHT_TRUNCATION, "bit string too long for type " + type.sqlName())
-          : new SqlException(SqlState.STRING_DATA_LENGTH_MISMATCH, "bit string length " + length + " does not match type bit(" + wanted + ")");
+          ? new SqlException(
+              SqlState.STRING_DATA_RIGHT_TRUNCATION,
+              "bit string too long for type " + type.sqlName())
+          : new SqlException(
+              SqlState.STRING_DATA_LENGTH_MISMATCH,
+              "bit string length " + length + " does not match type bit(" + wanted + ")");
     }
     Headroom.require(2L * wanted);
     String digits = digits(value);
-    return datum(length > wanted ? digits.substring(0, wanted) : digits + "0".repeat(wanted - length));
+    return datum(
+        length > wanted ? digits.substring(0, wanted) : digits + "0".repeat(wanted - length));
   }
 
   @Override

@@ -2,15 +2,14 @@ package io.massifdb.expression.citext;
 
 import io.massifdb.expression.aggregate.AggregateFunctions;
 import io.massifdb.expression.function.Arguments;
-import java.util.ArrayList;
-import java.util.Arrays;
-import io.massifdb.expression.type.Comparisons;
+import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.type.Comparisons;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-
-import io.massifdb.expression.function.Function;
 
 /// What `citext` does otherwise than `text`: patterns and searches ignore case.
 public final class CitextFunctions {
@@ -29,17 +28,27 @@ public final class CitextFunctions {
     regular(registry, "regexp_replace", 3, "text");
     regularRows(registry, "regexp_matches", "text[]");
     regularRows(registry, "regexp_split_to_table", "text");
-    registry.strict("strpos(citext,citext) int4", (a, site) -> ofText("strpos(text,text)").call(new Object[] {folded(a, 0), folded(a, 1)}, site));
-    registry.strict("replace(citext,citext,citext) text", (a, _) -> String.join(Arguments.text(a, 2), parts(a)));
-    registry.strict("split_part(citext,citext,int4) text", (a, _) -> {
-      List<String> parts = parts(a);
-      int number = Arguments.small(a, 2);
-      return number < 1 || number > parts.size() ? null : parts.get(number - 1);
-    });
+    registry.strict(
+        "strpos(citext,citext) int4",
+        (a, site) ->
+            ofText("strpos(text,text)").call(new Object[] {folded(a, 0), folded(a, 1)}, site));
+    registry.strict(
+        "replace(citext,citext,citext) text",
+        (a, _) -> String.join(Arguments.text(a, 2), parts(a)));
+    registry.strict(
+        "split_part(citext,citext,int4) text",
+        (a, _) -> {
+          List<String> parts = parts(a);
+          int number = Arguments.small(a, 2);
+          return number < 1 || number > parts.size() ? null : parts.get(number - 1);
+        });
     registry.strict("translate(citext,citext,text) text", CitextFunctions::translate);
     for (int sign : new int[] {-1, 1}) {
-      registry.mergeable((sign < 0 ? "min" : "max") + "(citext) citext",
-          (_, result) -> AggregateFunctions.fold(result, (a, b) -> Comparisons.compare(a, b, result) * sign > 0 ? a : b));
+      registry.mergeable(
+          (sign < 0 ? "min" : "max") + "(citext) citext",
+          (_, result) ->
+              AggregateFunctions.fold(
+                  result, (a, b) -> Comparisons.compare(a, b, result) * sign > 0 ? a : b));
     }
   }
 
@@ -53,13 +62,18 @@ public final class CitextFunctions {
 
   private static void regular(FunctionRegistry registry, String name, int count, String result) {
     String plain = name + "(" + "text,".repeat(count) + "text)";
-    registry.strict(name + "(citext,citext," + "text,".repeat(count - 2) + "text=) " + result,
+    registry.strict(
+        name + "(citext,citext," + "text,".repeat(count - 2) + "text=) " + result,
         (a, site) -> ofText(plain).call(withFlags(a, count), site));
   }
 
   private static void regularRows(FunctionRegistry registry, String name, String result) {
-    registry.rows(name + "(citext,citext,text=) " + result,
-        (a, site) -> ((Function.SetReturning) FunctionLibrary.bySignature(name + "(text,text,text)").implementation()).call(withFlags(a, 2), site));
+    registry.rows(
+        name + "(citext,citext,text=) " + result,
+        (a, site) ->
+            ((Function.SetReturning)
+                    FunctionLibrary.bySignature(name + "(text,text,text)").implementation())
+                .call(withFlags(a, 2), site));
   }
 
   /// The flag `c` asks for case again.
@@ -77,7 +91,9 @@ public final class CitextFunctions {
     String separator = folded(a, 1);
     List<String> parts = new ArrayList<>();
     int from = 0;
-    for (int at = lower.indexOf(separator); at >= 0 && !separator.isEmpty(); at = lower.indexOf(separator, from)) {
+    for (int at = lower.indexOf(separator);
+        at >= 0 && !separator.isEmpty();
+        at = lower.indexOf(separator, from)) {
       parts.add(text.substring(from, at));
       from = at + separator.length();
     }

@@ -1,9 +1,8 @@
 package io.massifdb.expression.eval;
 
-import io.massifdb.expression.type.TypeKind;
-
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.BytesVector;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Rows;
@@ -33,7 +32,7 @@ final class LikeKernel extends CompiledExpression {
     boolean isLike = call.function().isOperator() && (name.equals("~~") || name.equals("!~~"));
     if (!isLike
         || !text.type().kind().isText()
-|| text.type().kind() == TypeKind.CITEXT
+        || text.type().kind() == TypeKind.CITEXT
         || !(call.arguments().get(1) instanceof Expression.Constant constant)
         || !(constant.value() instanceof String pattern)
         || pattern.indexOf('_') >= 0

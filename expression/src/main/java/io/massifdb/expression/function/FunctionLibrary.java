@@ -1,13 +1,10 @@
 package io.massifdb.expression.function;
 
-import io.massifdb.expression.bit.BitFunctions;
-import io.massifdb.expression.citext.CitextFunctions;
-import io.massifdb.expression.money.MoneyFunctions;
-import io.massifdb.expression.range.RangeFunctions;
-
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.aggregate.AggregateFunctions;
+import io.massifdb.expression.bit.BitFunctions;
+import io.massifdb.expression.citext.CitextFunctions;
 import io.massifdb.expression.codec.PostgresHash;
 import io.massifdb.expression.codec.Shards;
 import io.massifdb.expression.function.array.ArrayFunctions;
@@ -31,6 +28,8 @@ import io.massifdb.expression.function.system.LargeObjectFunctions;
 import io.massifdb.expression.function.system.MonitoringFunctions;
 import io.massifdb.expression.function.system.NotificationFunctions;
 import io.massifdb.expression.function.system.SessionFunctions;
+import io.massifdb.expression.money.MoneyFunctions;
+import io.massifdb.expression.range.RangeFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.TypeMeasures;
@@ -83,10 +82,10 @@ public final class FunctionLibrary {
     AggregateFunctions.register(registry);
     registry.since(6);
     ComparisonFunctions.registerDataTypes(registry);
-BitFunctions.register(registry);
-RangeFunctions.register(registry);
-MoneyFunctions.register(registry);
-CitextFunctions.register(registry);
+    BitFunctions.register(registry);
+    RangeFunctions.register(registry);
+    MoneyFunctions.register(registry);
+    CitextFunctions.register(registry);
     List<Function> functions = new ArrayList<>(registry.build());
     functions.addAll(DerivedFunctions.of(functions));
     return List.copyOf(functions);

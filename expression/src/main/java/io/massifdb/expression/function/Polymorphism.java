@@ -1,7 +1,6 @@
 package io.massifdb.expression.function;
 
 import io.massifdb.expression.range.RangeType;
-
 import io.massifdb.expression.type.CommonType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -21,7 +20,7 @@ record Polymorphism(@Nullable SqlType element, @Nullable SqlType compatible) {
       return NONE;
     }
     SqlType element = null;
-boolean hasRange = false;
+    boolean hasRange = false;
     List<SqlType> compatible = new ArrayList<>();
     for (int i = 0; i < actual.size(); i++) {
       SqlType from = actual.get(i);
@@ -37,14 +36,17 @@ boolean hasRange = false;
       }
       SqlType part = (isArray ? from.elementType() : from).withoutModifiers();
       if (isRange(kind)) {
-RangeType ranges = RangeType.of(from);
-if (ranges == null || ranges.isMultirange() != isMultirange(kind)) {
-return null;
-}
-hasRange = true;
-part = ranges.subtype();
-}
-if (kind == TypeKind.ANYCOMPATIBLERANGE || kind == TypeKind.ANYCOMPATIBLEMULTIRANGE || kind == TypeKind.ANYCOMPATIBLE || kind == TypeKind.ANYCOMPATIBLEARRAY) {
+        RangeType ranges = RangeType.of(from);
+        if (ranges == null || ranges.isMultirange() != isMultirange(kind)) {
+          return null;
+        }
+        hasRange = true;
+        part = ranges.subtype();
+      }
+      if (kind == TypeKind.ANYCOMPATIBLERANGE
+          || kind == TypeKind.ANYCOMPATIBLEMULTIRANGE
+          || kind == TypeKind.ANYCOMPATIBLE
+          || kind == TypeKind.ANYCOMPATIBLEARRAY) {
         compatible.add(part);
       } else if (element == null) {
         element = part;
@@ -53,9 +55,9 @@ if (kind == TypeKind.ANYCOMPATIBLERANGE || kind == TypeKind.ANYCOMPATIBLEMULTIRA
       }
     }
     // The subtype alone does not say which range type is meant.
-if (!hasRange && declared.stream().anyMatch(it -> isRange(it.kind()))) {
-return null;
-}
+    if (!hasRange && declared.stream().anyMatch(it -> isRange(it.kind()))) {
+      return null;
+    }
     boolean unknownEnum =
         element == null && declared.stream().anyMatch(it -> it.kind() == TypeKind.ANYENUM);
     SqlType common = compatible.isEmpty() ? null : CommonType.of(compatible);
@@ -66,17 +68,17 @@ return null;
 
   private static boolean isRange(TypeKind kind) {
     return kind == TypeKind.ANYRANGE || kind == TypeKind.ANYCOMPATIBLERANGE || isMultirange(kind);
-}
+  }
 
-private static boolean isMultirange(TypeKind kind) {
-return kind == TypeKind.ANYMULTIRANGE || kind == TypeKind.ANYCOMPATIBLEMULTIRANGE;
-}
+  private static boolean isMultirange(TypeKind kind) {
+    return kind == TypeKind.ANYMULTIRANGE || kind == TypeKind.ANYCOMPATIBLEMULTIRANGE;
+  }
 
-/// The declared type itself, to which nothing converts, when the subtype has no such ranges.
-private static SqlType rangeOf(@Nullable SqlType subtype, SqlType declared) {
-SqlType range = subtype == null ? null : RangeType.over(subtype, isMultirange(declared.kind()));
-return range == null ? declared : range;
-}
+  /// The declared type itself, to which nothing converts, when the subtype has no such ranges.
+  private static SqlType rangeOf(@Nullable SqlType subtype, SqlType declared) {
+    SqlType range = subtype == null ? null : RangeType.over(subtype, isMultirange(declared.kind()));
+    return range == null ? declared : range;
+  }
 
   /// The type that an actual argument must have; literals alone count as text.
   SqlType argument(SqlType declared, SqlType actual) {
@@ -84,8 +86,8 @@ return range == null ? declared : range;
       case ANY -> actual.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : actual;
       case ANYELEMENT, ANYNONARRAY, ANYENUM -> element == null ? SqlType.TEXT : element;
       case ANYARRAY -> arrayOf(element, actual);
-case ANYRANGE, ANYMULTIRANGE -> rangeOf(element, declared);
-case ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> rangeOf(compatible, declared);
+      case ANYRANGE, ANYMULTIRANGE -> rangeOf(element, declared);
+      case ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> rangeOf(compatible, declared);
       case ANYCOMPATIBLE -> compatible == null ? SqlType.TEXT : compatible;
       case ANYCOMPATIBLEARRAY -> arrayOf(compatible, actual);
       default -> declared;
@@ -109,9 +111,12 @@ case ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> rangeOf(compatible, declared
               ? element
               : SqlType.array(element == null ? SqlType.TEXT : element);
       case ANYRANGE, ANYMULTIRANGE -> rangeOf(element, declared);
-case ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> rangeOf(compatible, declared);
-case ARRAY -> isRange(declared.elementType().kind()) ? SqlType.array(rangeOf(element, declared.elementType())) : declared;
-case ANYCOMPATIBLEARRAY -> SqlType.array(compatible == null ? SqlType.TEXT : compatible);
+      case ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> rangeOf(compatible, declared);
+      case ARRAY ->
+          isRange(declared.elementType().kind())
+              ? SqlType.array(rangeOf(element, declared.elementType()))
+              : declared;
+      case ANYCOMPATIBLEARRAY -> SqlType.array(compatible == null ? SqlType.TEXT : compatible);
       default -> declared;
     };
   }

@@ -1,19 +1,22 @@
 package io.massifdb.expression.range;
 
-import org.jspecify.annotations.Nullable;
 import io.massifdb.expression.value.Numeric;
+import org.jspecify.annotations.Nullable;
 
 /// One end of a range. Bounds are ordered by the place that they mark between values: `[5` and `5]`
 /// lie at 5, `5)` just before it and `(5` just behind it.
 ///
 /// @param value a datum of the subtype; null when the range has no end on this side
-public record Bound(@Nullable Object value, boolean inclusive, boolean lower) implements Comparable<Bound> {
+public record Bound(@Nullable Object value, boolean inclusive, boolean lower)
+    implements Comparable<Bound> {
   public Bound {
     inclusive = inclusive && value != null;
   }
 
   static int compareValues(Object left, Object right) {
-    return left instanceof Long number ? number.compareTo((Long) right) : ((Numeric) left).compareTo((Numeric) right);
+    return left instanceof Long number
+        ? number.compareTo((Long) right)
+        : ((Numeric) left).compareTo((Numeric) right);
   }
 
   @Override
@@ -32,7 +35,10 @@ public record Bound(@Nullable Object value, boolean inclusive, boolean lower) im
 
   /// Whether nothing lies between this upper bound and the lower one, and nothing in both.
   boolean touches(Bound next) {
-    return value != null && next.value != null && inclusive != next.inclusive && compareValues(value, next.value) == 0;
+    return value != null
+        && next.value != null
+        && inclusive != next.inclusive
+        && compareValues(value, next.value) == 0;
   }
 
   /// From the value: -1, 0 or 1.

@@ -3,7 +3,8 @@ package io.massifdb.expression.range;
 /// The values between two bounds. Of a discrete subtype the bounds are `[a,b)`.
 public record Range(Bound lower, Bound upper) implements Comparable<Range> {
   /// From above all values to below all.
-  public static final Range EMPTY = new Range(new Bound(null, false, false), new Bound(null, false, true));
+  public static final Range EMPTY =
+      new Range(new Bound(null, false, false), new Bound(null, false, true));
 
   static Range between(Bound lower, Bound upper) {
     return lower.compareTo(upper) > 0 ? EMPTY : new Range(lower, upper);
@@ -23,7 +24,8 @@ public record Range(Bound lower, Bound upper) implements Comparable<Range> {
   }
 
   public boolean contains(Range other) {
-    return other.isEmpty() || (lower.compareTo(other.lower) <= 0 && upper.compareTo(other.upper) >= 0);
+    return other.isEmpty()
+        || (lower.compareTo(other.lower) <= 0 && upper.compareTo(other.upper) >= 0);
   }
 
   public boolean isAdjacent(Range other) {

@@ -1,11 +1,11 @@
 package io.massifdb.expression.range;
 
-import java.util.ArrayList;
 import io.massifdb.expression.aggregate.BoxedAccumulator;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// `range_agg`. A group's ranges are merged whenever their number has doubled, so that memory
 /// follows the result and not the rows.

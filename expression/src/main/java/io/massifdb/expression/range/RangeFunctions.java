@@ -1,22 +1,21 @@
 package io.massifdb.expression.range;
 
-import io.massifdb.expression.aggregate.AggregateFunctions;
-import io.massifdb.expression.function.Arguments;
-import java.util.ArrayList;
-import java.util.function.BiPredicate;
-import java.util.function.BinaryOperator;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.FunctionRegistry;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.TypeKind;
-
+import io.massifdb.expression.aggregate.AggregateFunctions;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.Function.CallSite;
+import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiPredicate;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// The operators, functions and aggregates of ranges and multiranges. Both are sets of ranges here.
 public final class RangeFunctions {
@@ -36,16 +35,28 @@ public final class RangeFunctions {
       for (String right : BOTH) {
         tests(registry, "(" + left + "," + right + ") bool");
       }
-      registry.strict("@>(" + left + ",anyelement) bool", (a, site) -> has(set(a, 0, site), Arguments.value(a, 1)));
-      registry.strict("<@(anyelement," + left + ") bool", (a, site) -> has(set(a, 1, site), Arguments.value(a, 0)));
-      registry.mergeable("range_agg(" + left + ") anymultirange", (_, result) -> new RangeAccumulator(result));
+      registry.strict(
+          "@>(" + left + ",anyelement) bool",
+          (a, site) -> has(set(a, 0, site), Arguments.value(a, 1)));
+      registry.strict(
+          "<@(anyelement," + left + ") bool",
+          (a, site) -> has(set(a, 1, site), Arguments.value(a, 0)));
+      registry.mergeable(
+          "range_agg(" + left + ") anymultirange", (_, result) -> new RangeAccumulator(result));
     }
     registry.strict("multirange(anyrange) anymultirange", (a, _) -> a[0]);
-    registry.strict("range_merge(anymultirange) anyrange", (a, site) -> type(site.result()).datum(hull(a, site)));
-    registry.strict("range_merge(anyrange,anyrange) anyrange",
-        (a, site) -> type(site.result()).datum(RangeSets.hull(RangeSets.union(set(a, 0, site), set(a, 1, site)))));
-    registry.rows("unnest(anymultirange) anyrange",
-        (a, site) -> set(a, 0, site).stream().map(range -> type(site.result()).datum(range)).iterator());
+    registry.strict(
+        "range_merge(anymultirange) anyrange",
+        (a, site) -> type(site.result()).datum(hull(a, site)));
+    registry.strict(
+        "range_merge(anyrange,anyrange) anyrange",
+        (a, site) ->
+            type(site.result())
+                .datum(RangeSets.hull(RangeSets.union(set(a, 0, site), set(a, 1, site)))));
+    registry.rows(
+        "unnest(anymultirange) anyrange",
+        (a, site) ->
+            set(a, 0, site).stream().map(range -> type(site.result()).datum(range)).iterator());
   }
 
   private static RangeType type(SqlType type) {
@@ -68,22 +79,32 @@ public final class RangeFunctions {
   private static void constructors(FunctionRegistry registry, String name, RangeType type) {
     if (type.isMultirange()) {
       registry.strict(name + "() " + name, (_, _) -> type.datum(Range.EMPTY));
-      registry.lax(name + "(variadic " + type.name(false) + ") " + name, (a, _) -> multirange(a, type));
+      registry.lax(
+          name + "(variadic " + type.name(false) + ") " + name, (a, _) -> multirange(a, type));
     } else {
       String subtype = type.subtype().kind().catalogName();
-      registry.lax(name + "(" + subtype + "," + subtype + ",text=) " + name, (a, _) -> range(a, type));
+      registry.lax(
+          name + "(" + subtype + "," + subtype + ",text=) " + name, (a, _) -> range(a, type));
     }
   }
 
   private static byte[] range(@Nullable Object[] a, RangeType type) {
     if (a.length > 2 && a[2] == null) {
-      throw new SqlException(SqlState.DATA_EXCEPTION, "range constructor flags argument must not be null");
+      throw new SqlException(
+          SqlState.DATA_EXCEPTION, "range constructor flags argument must not be null");
     }
     String flags = a.length > 2 ? Arguments.text(a, 2) : "[)";
     if (!List.of("[]", "[)", "(]", "()").contains(flags)) {
-      throw new SqlException(SqlState.SYNTAX_ERROR, "invalid range bound flags", null, "Valid values are \"[]\", \"[)\", \"(]\", and \"()\".");
+      throw new SqlException(
+          SqlState.SYNTAX_ERROR,
+          "invalid range bound flags",
+          null,
+          "Valid values are \"[]\", \"[)\", \"(]\", and \"()\".");
     }
-    return type.datum(type.checked(new Bound(a[0], flags.charAt(0) == '[', true), new Bound(a[1], flags.charAt(1) == ']', false)));
+    return type.datum(
+        type.checked(
+            new Bound(a[0], flags.charAt(0) == '[', true),
+            new Bound(a[1], flags.charAt(1) == ']', false)));
   }
 
   private static @Nullable Object multirange(@Nullable Object[] a, RangeType type) {
@@ -93,7 +114,8 @@ public final class RangeFunctions {
     List<Range> ranges = new ArrayList<>();
     for (Object range : a) {
       if (range == null) {
-        throw new SqlException(SqlState.NULL_VALUE_NOT_ALLOWED, "multirange values cannot contain null members");
+        throw new SqlException(
+            SqlState.NULL_VALUE_NOT_ALLOWED, "multirange values cannot contain null members");
       }
       ranges.addAll(type.ranges(range));
     }
@@ -132,7 +154,8 @@ public final class RangeFunctions {
 
   /// What is empty lies nowhere.
   private static Function.Scalar ofHulls(BiPredicate<Range, Range> test) {
-    return ofSets((a, b) -> !a.isEmpty() && !b.isEmpty() && test.test(RangeSets.hull(a), RangeSets.hull(b)));
+    return ofSets(
+        (a, b) -> !a.isEmpty() && !b.isEmpty() && test.test(RangeSets.hull(a), RangeSets.hull(b)));
   }
 
   private static void setOperators(FunctionRegistry registry, String type) {
@@ -140,10 +163,14 @@ public final class RangeFunctions {
     registry.strict("+" + signature, combined("union", RangeSets::union));
     registry.strict("-" + signature, combined("difference", RangeSets::difference));
     registry.strict("*" + signature, combined("intersection", RangeSets::intersection));
-    registry.mergeable("range_intersect_agg(" + type + ") " + type, (_, result) -> {
-      RangeType ranges = type(result);
-      return AggregateFunctions.fold(result, (a, b) -> ranges.datum(RangeSets.intersection(ranges.ranges(a), ranges.ranges(b))));
-    });
+    registry.mergeable(
+        "range_intersect_agg(" + type + ") " + type,
+        (_, result) -> {
+          RangeType ranges = type(result);
+          return AggregateFunctions.fold(
+              result,
+              (a, b) -> ranges.datum(RangeSets.intersection(ranges.ranges(a), ranges.ranges(b))));
+        });
   }
 
   private static Function.Scalar combined(String word, BinaryOperator<List<Range>> operation) {
@@ -151,7 +178,8 @@ public final class RangeFunctions {
       RangeType type = type(site.result());
       List<Range> set = operation.apply(set(a, 0, site), set(a, 1, site));
       if (set.size() > 1 && !type.isMultirange()) {
-        throw new SqlException(SqlState.DATA_EXCEPTION, "result of range " + word + " would not be contiguous");
+        throw new SqlException(
+            SqlState.DATA_EXCEPTION, "result of range " + word + " would not be contiguous");
       }
       return type.datum(set);
     };

@@ -1,12 +1,12 @@
 package io.massifdb.expression.range;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
-import io.massifdb.expression.type.KeyOrder;
 import io.massifdb.expression.codec.KeyReader;
 import io.massifdb.expression.codec.KeyWriter;
+import io.massifdb.expression.type.KeyOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /// Ranges by their lower and then their upper bound, the empty one first; multiranges range by
@@ -53,7 +53,9 @@ final class RangeOrder implements KeyOrder {
   }
 
   private Bound read(KeyReader in, long tag, boolean lower) {
-    return tag == VALUE ? new Bound(in.read(column()), in.readId() == 1, lower) : new Bound(null, false, lower);
+    return tag == VALUE
+        ? new Bound(in.read(column()), in.readId() == 1, lower)
+        : new Bound(null, false, lower);
   }
 
   private KeyColumn column() {
@@ -67,6 +69,7 @@ final class RangeOrder implements KeyOrder {
 
   @Override
   public int compare(Object left, Object right) {
-    return Arrays.compare(type.ranges(left).toArray(Range[]::new), type.ranges(right).toArray(Range[]::new));
+    return Arrays.compare(
+        type.ranges(left).toArray(Range[]::new), type.ranges(right).toArray(Range[]::new));
   }
 }

@@ -1,13 +1,13 @@
 package io.massifdb.expression.range;
 
-import java.util.ArrayList;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.memory.Headroom;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.text.TextParser;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Reads `[1,5)`, `("2026-01-01 10:00",)`, `empty`, and lists of them in braces.
 final class RangeParser {
@@ -36,12 +36,18 @@ final class RangeParser {
         ranges.add(range());
       } while (accept(','));
       if (!accept('}')) {
-        throw malformed(at < text.length() ? "Expected comma or end of multirange." : "Unexpected end of input.");
+        throw malformed(
+            at < text.length()
+                ? "Expected comma or end of multirange."
+                : "Unexpected end of input.");
       }
     }
     skipSpace();
     if (at < text.length()) {
-      throw malformed(type.isMultirange() ? "Junk after closing right brace." : "Junk after right parenthesis or bracket.");
+      throw malformed(
+          type.isMultirange()
+              ? "Junk after closing right brace."
+              : "Junk after right parenthesis or bracket.");
     }
     return RangeSets.of(ranges);
   }
@@ -54,7 +60,8 @@ final class RangeParser {
     }
     boolean inclusive = accept('[');
     if (!inclusive && !accept('(')) {
-      throw malformed(type.isMultirange() ? "Expected range start." : "Missing left parenthesis or bracket.");
+      throw malformed(
+          type.isMultirange() ? "Expected range start." : "Missing left parenthesis or bracket.");
     }
     String lower = bound();
     if (next() != ',') {
@@ -65,7 +72,8 @@ final class RangeParser {
     if (close == ',') {
       throw malformed("Too many commas.");
     }
-    return type.checked(new Bound(value(lower), inclusive, true), new Bound(value(upper), close == ']', false));
+    return type.checked(
+        new Bound(value(lower), inclusive, true), new Bound(value(upper), close == ']', false));
   }
 
   private @Nullable Object value(@Nullable String bound) {
@@ -111,7 +119,13 @@ final class RangeParser {
   }
 
   private SqlException malformed(String detail) {
-    return new SqlException(SqlState.INVALID_TEXT_REPRESENTATION,
-        "malformed " + (type.isMultirange() ? "multirange" : "range") + " literal: \"" + text + "\"").withDetail(detail);
+    return new SqlException(
+            SqlState.INVALID_TEXT_REPRESENTATION,
+            "malformed "
+                + (type.isMultirange() ? "multirange" : "range")
+                + " literal: \""
+                + text
+                + "\"")
+        .withDetail(detail);
   }
 }

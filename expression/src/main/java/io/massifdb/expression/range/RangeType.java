@@ -1,27 +1,27 @@
 package io.massifdb.expression.range;
 
-import java.util.ArrayList;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.BinaryFormat;
 import io.massifdb.expression.codec.ByteReader;
 import io.massifdb.expression.codec.ByteWriter;
-import io.massifdb.expression.type.Casts;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import io.massifdb.expression.type.DataType;
-import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.codec.DatumCodec;
 import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.type.KeyOrder;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.SqlType;
-import java.util.function.Supplier;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.DataType;
+import io.massifdb.expression.type.KeyOrder;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.DateTimes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// A range type or a multirange type. A datum of either is its ranges that are not empty, in order:
 /// for each a byte of PostgreSQL's flags, and the bounds that it has as [DatumCodec] writes them.
@@ -57,7 +57,9 @@ public final class RangeType implements DataType {
   /// The range or multirange type over a subtype; null when there is none.
   public static @Nullable SqlType over(SqlType subtype, boolean multirange) {
     for (TypeKind kind : TypeKind.values()) {
-      if (kind.dataType() instanceof RangeType it && it.multirange == multirange && it.subtype.sameKind(subtype)) {
+      if (kind.dataType() instanceof RangeType it
+          && it.multirange == multirange
+          && it.subtype.sameKind(subtype)) {
         return SqlType.of(kind);
       }
     }
@@ -99,10 +101,16 @@ public final class RangeType implements DataType {
 
   /// The range between bounds that a user gave, in its canonical form.
   Range checked(Bound lower, Bound upper) {
-    if (lower.value() != null && upper.value() != null && Bound.compareValues(lower.value(), upper.value()) > 0) {
-      throw new SqlException(SqlState.DATA_EXCEPTION, "range lower bound must be less than or equal to range upper bound");
+    if (lower.value() != null
+        && upper.value() != null
+        && Bound.compareValues(lower.value(), upper.value()) > 0) {
+      throw new SqlException(
+          SqlState.DATA_EXCEPTION,
+          "range lower bound must be less than or equal to range upper bound");
     }
-    return lower.compareTo(upper) > 0 ? Range.EMPTY : Range.between(canonical(lower), canonical(upper));
+    return lower.compareTo(upper) > 0
+        ? Range.EMPTY
+        : Range.between(canonical(lower), canonical(upper));
   }
 
   private Bound canonical(Bound bound) {
@@ -128,8 +136,9 @@ public final class RangeType implements DataType {
     }
     Object lower = range.lower().value();
     Object upper = range.upper().value();
-    out.writeByte((lower == null ? NO_LOWER : range.lower().inclusive() ? LOWER_INCLUSIVE : 0)
-        | (upper == null ? NO_UPPER : range.upper().inclusive() ? UPPER_INCLUSIVE : 0));
+    out.writeByte(
+        (lower == null ? NO_LOWER : range.lower().inclusive() ? LOWER_INCLUSIVE : 0)
+            | (upper == null ? NO_UPPER : range.upper().inclusive() ? UPPER_INCLUSIVE : 0));
     if (lower != null) {
       values.accept(lower);
     }
@@ -140,8 +149,10 @@ public final class RangeType implements DataType {
 
   private static Range read(int flags, Supplier<Object> values) {
     return new Range(
-        new Bound((flags & NO_LOWER) != 0 ? null : values.get(), (flags & LOWER_INCLUSIVE) != 0, true),
-        new Bound((flags & NO_UPPER) != 0 ? null : values.get(), (flags & UPPER_INCLUSIVE) != 0, false));
+        new Bound(
+            (flags & NO_LOWER) != 0 ? null : values.get(), (flags & LOWER_INCLUSIVE) != 0, true),
+        new Bound(
+            (flags & NO_UPPER) != 0 ? null : values.get(), (flags & UPPER_INCLUSIVE) != 0, false));
   }
 
   @Override
@@ -152,13 +163,20 @@ public final class RangeType implements DataType {
   @Override
   public String format(Object value, SqlType type, EvaluationContext context) {
     return multirange
-        ? ranges(value).stream().map(range -> text(range, context)).collect(Collectors.joining(",", "{", "}"))
+        ? ranges(value).stream()
+            .map(range -> text(range, context))
+            .collect(Collectors.joining(",", "{", "}"))
         : text(range(value), context);
   }
 
   private String text(Range range, EvaluationContext context) {
-    return range.isEmpty() ? "empty"
-        : (range.lower().inclusive() ? "[" : "(") + text(range.lower(), context) + "," + text(range.upper(), context) + (range.upper().inclusive() ? "]" : ")");
+    return range.isEmpty()
+        ? "empty"
+        : (range.lower().inclusive() ? "[" : "(")
+            + text(range.lower(), context)
+            + ","
+            + text(range.upper(), context)
+            + (range.upper().inclusive() ? "]" : ")");
   }
 
   /// Of what needs quotes, the text of a subtype has only blanks.
@@ -231,7 +249,8 @@ public final class RangeType implements DataType {
   }
 
   @Override
-  public Object convert(Object value, SqlType from, SqlType to, boolean explicit, EvaluationContext context) {
+  public Object convert(
+      Object value, SqlType from, SqlType to, boolean explicit, EvaluationContext context) {
     return value;
   }
 }

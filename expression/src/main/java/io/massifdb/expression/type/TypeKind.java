@@ -1,15 +1,14 @@
 package io.massifdb.expression.type;
 
-import io.massifdb.expression.bit.BitType;
-import io.massifdb.expression.money.MoneyType;
-import io.massifdb.expression.range.RangeType;
-
 import static io.massifdb.expression.type.TypeKind.Representation.BYTES;
 import static io.massifdb.expression.type.TypeKind.Representation.DOUBLE;
 import static io.massifdb.expression.type.TypeKind.Representation.LONG;
 import static io.massifdb.expression.type.TypeKind.Representation.OBJECT;
 
+import io.massifdb.expression.bit.BitType;
 import io.massifdb.expression.citext.CitextType;
+import io.massifdb.expression.money.MoneyType;
+import io.massifdb.expression.range.RangeType;
 import io.massifdb.expression.type.DataType.Datum;
 import io.massifdb.expression.vector.Vector;
 import java.util.function.Supplier;
@@ -62,21 +61,27 @@ public enum TypeKind {
   PG_NODE_TREE(194, 0, "pg_node_tree", "pg_node_tree", 'Z', false, -1, BYTES),
   ACLITEM(1033, 1034, "aclitem", "aclitem", 'U', false, 12, BYTES),
   BIT(1560, 1561, "bit", 'V', -1, BitType::new),
-VARBIT(1562, 1563, "varbit", "bit varying", 'V', true, -1, Datum.BYTES, BitType::new),
-MONEY(790, 791, "money", 'N', 8, Datum.LONG, MoneyType::new),
-INT4RANGE(3904, 3905, "int4range", 'R', -1, () -> RangeType.ofRanges(SqlType.INT4)),
-INT8RANGE(3926, 3927, "int8range", 'R', -1, () -> RangeType.ofRanges(SqlType.INT8)),
-NUMRANGE(3906, 3907, "numrange", 'R', -1, () -> RangeType.ofRanges(SqlType.NUMERIC)),
-DATERANGE(3912, 3913, "daterange", 'R', -1, () -> RangeType.ofRanges(SqlType.DATE)),
-TSRANGE(3908, 3909, "tsrange", 'R', -1, () -> RangeType.ofRanges(SqlType.TIMESTAMP)),
-TSTZRANGE(3910, 3911, "tstzrange", 'R', -1, () -> RangeType.ofRanges(SqlType.TIMESTAMPTZ)),
-INT4MULTIRANGE(4451, 6150, "int4multirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.INT4)),
-INT8MULTIRANGE(4536, 6157, "int8multirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.INT8)),
-NUMMULTIRANGE(4532, 6151, "nummultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.NUMERIC)),
-DATEMULTIRANGE(4535, 6155, "datemultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.DATE)),
-TSMULTIRANGE(4533, 6152, "tsmultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.TIMESTAMP)),
-TSTZMULTIRANGE(4534, 6153, "tstzmultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.TIMESTAMPTZ)),
-CITEXT(8000, 8001, "citext", 'S', -1, Datum.TEXT, CitextType::new),
+  VARBIT(1562, 1563, "varbit", "bit varying", 'V', true, -1, Datum.BYTES, BitType::new),
+  MONEY(790, 791, "money", 'N', 8, Datum.LONG, MoneyType::new),
+  INT4RANGE(3904, 3905, "int4range", 'R', -1, () -> RangeType.ofRanges(SqlType.INT4)),
+  INT8RANGE(3926, 3927, "int8range", 'R', -1, () -> RangeType.ofRanges(SqlType.INT8)),
+  NUMRANGE(3906, 3907, "numrange", 'R', -1, () -> RangeType.ofRanges(SqlType.NUMERIC)),
+  DATERANGE(3912, 3913, "daterange", 'R', -1, () -> RangeType.ofRanges(SqlType.DATE)),
+  TSRANGE(3908, 3909, "tsrange", 'R', -1, () -> RangeType.ofRanges(SqlType.TIMESTAMP)),
+  TSTZRANGE(3910, 3911, "tstzrange", 'R', -1, () -> RangeType.ofRanges(SqlType.TIMESTAMPTZ)),
+  INT4MULTIRANGE(
+      4451, 6150, "int4multirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.INT4)),
+  INT8MULTIRANGE(
+      4536, 6157, "int8multirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.INT8)),
+  NUMMULTIRANGE(
+      4532, 6151, "nummultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.NUMERIC)),
+  DATEMULTIRANGE(
+      4535, 6155, "datemultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.DATE)),
+  TSMULTIRANGE(
+      4533, 6152, "tsmultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.TIMESTAMP)),
+  TSTZMULTIRANGE(
+      4534, 6153, "tstzmultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.TIMESTAMPTZ)),
+  CITEXT(8000, 8001, "citext", 'S', -1, Datum.TEXT, CitextType::new),
   ARRAY(0, 0, "anyarray", "anyarray", 'A', false, -1, OBJECT),
   /// A type of a user's: which one, [SqlType#labels] says.
   ENUM(0, 0, "anyenum", "anyenum", 'E', false, 4, LONG),
@@ -123,7 +128,6 @@ CITEXT(8000, 8001, "citext", 'S', -1, Datum.TEXT, CitextType::new),
   private @Nullable Supplier<DataType> maker;
   private @Nullable DataType dataType;
 
-  
   TypeKind(
       int oid, int arrayOid, String name, char category, int length, Supplier<DataType> maker) {
     this(oid, arrayOid, name, category, length, Datum.BYTES, maker);

@@ -84,7 +84,9 @@ public final class TypeMeasures {
   }
 
   public static @Nullable Integer characterLength(SqlType type) {
-    return (isCharacter(type) || type.kind().category() == 'V') && type.precision() >= 0 ? type.precision() : null;
+    return (isCharacter(type) || type.kind().category() == 'V') && type.precision() >= 0
+        ? type.precision()
+        : null;
   }
 
   public static @Nullable Integer octetLength(SqlType type) {

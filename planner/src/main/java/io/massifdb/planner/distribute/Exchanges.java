@@ -7,6 +7,7 @@ import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.plan.Distribution;
 import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.OlderNodes;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.Gather;
@@ -127,6 +128,7 @@ public final class Exchanges {
       return with(join, new Shuffle(left, join.leftKeys()), new Shuffle(right, join.rightKeys()));
     }
     return join.right().isReadOnly()
+            && OlderNodes.allow(join.right().types())
             && (areForced() || estimator.rows(join.right()) <= BROADCAST_ROWS_MAX)
         ? with(join, left, new PhysicalPlan.Broadcast(join.right()))
         : null;
@@ -160,7 +162,9 @@ public final class Exchanges {
               compute.filter(),
               compute.projections());
       case HashJoin join
-          when join.right().isReadOnly() && estimator.rows(join.right()) <= rowsMax ->
+          when join.right().isReadOnly()
+              && OlderNodes.allow(join.right().types())
+              && estimator.rows(join.right()) <= rowsMax ->
           with(
               join, withBroadcasts(join.left(), rowsMax), new PhysicalPlan.Broadcast(join.right()));
       default -> plan;

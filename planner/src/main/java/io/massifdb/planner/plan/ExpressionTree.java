@@ -197,7 +197,7 @@ public final class ExpressionTree {
   /// Whether the expression means the same beside the data as at the gateway, once what has no
   /// columns in it is replaced by its value: a range knows no session, no catalogue, no clock.
   public static boolean isPushable(Expression expression) {
-    if (isVolatile(expression)) {
+    if (isVolatile(expression) || !OlderNodes.allow(expression)) {
       return false;
     }
     return !any(expression, node -> !isSessionFree(node) && hasColumns(node));

@@ -6,6 +6,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
+import io.massifdb.planner.plan.OlderNodes;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
@@ -170,17 +171,22 @@ public final class SessionPlans {
       CatalogSnapshot catalog,
       @Nullable StoredRows given) {
     long started = services.clock().monotonicNanos();
+    ScopedValue.CallableOp<PlannedStatement, RuntimeException> planning =
+        () ->
+            services
+                .planner()
+                .plan(
+                    parsed,
+                    catalog,
+                    key.databaseId(),
+                    key.searchPath(),
+                    key.parameterTypes(),
+                    key.settings(),
+                    given);
     PlannedStatement plan =
-        services
-            .planner()
-            .plan(
-                parsed,
-                catalog,
-                key.databaseId(),
-                key.searchPath(),
-                key.parameterTypes(),
-                key.settings(),
-                given);
+        services.settings().isActive(OlderNodes.FORMAT)
+            ? planning.call()
+            : OlderNodes.during(planning);
     long spent = services.clock().monotonicNanos() - started;
     session.statement().planned(spent);
     session.usage().planned(key.sql(), spent);

@@ -266,9 +266,9 @@ public class QueryParser extends MassifGrammar {
     String text = ((SqlToken) token).value;
     int position = token.beginColumn;
     if (token.kind == BCONST) {
-return new Expr.Cast(Expr.Literal.string(text, position), SqlType.of(TypeKind.BIT), position);
-}
-if (token.kind == SCONST) {
+      return new Expr.Cast(Expr.Literal.string(text, position), SqlType.of(TypeKind.BIT), position);
+    }
+    if (token.kind == SCONST) {
       Expr string = Expr.Literal.string(text, position);
       boolean national = Character.toLowerCase(token.image.charAt(0)) == 'n';
       return national ? new Expr.Cast(string, SqlType.CHAR, position) : string;

@@ -1,10 +1,9 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.expression.bit.BitType;
-
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.bit.BitType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.IntervalFields;
@@ -86,7 +85,7 @@ final class TypeNames {
       case "time", "timestamp" -> new Read(dateTime(in, name), false);
       case "interval" -> new Read(intervalFields(in, SqlType.INTERVAL), false);
       case "bit" -> new Read(bits(in, qualified), false);
-case "varbit" -> new Read(withLength(in, SqlType.of(TypeKind.VARBIT)), false);
+      case "varbit" -> new Read(withLength(in, SqlType.of(TypeKind.VARBIT)), false);
       default -> new Read(modified(in, named(in, word, name, parts)), false);
     };
   }
@@ -100,7 +99,8 @@ case "varbit" -> new Read(withLength(in, SqlType.of(TypeKind.VARBIT)), false);
     // Users could give these names to types of their own before there were such built-in ones.
     if (type != null
         && parts.size() == 1
-        && type.kind().category() != 'V' && (type.isArray() ? type.elementType() : type).kind().dataType() != null) {
+        && type.kind().category() != 'V'
+        && (type.isArray() ? type.elementType() : type).kind().dataType() != null) {
       return SqlType.named(parts);
     }
     if (type == null && parts.size() == 1) {
@@ -136,13 +136,14 @@ case "varbit" -> new Read(withLength(in, SqlType.of(TypeKind.VARBIT)), false);
   }
 
   private static SqlType bits(QueryParser in, boolean qualified) {
-boolean varying = in.accept("varying");
-SqlType type = withLength(in, SqlType.of(varying ? TypeKind.VARBIT : TypeKind.BIT));
-boolean hasLength = varying || qualified || type.precision() >= 0 || in.at(MassifGrammarConstants.SCONST);
-return hasLength ? type : new SqlType(TypeKind.BIT, 1, -1, null);
-}
+    boolean varying = in.accept("varying");
+    SqlType type = withLength(in, SqlType.of(varying ? TypeKind.VARBIT : TypeKind.BIT));
+    boolean hasLength =
+        varying || qualified || type.precision() >= 0 || in.at(MassifGrammarConstants.SCONST);
+    return hasLength ? type : new SqlType(TypeKind.BIT, 1, -1, null);
+  }
 
-private static SqlType withLength(QueryParser in, SqlType type) {
+  private static SqlType withLength(QueryParser in, SqlType type) {
     if (!in.at(MassifGrammarConstants.LPAREN)) {
       return type;
     }
@@ -150,7 +151,7 @@ private static SqlType withLength(QueryParser in, SqlType type) {
     List<Integer> modifiers = modifiers(in);
     int length = modifiers.getFirst();
     String name = type.kind() == TypeKind.CHAR ? "char" : type.kind().catalogName();
-int lengthMax = type.kind().category() == 'V' ? BitType.LENGTH_MAX : 10_485_760;
+    int lengthMax = type.kind().category() == 'V' ? BitType.LENGTH_MAX : 10_485_760;
     if (length < 1) {
       throw invalidModifier(in, at, "length for type " + name + " must be at least 1");
     }

@@ -150,7 +150,7 @@ final class StandardTables {
         new FixedTable("pg_amop"),
         new FixedTable("pg_am"),
         new FixedTable("pg_collation"),
-new FixedTable("pg_range"),
+        new FixedTable("pg_range"),
         new FixedTable("pg_extension"),
         new FixedTable("pg_language"),
         new FixedTable("pg_tablespace"));
@@ -200,7 +200,6 @@ new FixedTable("pg_range"),
           "pg_policies",
           "pg_policy",
           "pg_prepared_xacts",
-          
           "pg_replication_origin",
           "pg_rules",
           "pg_seclabel",

@@ -9,6 +9,7 @@ import io.massifdb.expression.program.RowKeyProgram;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.planner.plan.OlderNodes;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
 import io.massifdb.planner.plan.PhysicalPlan.LookupJoin;
 import io.massifdb.planner.plan.PhysicalPlan.PointGet;
@@ -56,7 +57,9 @@ public final class LookupInput {
     boolean fits =
         !get.index().primary()
             && hasFewKeys(get.spans())
-            && (filter == null || ExpressionTree.isPushable(filter))
+            && (filter == null
+                || (ExpressionTree.isPushable(filter) && OlderNodes.areNoObstacle(filter)))
+            && get.projections().stream().allMatch(OlderNodes::areNoObstacle)
             && get.projections().stream().allMatch(ExpressionTree::isPushable);
     return fits
         ? new IndexScan(

@@ -195,10 +195,12 @@ public final class CatalogFunctionSignatures {
             (a, site) ->
                 a[0] == null
                     ? null
-                    : a[1] == null && Arguments.integer(a, 0) == TypeKind.BIT.oid() ? "bit" : formatType(
-                        Arguments.integer(a, 0),
-                        a[1] == null ? -1 : Arguments.small(a, 1),
-                        site.context()))
+                    : a[1] == null && Arguments.integer(a, 0) == TypeKind.BIT.oid()
+                        ? "bit"
+                        : formatType(
+                            Arguments.integer(a, 0),
+                            a[1] == null ? -1 : Arguments.small(a, 1),
+                            site.context()))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     for (TypeKind kind : TypeKind.values()) {
       if (kind.isRegistered() && kind != TypeKind.REGTYPE) {
@@ -249,8 +251,8 @@ public final class CatalogFunctionSignatures {
       String name = oid < FIRST_USER_OID ? null : context.catalog().display(TypeKind.REGTYPE, oid);
       return name == null ? "???" : name;
     }
-    
-boolean plainCharacter = type.kind() == TypeKind.CHAR && type.precision() < 0 && typmod == -1;
+
+    boolean plainCharacter = type.kind() == TypeKind.CHAR && type.precision() < 0 && typmod == -1;
     return plainCharacter ? "character" : type.sqlName();
   }
 }

@@ -1,8 +1,7 @@
 package io.massifdb.sqlfrontend.bind.query;
 
-import io.massifdb.expression.type.TypeKind;
-
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.tree.Expr;
@@ -36,8 +35,10 @@ public final class TargetNames {
       case Expr.Field it -> new Name(it.name(), true);
       case Expr.Subscript it -> name(it.array());
       // B'1' is a cast of its own text.
-case Expr.Cast it when it.type().kind() == TypeKind.BIT && it.position() == it.operand().position() -> null;
-case Expr.Collate it -> name(it.operand());
+      case Expr.Cast it
+          when it.type().kind() == TypeKind.BIT && it.position() == it.operand().position() ->
+          null;
+      case Expr.Collate it -> name(it.operand());
       case Expr.Call it -> new Name(it.simpleName(), true);
       case Expr.Row _ -> new Name("row", true);
       case Expr.ArrayOf _ -> new Name("array", true);

@@ -1,0 +1,45 @@
+package io.massifdb.planner.plan;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.type.SqlType;
+import java.util.List;
+
+/// Keeps the types and functions of format version 6 at the gateway while other nodes may not know
+/// them. An expression that reads a column of such a type is safe: no table has that column before
+/// the version is active.
+public final class OlderNodes {
+  public static final int FORMAT = 6;
+
+  private static final ScopedValue<Boolean> POSSIBLE = ScopedValue.newInstance();
+
+  private OlderNodes() {}
+
+  /// Makes a plan for a cluster in which the version is not active yet.
+  public static <T> T during(ScopedValue.CallableOp<T, RuntimeException> planning) {
+    return ScopedValue.where(POSSIBLE, true).call(planning);
+  }
+
+  /// Whether the plan that is being made may send the expression to other nodes.
+  static boolean allow(Expression expression) {
+    return !POSSIBLE.isBound() || !ExpressionTree.any(expression, OlderNodes::isNew);
+  }
+
+  /// Whether the plan that is being made may send rows of these types to other nodes.
+  public static boolean allow(List<SqlType> types) {
+    return !POSSIBLE.isBound() || Each.all(types, type -> type.since() < FORMAT);
+  }
+
+  /// Whether an expression over the columns of a table may be sent, whichever version is active.
+  public static boolean areNoObstacle(Expression expression) {
+    return !ExpressionTree.any(expression, OlderNodes::isNew)
+        || ExpressionTree.any(expression, node -> node instanceof Expression.Column && isNew(node));
+  }
+
+  private static boolean isNew(Expression node) {
+    return node.type().since() >= FORMAT
+        || (node instanceof Expression.Call call
+            && call.function().flags().contains(Function.Flag.SINCE_VERSION_6));
+  }
+}
