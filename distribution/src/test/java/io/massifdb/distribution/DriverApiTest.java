@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class DriverApiTest {
   /** The commit of the last release; a release moves it. */
-  private static final String RELEASE = "5b81a29b02015f5a6d60e925087eeac5b8aedb05";
+  private static final String RELEASE = "ef7c3c3c1db9a90d347973f8b5da47969a991083";
 
   @TempDir private static Path directory;
 

@@ -3,6 +3,8 @@ package io.massifdb.catalog.descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.massifdb.catalog.proto.CatalogProto;
+import io.massifdb.expression.type.TypeKind;
 import java.util.List;
 import java.util.Map;
 
@@ -24,6 +26,8 @@ public final class DescriptorFormat {
 
   private static boolean isNew(Object value) {
     return switch (value) {
+      case CatalogProto.Type.BuiltIn type when TypeKind.valueOf(type.getKind()).since() >= NEWEST ->
+          true;
       case Message message ->
           message.getAllFields().entrySet().stream().anyMatch(DescriptorFormat::isNewField);
       case List<?> values -> values.stream().anyMatch(DescriptorFormat::isNew);

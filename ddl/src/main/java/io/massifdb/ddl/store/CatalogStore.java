@@ -1,9 +1,6 @@
 package io.massifdb.ddl.store;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.DescriptorChange;
-import io.massifdb.catalog.descriptor.Descriptor;
-import io.massifdb.catalog.descriptor.DescriptorFormat;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.job.SchemaJobs;
@@ -241,23 +238,9 @@ public final class CatalogStore implements AutoCloseable {
     }
   }
 
-  private void requireReadable(CatalogSnapshot before, CatalogSnapshot after) {
-    if (formats.get().confirmActive(DescriptorFormat.NEWEST)) {
-      return;
-    }
-    for (DescriptorChange change : after.changesSince(before)) {
-      Descriptor changed = change.after();
-      if (changed != null && DescriptorFormat.needsNewest(changed)) {
-        formats
-            .get()
-            .require(DescriptorFormat.NEWEST, "this definition of \"" + changed.name() + "\"");
-      }
-    }
-  }
-
   /** Makes {@code after} the draft's catalog. */
   public void change(Transaction transaction, CatalogDraft draft, CatalogSnapshot after) {
-    requireReadable(draft.catalog(), after);
+    FormatCheck.require(draft.catalog(), after, formats.get());
     if (!transaction.hasWrites()) {
       // Only a transaction that has written has a token, by which a client can ask for its fate.
       byte[] id = CatalogKeys.longBytes(transaction.id().begin().value());
@@ -296,7 +279,7 @@ public final class CatalogStore implements AutoCloseable {
     if (after == newest) {
       return Optional.empty();
     }
-    requireReadable(newest, after);
+    FormatCheck.require(newest, after, formats.get());
     CatalogWriter.noteDropped(transaction, newest, after);
     return Optional.of(CatalogWriter.write(transaction, newest, after, locked.readAt(), Set.of()));
   }

@@ -1,0 +1,63 @@
+package io.massifdb.ddl.store;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.DescriptorFormat;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.cluster.version.ClusterVersion;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.lexer.Lexer;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
+import java.util.Arrays;
+import java.util.List;
+
+/** Keeps what the last release cannot read out of the catalog until the upgrade is finalized. */
+final class FormatCheck {
+  private FormatCheck() {}
+
+  static void require(CatalogSnapshot before, CatalogSnapshot after, ClusterVersion version) {
+    if (version.confirmActive(DescriptorFormat.NEWEST)) {
+      return;
+    }
+    for (DescriptorChange change : after.changesSince(before)) {
+      Descriptor changed = change.after();
+      if (changed != null && (DescriptorFormat.needsNewest(changed) || namesNew(changed))) {
+        version.require(DescriptorFormat.NEWEST, "this definition of \"" + changed.name() + "\"");
+      }
+    }
+  }
+
+  /** Views, defaults and checks name built-in functions and types in their text. */
+  private static boolean namesNew(Descriptor descriptor) {
+    return descriptor instanceof Relation relation
+        && Definition.of(relation).stream().anyMatch(it -> namesNew(it.text()));
+  }
+
+  private static boolean namesNew(String sql) {
+    List<SqlToken> tokens = Lexer.tokens(sql).tokens();
+    for (int i = 1; i < tokens.size(); i++) {
+      SqlToken first = tokens.get(i - 1);
+      SqlToken second = tokens.get(i);
+      if ((second.image.equals("(") && isNewFunction(first.value))
+          || (first.image.equals("::") && isNewType(second.value))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isNewFunction(String name) {
+    List<Function> overloads = FunctionLibrary.functions(name);
+    return !overloads.isEmpty()
+        && overloads.stream().allMatch(it -> it.flags().contains(Function.Flag.SINCE_VERSION_6));
+  }
+
+  private static boolean isNewType(String name) {
+    return Arrays.stream(TypeKind.values())
+        .anyMatch(it -> it.since() >= DescriptorFormat.NEWEST && it.catalogName().equals(name));
+  }
+}
