@@ -1,7 +1,9 @@
 package io.massifdb.execution;
 
+import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.planner.plan.PhysicalPlan;
+import java.util.Map;
 
 /// Runs physical plans.
 public final class Executor {
@@ -17,6 +19,14 @@ public final class Executor {
       PhysicalPlan plan, ExecutionContext context, String name, KeyEvents keys) {
     OperatorFactory factory = new OperatorFactory(context);
     factory.stored(name).set(keys.spooled());
+    return execute(plan, factory, context);
+  }
+
+  /// Runs a plan that reads these rows by their names. The caller still holds them.
+  public static ResultCursor execute(
+      PhysicalPlan plan, ExecutionContext context, Map<String, RowSpool> rows) {
+    OperatorFactory factory = new OperatorFactory(context);
+    rows.forEach((name, spool) -> factory.stored(name).set(spool));
     return execute(plan, factory, context);
   }
 

@@ -7,6 +7,8 @@ import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -22,6 +24,7 @@ public final class MessageWriter {
   static final String CLIENT_ENCODING = "client_encoding";
 
   private static final int FULL_BYTES = 64 << 10;
+  private static final int HELD_NOTICE_BYTES_MAX = 16 << 20;
 
   private final Sink sink;
   private byte[] buffer = new byte[8192];
@@ -30,6 +33,7 @@ public final class MessageWriter {
   private long handedOver;
   private boolean held;
   private boolean retained;
+  private @Nullable DivertedResult diverted;
   private long rows;
   private @Nullable String lastTag;
   private TextEncoding encoding = TextEncoding.UTF8;
@@ -73,6 +77,31 @@ public final class MessageWriter {
     unfinished = false;
     size = (int) (mark - handedOver);
     return true;
+  }
+
+  /** As {@link #rewind}, but notices stay. */
+  public void rewindResults(long mark) {
+    if (mark < handedOver) {
+      return;
+    }
+    dropUnfinished();
+    int kept = (int) (mark - handedOver);
+    for (int at = kept; at < size; ) {
+      int length = 1 + ByteBuffer.wrap(buffer).getInt(at + 1);
+      if (buffer[at] == 'N') {
+        System.arraycopy(buffer, at, buffer, kept, length);
+        kept += length;
+      }
+      at += length;
+    }
+    size = kept;
+  }
+
+  /** Results go there from now on, or with null to the client. Returns where they went before. */
+  public @Nullable DivertedResult divert(@Nullable DivertedResult to) {
+    DivertedResult before = diverted;
+    diverted = to;
+    return before;
   }
 
   /** While held, nothing leaves on its own, however large the buffer grows. */
@@ -176,6 +205,10 @@ public final class MessageWriter {
   }
 
   public void rowDescription(List<Column> columns) {
+    if (diverted != null) {
+      diverted.columns(columns);
+      return;
+    }
     begin('T');
     int16(columns.size());
     for (Column column : columns) {
@@ -250,8 +283,25 @@ public final class MessageWriter {
   }
 
   public void endRow() {
+    if (diverted != null) {
+      diverted.row(takeRow());
+      return;
+    }
     rows++;
     end();
+  }
+
+  private List<@Nullable String> takeRow() {
+    ByteBuffer row = ByteBuffer.wrap(buffer).position(messageStart + 4);
+    List<@Nullable String> values = new ArrayList<>();
+    for (int left = row.getShort(); left > 0; left--) {
+      int length = row.getInt();
+      byte[] value = new byte[Math.max(0, length)];
+      row.get(value);
+      values.add(length < 0 ? null : encoding.decode(value));
+    }
+    dropUnfinished();
+    return values;
   }
 
   /** DataRow messages written so far, for counting. */
@@ -267,6 +317,10 @@ public final class MessageWriter {
   }
 
   public void commandComplete(String tag) {
+    if (diverted != null) {
+      diverted.complete(tag);
+      return;
+    }
     lastTag = tag;
     begin('C');
     string(tag);
@@ -359,7 +413,11 @@ public final class MessageWriter {
   }
 
   private void errorResponse(String severity, SqlException error) {
-    begin('E');
+    report('E', severity, error);
+  }
+
+  private void report(char type, String severity, SqlException error) {
+    begin(type);
     fields(
         severity,
         error.state().code(),
@@ -402,6 +460,21 @@ public final class MessageWriter {
     fields(severity, sqlState, encoding.approximate(message), shownDetail, null, 0);
     int8(0);
     end();
+  }
+
+  /** A notice with all the fields of an error. So many that they fill megabytes are not held. */
+  public void notice(String severity, SqlException report) {
+    if (!wantedSeverity.test(severity)) {
+      return;
+    }
+    try {
+      report('N', severity, report);
+    } catch (SqlException _) {
+      notice(severity, report.state().code(), report.message(), report.detail());
+    }
+    if (size > HELD_NOTICE_BYTES_MAX || (!held && !retained)) {
+      flush();
+    }
   }
 
   /// From now on, drops the notices whose severity the client does not want.

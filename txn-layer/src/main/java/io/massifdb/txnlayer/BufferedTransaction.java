@@ -131,6 +131,7 @@ final class BufferedTransaction implements Transaction {
     state.writeThrough.failIfDoomed();
     state.statementStart = state.buffer.position();
     state.statementHasRead = false;
+    state.keptSnapshot = null;
     state.reads.addUnwritten();
     state.inFirstStatement = !state.hasRead && !hasWrites();
     if (!state.ahead.statementBegins()) {
@@ -150,6 +151,12 @@ final class BufferedTransaction implements Transaction {
   @Override
   public StatementView suspendStatement(boolean locks) {
     return new StatementView(state, locks);
+  }
+
+  @Override
+  public EnclosingStatement enclose() {
+    speculative.allow(null);
+    return new EnclosingStatement(state);
   }
 
   @Override
@@ -382,6 +389,7 @@ final class BufferedTransaction implements Transaction {
     if (ended) {
       throw new AssertionError("a second end of a transaction");
     }
+    state.keptSnapshot = null;
     ended = true;
     try {
       state.ahead.end();

@@ -31,12 +31,13 @@ public final class StatementView implements AutoCloseable {
   /** Runs reads of the transaction as part of the statement. */
   public <T extends @Nullable Object> T read(Supplier<T> reads) {
     int running = state.statementStart;
+    Timestamp kept = state.keptSnapshot;
     state.statementStart = position;
     state.keptSnapshot = snapshot;
     try {
       return reads.get();
     } finally {
-      state.keptSnapshot = null;
+      state.keptSnapshot = kept;
       state.statementStart = Math.max(running, state.statementStart);
     }
   }

@@ -83,6 +83,9 @@ public interface Transaction {
    */
   StatementView suspendStatement(boolean locks);
 
+  /** Lets other statements run in the middle of the running one, until the result is closed. */
+  EnclosingStatement enclose();
+
   /**
    * Lets the plain reads of the running statement take speculative locks; null ends that. They may
    * then throw {@link StatementRetryException} while the speculation allows it.

@@ -64,7 +64,9 @@ final class TransactionState {
   /** The snapshot belongs to a statement that was undone or, at READ COMMITTED, ended. */
   private boolean snapshotStale;
 
-  /** Stands in for S while a {@link StatementView} reads. */
+  /**
+   * Stands in for S while a {@link StatementView} reads, or an {@link EnclosingStatement} goes on.
+   */
   @Nullable Timestamp keptSnapshot;
 
   /** Positions of open {@link StatementView}s, counted. They outlive a rollback to a savepoint. */

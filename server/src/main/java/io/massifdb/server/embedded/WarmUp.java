@@ -7,6 +7,7 @@ import io.massifdb.server.seam.DeepStackScheduler;
 import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
+import io.massifdb.sqlfrontend.bind.Variables;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.system.SystemTables;
 import java.util.List;
@@ -56,7 +57,8 @@ final class WarmUp {
                 List.of(),
                 List.of(),
                 PlannerSettings.DEFAULT,
-                null);
+                null,
+                Variables.NONE);
   }
 
   private static void loadLibraries() {

@@ -28,6 +28,7 @@ import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.TextRows;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.bind.Variables;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -203,6 +204,7 @@ public final class CheckTableCommand {
             session.searchPath().all(),
             List.of(),
             SETTINGS,
-            null);
+            null,
+            Variables.NONE);
   }
 }

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.cursor;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,16 @@ public final class Portals {
     }
   }
 
+  /** When a routine ends the transaction: the portal of the CALL itself goes on. */
+  public void closeCursors() {
+    for (String name : List.copyOf(open.keySet())) {
+      Portal portal = open.get(name);
+      if (portal != null && portal.rows() != null && portal.heldColumns() == null) {
+        close(name);
+      }
+    }
+  }
+
   public void closeAll() {
     open.values().forEach(Portal::close);
     open.clear();
@@ -54,6 +65,7 @@ public final class Portals {
 
   /** As if none had run: their statement was undone and is run again. */
   public void rewind() {
+    closeCursors();
     open.values().stream().filter(portal -> portal.heldColumns() == null).forEach(Portal::rewind);
   }
 

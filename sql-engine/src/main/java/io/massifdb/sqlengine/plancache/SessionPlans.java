@@ -13,6 +13,7 @@ import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
+import io.massifdb.sqlfrontend.bind.Variables;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
@@ -32,6 +33,7 @@ public final class SessionPlans {
   private final SessionTransaction transaction;
   private PlannerSettings limits = PlannerSettings.DEFAULT;
   private long limitsVersion = -1;
+  private Variables variables = Variables.NONE;
 
   public SessionPlans(
       SessionContext session, SqlServices services, SessionTransaction transaction) {
@@ -58,7 +60,7 @@ public final class SessionPlans {
 
   private PlannedStatement cached(
       PlanCache.Key key, CatalogSnapshot catalog, Supplier<PlannedStatement> planner) {
-    return transaction.hasOwnSchemaChanges()
+    return transaction.hasOwnSchemaChanges() || !variables.equals(Variables.NONE)
         ? planner.get()
         : services.plans().get(key, catalog, planner);
   }
@@ -90,6 +92,54 @@ public final class SessionPlans {
   public PlannedStatement under(
       CatalogSnapshot catalog, String sql, List<@Nullable SqlType> types) {
     return plan(key(sql, types), catalog);
+  }
+
+  /** What is planned meanwhile may use these names. Such plans are not shared. */
+  public <T extends @Nullable Object> T naming(Variables names, Supplier<T> work) {
+    Variables before = variables;
+    variables = names;
+    try {
+      return work.get();
+    } finally {
+      variables = before;
+    }
+  }
+
+  /** Of a statement in a routine, which keeps it for as long as it {@link #isCurrent}. */
+  public KeptPlan keep(ParsedStatement parsed, List<@Nullable SqlType> types, Variables names) {
+    CatalogSnapshot catalog = transaction.catalog();
+    PlanCache.Key key = key(parsed.sql(), types);
+    PlannedStatement plan =
+        naming(names, () -> cached(key, catalog, () -> planTree(parsed, key, catalog)));
+    return new KeptPlan(
+        plan,
+        key,
+        session.user().current(),
+        !transaction.hasOwnSchemaChanges(),
+        catalog,
+        session.settings().version());
+  }
+
+  /** Whether the catalog, the search path, the role and the settings still give that plan. */
+  public boolean isCurrent(KeptPlan kept) {
+    CatalogSnapshot catalog = transaction.catalog();
+    long settings = session.settings().version();
+    if (catalog == kept.catalog && settings == kept.settingsVersion) {
+      return true;
+    }
+    boolean holds =
+        catalog == kept.catalog
+            || (kept.committed
+                && !transaction.hasOwnSchemaChanges()
+                && kept.plan().in(catalog) != null);
+    if (!holds
+        || !kept.role.equals(session.user().current())
+        || !kept.key.equals(key(kept.key.sql(), kept.key.parameterTypes()))) {
+      return false;
+    }
+    kept.catalog = catalog;
+    kept.settingsVersion = settings;
+    return true;
   }
 
   /** Null when no text of the shape was planned yet. */
@@ -182,7 +232,8 @@ public final class SessionPlans {
                     key.searchPath(),
                     key.parameterTypes(),
                     key.settings(),
-                    given);
+                    given,
+                    variables);
     PlannedStatement plan =
         services.settings().isActive(OlderNodes.FORMAT)
             ? planning.call()

@@ -24,6 +24,7 @@ import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.Binder;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
 import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.Variables;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.system.SystemTables;
@@ -64,11 +65,13 @@ public final class StatementPlanner {
       List<String> searchPath,
       List<@Nullable SqlType> parameterTypes,
       PlannerSettings settings,
-      @Nullable StoredRows given) {
+      @Nullable StoredRows given,
+      Variables variables) {
     CatalogDependencies dependencies = new CatalogDependencies();
     CatalogSnapshot asked = catalog.noting(dependencies);
     BindContext context =
-        new BindContext(asked, databaseId, searchPath, systemTables, parameterTypes, given);
+        new BindContext(asked, databaseId, searchPath, systemTables, parameterTypes, given)
+            .withVariables(variables);
     try (Span _ = Span.child("plan")) {
       return casts(asked, databaseId)
           .during(() -> plan(parsed, context, dependencies, new Planner(settings)));

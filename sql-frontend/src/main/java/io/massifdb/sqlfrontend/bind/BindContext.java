@@ -17,13 +17,15 @@ import org.jspecify.annotations.Nullable;
 /// @param parameterTypes the types that the client gave for `$1`, `$2` …; null where it left the
 ///   choice to us; may be shorter than the number of parameters
 /// @param stored rows that the caller will hand to the executor
+/// @param variables of the routine in which the statement stands
 public record BindContext(
     CatalogSnapshot catalog,
     long databaseId,
     List<String> searchPath,
     SystemTables systemTables,
     List<@Nullable SqlType> parameterTypes,
-    @Nullable StoredRows stored) {
+    @Nullable StoredRows stored,
+    Variables variables) {
 
   // Not compact: other modules would not see the nullness of its parameters.
   public BindContext(
@@ -32,13 +34,31 @@ public record BindContext(
       List<String> searchPath,
       SystemTables systemTables,
       List<@Nullable SqlType> parameterTypes,
-      @Nullable StoredRows stored) {
+      @Nullable StoredRows stored,
+      Variables variables) {
     this.catalog = catalog;
     this.databaseId = databaseId;
     this.searchPath = List.copyOf(searchPath);
     this.systemTables = systemTables;
     this.parameterTypes = Collections.unmodifiableList(new ArrayList<>(parameterTypes));
     this.stored = stored;
+    this.variables = variables;
+  }
+
+  /// Outside of routines.
+  public BindContext(
+      CatalogSnapshot catalog,
+      long databaseId,
+      List<String> searchPath,
+      SystemTables systemTables,
+      List<@Nullable SqlType> parameterTypes,
+      @Nullable StoredRows stored) {
+    this(catalog, databaseId, searchPath, systemTables, parameterTypes, stored, Variables.NONE);
+  }
+
+  public BindContext withVariables(Variables names) {
+    return new BindContext(
+        catalog, databaseId, searchPath, systemTables, parameterTypes, stored, names);
   }
 
   /// Without parameters.
@@ -52,6 +72,6 @@ public record BindContext(
   }
 
   public BindContext withParameterTypes(List<@Nullable SqlType> types) {
-    return new BindContext(catalog, databaseId, searchPath, systemTables, types, stored);
+    return new BindContext(catalog, databaseId, searchPath, systemTables, types, stored, variables);
   }
 }

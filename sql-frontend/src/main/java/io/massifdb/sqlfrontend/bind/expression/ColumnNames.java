@@ -75,6 +75,10 @@ public final class ColumnNames {
 
   Value value(Expr.ColumnRef name) {
     int position = name.position();
+    Value variable = new VariableNames(scope).find(name.parts(), position, () -> isColumn(name));
+    if (variable != null) {
+      return variable;
+    }
     if (scope.clause() == Clause.DEFAULT) {
       throw Errors.at(
           position,
@@ -107,8 +111,26 @@ public final class ColumnNames {
         "column " + required(qualifier, position).name() + "." + last + " does not exist");
   }
 
+  private boolean isColumn(Expr.ColumnRef name) {
+    return find(name) != null
+        || (name.parts().size() == 1 && entry(name.parts(), name.position()) != null);
+  }
+
+  private @Nullable Value rowVariable(Expr.Star star) {
+    List<String> name = star.qualifier();
+    Value variable =
+        name.isEmpty() ? null : new VariableNames(scope).find(name, star.position(), () -> false);
+    return variable == null || !variable.type().hasFields() || entry(name, star.position()) != null
+        ? null
+        : variable;
+  }
+
   /// The columns that a star stands for.
   public List<Attribute> star(Expr.Star star) {
+    Value variable = rowVariable(star);
+    if (variable != null) {
+      return new VariableNames(scope).fields(variable);
+    }
     if (star.qualifier().isEmpty() && scope.names().entries().isEmpty()) {
       throw Errors.at(
           star.position(), SqlState.SYNTAX_ERROR, "SELECT * with no tables specified is not valid");
@@ -124,7 +146,10 @@ public final class ColumnNames {
 
   /// `t.*` as one value.
   Value wholeRow(Expr.Star star) {
-    return wholeRow(required(star.qualifier(), star.position()), star);
+    Value variable = rowVariable(star);
+    return variable != null
+        ? variable
+        : wholeRow(required(star.qualifier(), star.position()), star);
   }
 
   private Value wholeRow(RangeEntry entry, Expr name) {

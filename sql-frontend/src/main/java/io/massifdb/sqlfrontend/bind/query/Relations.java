@@ -58,6 +58,10 @@ public final class Relations {
     if (stored != null && item.name().equals(List.of(StoredRows.SCHEMA, stored.name()))) {
       return query(item, alias == null ? last : alias.name(), stored(stored, binding), 0);
     }
+    StoredRows named = item.name().size() == 1 ? scope.variables().relation(last) : null;
+    if (named != null) {
+      return query(item, alias == null ? last : alias.name(), stored(named, binding), 0);
+    }
     RelationLookup.Found found = RelationLookup.find(item.name(), item.position(), scope);
     Relation relation = found.relation();
     if (relation == null) {

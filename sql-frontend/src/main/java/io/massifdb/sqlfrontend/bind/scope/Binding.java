@@ -17,6 +17,7 @@ import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlOperator;
+import org.jspecify.annotations.Nullable;
 
 /// One pass over one statement: what all its scopes share.
 public final class Binding {
@@ -28,6 +29,7 @@ public final class Binding {
   private final Map<Long, NamedQuery> views = new HashMap<>();
   private boolean callsWritingFunction;
   private boolean lenient;
+  private @Nullable QueryLevel statement;
   private int ids;
   private int steps;
   private int copiedNodes;
@@ -73,6 +75,19 @@ public final class Binding {
 
   public void setLenient(boolean value) {
     lenient = value;
+  }
+
+  /// The first root is that of the statement's own text.
+  QueryLevel newRoot() {
+    QueryLevel root = new QueryLevel(0);
+    if (statement == null) {
+      statement = root;
+    }
+    return root;
+  }
+
+  boolean isStatement(QueryLevel outermost) {
+    return outermost.equals(statement);
   }
 
   /// The log of whoever runs the statement.

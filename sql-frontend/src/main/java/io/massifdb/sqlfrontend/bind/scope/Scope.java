@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
+import io.massifdb.sqlfrontend.bind.Variables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,20 @@ public record Scope(
   /// Sees nothing: a statement begins here, and so does a view or a default.
   public static Scope root(Binding binding, AccessLog access) {
     return new Scope(
-        binding, null, new QueryLevel(0), Namespace.EMPTY, Map.of(), Clause.FROM, access);
+        binding, null, binding.newRoot(), Namespace.EMPTY, Map.of(), Clause.FROM, access);
+  }
+
+  /// Those of the routine in the statement's own text, and none in a definition that it reads.
+  public Variables variables() {
+    Variables variables = binding.context().variables();
+    if (variables.equals(Variables.NONE)) {
+      return variables;
+    }
+    Scope outermost = this;
+    while (outermost.parent != null) {
+      outermost = outermost.parent;
+    }
+    return binding.isStatement(outermost.level) ? variables : Variables.NONE;
   }
 
   /// Of a query inside this scope.

@@ -1,0 +1,71 @@
+package io.massifdb.sqlfrontend.bind.expression;
+
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.scope.Attribute;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.bind.scope.Value;
+import io.massifdb.sqlfrontend.tree.Expr;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Resolves names to the [Variables] of a routine. Views and other stored definitions that a
+/// statement reads do not see them.
+final class VariableNames {
+  private final Binding binding;
+  private final Variables variables;
+
+  VariableNames(Scope scope) {
+    this.binding = scope.binding();
+    this.variables = scope.variables();
+  }
+
+  /// Null when the name means no variable.
+  ///
+  /// @param isColumn asked only of a name that a variable has
+  @Nullable Value find(
+      List<String> name, int position, java.util.function.BooleanSupplier isColumn) {
+    Variables.Found found = variables.find(name);
+    if (found == null) {
+      return null;
+    }
+    if (variables.precedence() != Variables.Precedence.VARIABLE && isColumn.getAsBoolean()) {
+      if (variables.precedence() == Variables.Precedence.COLUMN) {
+        return null;
+      }
+      throw Errors.at(
+              position,
+              SqlState.AMBIGUOUS_COLUMN,
+              "column reference \"" + String.join(".", name) + "\" is ambiguous")
+          .withDetail("It could refer to either a PL/pgSQL variable or a table column.");
+    }
+    Value value = Constants.parameter(new Expr.Parameter(found.parameter(), position), binding);
+    for (int i = found.parts(); i < name.size(); i++) {
+      RowType row = value.type().row();
+      if (row == null || row.indexOf(name.get(i)) < 0) {
+        throw Errors.at(
+            position,
+            SqlState.UNDEFINED_COLUMN,
+            "record \"%s\" has no field \"%s\"".formatted(name.get(i - 1), name.get(i)));
+      }
+      value = new RowValues(binding).field(value, name.get(i));
+    }
+    return value;
+  }
+
+  /// The fields of a row variable, as columns.
+  List<Attribute> fields(Value variable) {
+    List<Value> values = new RowValues(binding).fields(variable);
+    List<Attribute> fields = new ArrayList<>();
+    for (RowType.Field field : Objects.requireNonNull(variable.type().row()).fields()) {
+      Value value = values.get(fields.size());
+      fields.add(new Attribute(field.name(), null, null, true, _ -> value.rex()));
+    }
+    return fields;
+  }
+}
