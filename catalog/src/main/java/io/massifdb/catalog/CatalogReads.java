@@ -36,7 +36,7 @@ public final class CatalogReads {
     taken.removeAll(LookupKey.of(change.before()));
     for (LookupKey key : taken) {
       switch (key.kind()) {
-        case DATABASE_NAME, ROLE_NAME, SCHEMA_NAME -> names.add(key);
+        case DATABASE_NAME, ROLE_NAME, SCHEMA_NAME, ROUTINE_NAME -> names.add(key);
         case RELATION_NAME, INDEX_NAME -> addNameInSchema(key.scope(), key.name());
         case TYPE, REFERENCING, FOREIGN_KEY, OWNED_SEQUENCE, UNRESOLVED -> {}
         case DEPENDENT -> objects.add(key.scope());

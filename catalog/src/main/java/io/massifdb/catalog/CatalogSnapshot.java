@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -240,6 +241,11 @@ public final class CatalogSnapshot {
     return indexed(Kind.RELATION_NAME, schemaId, Relation.class);
   }
 
+  public List<RoutineDescriptor> routinesIn(long schemaId) {
+    noteEverything();
+    return indexed(Kind.ROUTINE_NAME, schemaId, RoutineDescriptor.class);
+  }
+
   /// The sequences that columns of the table own.
   public List<SequenceDescriptor> ownedSequences(long tableId) {
     noteEverything();
@@ -326,6 +332,27 @@ public final class CatalogSnapshot {
 
   public Optional<TableDescriptor> table(long id) {
     return asTable(relation(id));
+  }
+
+  public Optional<RoutineDescriptor> routine(long id) {
+    return relation(id)
+        .filter(RoutineDescriptor.class::isInstance)
+        .map(RoutineDescriptor.class::cast);
+  }
+
+  /// The routines of this name in this schema.
+  public List<RoutineDescriptor> routines(long databaseId, String schemaName, String name) {
+    List<RoutineDescriptor> found = new ArrayList<>();
+    for (long schemaId :
+        contents.lookups.ids(new LookupKey(Kind.SCHEMA_NAME, databaseId, schemaName))) {
+      for (long id : contents.lookups.ids(new LookupKey(Kind.ROUTINE_NAME, schemaId, name))) {
+        recorded(contents.relations.get(id)).ifPresent(it -> found.add((RoutineDescriptor) it));
+      }
+    }
+    if (asked != null) {
+      asked.note(new Question.RoutinesNamed(databaseId, schemaName, name), Optional.of(found));
+    }
+    return found;
   }
 
   /// The relation of this name in this schema.

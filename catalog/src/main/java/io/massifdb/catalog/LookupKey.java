@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -31,6 +32,8 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
     RELATION_NAME,
     /// In a schema; finds the index's table.
     INDEX_NAME,
+    /// In a schema.
+    ROUTINE_NAME,
     /// Of a database.
     TYPE,
     /// The tables with a foreign key to a table.
@@ -53,7 +56,8 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
   static Set<LookupKey> of(@Nullable Descriptor descriptor) {
     Set<LookupKey> keys = new TreeSet<>();
     if (descriptor instanceof Relation relation) {
-      keys.add(new LookupKey(Kind.RELATION_NAME, relation.schemaId(), relation.name()));
+      Kind named = relation instanceof RoutineDescriptor ? Kind.ROUTINE_NAME : Kind.RELATION_NAME;
+      keys.add(new LookupKey(named, relation.schemaId(), relation.name()));
       for (Definition definition : Definition.of(relation)) {
         if (!StoredText.isResolved(definition.text())) {
           keys.add(new LookupKey(Kind.UNRESOLVED, relation.databaseId()));
@@ -65,7 +69,7 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
     }
     switch (descriptor) {
       case null -> {}
-      case ClusterDescriptor _ -> {}
+      case ClusterDescriptor _, RoutineDescriptor _ -> {}
       case DatabaseDescriptor it -> keys.add(new LookupKey(Kind.DATABASE_NAME, 0, it.name()));
       case RoleDescriptor it -> keys.add(new LookupKey(Kind.ROLE_NAME, 0, it.name()));
       case SchemaDescriptor it ->

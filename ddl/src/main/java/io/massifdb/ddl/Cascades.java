@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -59,7 +60,9 @@ public final class Cascades {
   private void compare(Relation before, CatalogSnapshot after) {
     Relation left = after.relation(before.id()).orElse(null);
     boolean owned = before instanceof SequenceDescriptor sequence && sequence.ownerTableId() != 0;
-    if (left == null && !owned) {
+    if (left == null && before instanceof RoutineDescriptor) {
+      gone.add(Dependencies.describe(before));
+    } else if (left == null && !owned) {
       gone.add(before.kindName() + " " + name(before));
     } else if (before instanceof TableDescriptor table && left instanceof TableDescriptor rest) {
       compare(table, rest);

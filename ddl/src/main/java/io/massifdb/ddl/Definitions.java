@@ -111,6 +111,6 @@ public final class Definitions {
     }
     return owner instanceof TypeDescriptor domain
         ? TypeUses.redefined(domain, ((TypeDescriptor) changed).type(), catalog)
-        : catalog.with(((TableDescriptor) changed).withVersion(owner.version() + 1));
+        : catalog.with((Relation) changed.withVersion(owner.version() + 1));
   }
 }

@@ -5,6 +5,7 @@ import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
@@ -30,7 +31,7 @@ public final class Dependencies {
    * @param leaving the relations that the same statement drops: that they depend on this one is no
    *     obstacle
    */
-  static CatalogSnapshot withoutRelation(
+  public static CatalogSnapshot withoutRelation(
       Relation relation, boolean cascade, Set<Long> leaving, DdlContext context) {
     if (relation instanceof TypeDescriptor type) {
       return TypeDrops.withoutType(type, cascade, context).catalog();
@@ -71,11 +72,18 @@ public final class Dependencies {
           catalog.dependents(each.id()).stream()
               .filter(it -> it.owner().id() != relation.id() && !leaving.contains(it.owner().id()))
               .toList();
-      lines.addAll(Dependents.lines(dependents, each.kindName() + " " + each.name()));
+      lines.addAll(Dependents.lines(dependents, describe(each)));
     }
     if (!lines.isEmpty()) {
-      throw Dependents.refusal(relation.kindName() + " " + relation.name(), lines);
+      throw Dependents.refusal(describe(relation), lines);
     }
+  }
+
+  /** As messages about dependencies name it; there every routine is a function. */
+  static String describe(Relation relation) {
+    return relation instanceof RoutineDescriptor routine
+        ? "function " + routine.signature()
+        : relation.kindName() + " " + relation.name();
   }
 
   /** An identity column keeps its sequence, CASCADE or not. */

@@ -6,6 +6,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.table.ColumnChanges;
@@ -47,6 +48,9 @@ public final class Dependents {
 
   private static String describe(Definition definition) {
     Relation owner = definition.owner();
+    if (owner instanceof RoutineDescriptor routine) {
+      return Dependencies.describe(routine);
+    }
     String name = owner.kindName() + " " + Quoting.identifier(owner.name());
     int number = definition.number();
     if (!(owner instanceof TableDescriptor table)) {
@@ -56,7 +60,7 @@ public final class Dependents {
           : name;
     }
     return switch (definition.kind()) {
-      case QUERY, DOMAIN_DEFAULT, DOMAIN_CHECK -> name;
+      case QUERY, PARAMETER_DEFAULT, ROUTINE, DOMAIN_DEFAULT, DOMAIN_CHECK -> name;
       case DEFAULT -> "default value for column " + table.column(number).name() + " of " + name;
       case GENERATED -> "column " + table.column(number).name() + " of " + name;
       case CHECK -> "constraint " + table.checks().get(number).name() + " on " + name;
@@ -96,7 +100,8 @@ public final class Dependents {
     Relation owner = definition.owner();
     int number = definition.number();
     return switch (definition.kind()) {
-      case QUERY, DOMAIN_DEFAULT -> Dependencies.withoutRelation(owner, true, context);
+      case QUERY, PARAMETER_DEFAULT, ROUTINE, DOMAIN_DEFAULT ->
+          Dependencies.withoutRelation(owner, true, context);
       case DOMAIN_CHECK -> Domains.withoutCheck((TypeDescriptor) owner, number, context).catalog();
       case DEFAULT ->
           TableAlterations.store(
@@ -121,6 +126,7 @@ public final class Dependents {
    */
   public static List<Definition> brokenBy(CatalogSnapshot after, long tableId, DdlContext context) {
     return after.dependents(tableId).stream()
+        .filter(it -> it.kind() != Definition.Kind.ROUTINE)
         .filter(it -> !context.with(after).deparser().isValid(it) && context.deparser().isValid(it))
         .toList();
   }

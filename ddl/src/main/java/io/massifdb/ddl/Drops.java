@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -16,6 +17,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.ObjectKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -136,6 +138,7 @@ public final class Drops {
             case MATERIALIZED_VIEW -> ObjectKind.MATERIALIZED_VIEW;
           };
       case SequenceDescriptor _ -> ObjectKind.SEQUENCE;
+      case RoutineDescriptor _ -> ObjectKind.FUNCTION;
       case TypeDescriptor _ -> throw new AssertionError("types are no relations of statements");
     };
   }
@@ -179,7 +182,8 @@ public final class Drops {
   public static CatalogSnapshot withoutSchema(
       SchemaDescriptor schema, boolean cascade, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
-    List<Relation> members = catalog.relationsIn(schema.id());
+    List<Relation> members = new ArrayList<>(catalog.relationsIn(schema.id()));
+    members.addAll(catalog.routinesIn(schema.id()));
     if (!members.isEmpty() && !cascade) {
       throw new SqlException(
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST,

@@ -29,6 +29,13 @@ public final class CatalogDependencies {
       }
     }
 
+    record RoutinesNamed(long databaseId, String schema, String name) implements Question {
+      @Override
+      public Optional<?> ask(CatalogSnapshot catalog) {
+        return Optional.of(catalog.routines(databaseId, schema, name));
+      }
+    }
+
     record RelationOf(long id) implements Question {
       @Override
       public Optional<?> ask(CatalogSnapshot catalog) {

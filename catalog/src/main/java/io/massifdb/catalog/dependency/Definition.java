@@ -6,8 +6,11 @@ import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.routine.RoutineParameter;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
@@ -29,6 +32,10 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
     /// A key or the predicate of an index, which a hidden column computes.
     INDEXED,
     CHECK,
+    /// The default of the parameter of a routine whose place from 0 is the number.
+    PARAMETER_DEFAULT,
+    /// No SQL: only the references to what a routine's signature and body need.
+    ROUTINE,
     DOMAIN_DEFAULT,
     DOMAIN_CHECK
   }
@@ -50,6 +57,15 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
       for (int i = 0; i < table.checks().size(); i++) {
         all.add(new Definition(table, Kind.CHECK, i, table.checks().get(i).expressionSql()));
       }
+    } else if (owner instanceof RoutineDescriptor routine) {
+      for (int i = 0; i < routine.parameters().size(); i++) {
+        String text = routine.parameters().get(i).defaultSql();
+        if (text != null) {
+          all.add(new Definition(routine, Kind.PARAMETER_DEFAULT, i, text));
+        }
+      }
+      String needed = String.join(" ", Each.map(routine.requirements(), StoredText::relation));
+      all.add(new Definition(routine, Kind.ROUTINE, 0, StoredText.resolved(needed)));
     } else if (owner instanceof TypeDescriptor type && type.isDomain()) {
       DomainType domain = requireNonNull(type.type().domain());
       String text = domain.defaultSql();
@@ -96,7 +112,9 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
     Relation result = owner;
     for (Definition definition : of(owner)) {
       String text = change.apply(definition);
-      if (!text.equals(definition.text)) {
+      if (result instanceof RoutineDescriptor routine) {
+        result = definition.replacedIn(routine, text);
+      } else if (!text.equals(definition.text)) {
         result =
             result instanceof TableDescriptor table
                 ? definition.replacedIn(table, text)
@@ -123,6 +141,15 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
             .map(it -> it.conditionColumnId() == number ? it.withCondition(other, number) : it)
             .toList();
     return table.withColumn(number, it -> it.withDefault(other)).withIndexes(indexes);
+  }
+
+  private RoutineDescriptor replacedIn(RoutineDescriptor routine, String other) {
+    if (kind == Kind.ROUTINE) {
+      return routine;
+    }
+    List<RoutineParameter> parameters = new ArrayList<>(routine.parameters());
+    parameters.set(number, parameters.get(number).withDefault(other));
+    return routine.withDefinition(parameters, routine.result(), routine.body());
   }
 
   private TypeDescriptor replacedIn(TypeDescriptor type, String other) {

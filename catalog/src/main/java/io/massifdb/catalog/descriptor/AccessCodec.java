@@ -178,7 +178,7 @@ final class AccessCodec {
                 it.getGrantorId()));
   }
 
-  private static List<Setting> encodeSettings(List<DefaultSetting> settings) {
+  static List<Setting> encodeSettings(List<DefaultSetting> settings) {
     return map(
         settings,
         it ->
@@ -189,7 +189,7 @@ final class AccessCodec {
                 .build());
   }
 
-  private static List<DefaultSetting> decodeSettings(List<Setting> settings) {
+  static List<DefaultSetting> decodeSettings(List<Setting> settings) {
     return map(settings, it -> new DefaultSetting(it.getDatabaseId(), it.getName(), it.getValue()));
   }
 }

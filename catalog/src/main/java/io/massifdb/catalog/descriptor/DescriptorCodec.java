@@ -33,6 +33,7 @@ public final class DescriptorCodec {
       case RoleDescriptor role -> stored.setRole(AccessCodec.encode(role));
       case TableDescriptor table -> stored.setTable(TableCodec.encode(table));
       case SequenceDescriptor sequence -> stored.setSequence(encodeSequence(sequence));
+      case RoutineDescriptor routine -> stored.setRoutine(RoutineCodec.encode(routine));
       case TypeDescriptor type -> stored.setType(TypeCodec.encode(type));
     }
     return stored.build();
@@ -59,6 +60,7 @@ public final class DescriptorCodec {
         case ROLE -> AccessCodec.decodeRole(stored);
         case TABLE -> TableCodec.decode(stored);
         case SEQUENCE -> decodeSequence(stored);
+        case ROUTINE -> RoutineCodec.decode(stored);
         case TYPE -> TypeCodec.decode(stored);
         case CLUSTER ->
             new ClusterDescriptor(

@@ -20,6 +20,7 @@ public final class DescriptorIdCodec {
           "oid",
           "database_id",
           "schema_id",
+          "object_id",
           "role_id",
           "grantor_id",
           "owner_table_id",

@@ -1,9 +1,9 @@
 package io.massifdb.catalog.descriptor;
 
-/// What shares one name space within a schema: tables, views, sequences, types (and indexes, which
-/// live in their table's descriptor).
+/// What a schema holds. Tables, views, sequences, types (and indexes, which live in their table's
+/// descriptor) share one name space; routines have their own.
 public sealed interface Relation extends Descriptor
-    permits TableDescriptor, SequenceDescriptor, TypeDescriptor {
+    permits TableDescriptor, SequenceDescriptor, TypeDescriptor, RoutineDescriptor {
   long databaseId();
 
   long schemaId();
@@ -21,6 +21,7 @@ public sealed interface Relation extends Descriptor
           };
       case SequenceDescriptor _ -> "sequence";
       case TypeDescriptor _ -> "type";
+      case RoutineDescriptor routine -> routine.kind().word();
     };
   }
 }

@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -199,6 +200,10 @@ public final class Rights {
 
   public boolean may(String privilege, SequenceDescriptor sequence) {
     return may(privilege, sequence.owner(), sequence.privileges());
+  }
+
+  public boolean may(String privilege, RoutineDescriptor routine) {
+    return may(privilege, routine.owner(), routine.privileges());
   }
 
   public boolean may(String privilege, SchemaDescriptor schema) {

@@ -8,6 +8,7 @@ import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -27,8 +28,8 @@ import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /**
- * ALTER DEFAULT PRIVILEGES, and what it means for new objects. Those on types and functions are
- * kept and shown; everybody may use them all the same, as with GRANT.
+ * ALTER DEFAULT PRIVILEGES, and what it means for new objects. Those on types are kept and shown;
+ * everybody may use them all the same, as with GRANT.
  */
 public final class DefaultGrants {
   private DefaultGrants() {}
@@ -64,7 +65,6 @@ public final class DefaultGrants {
       }
     }
     CatalogSnapshot changed = context.catalog().with(database.withDefaultPrivileges(all));
-    // Users cannot create functions, so default privileges on functions never apply.
     return kind == Kind.TYPE && statement.grant().revoke()
         ? UnenforcedGrants.warning("types", context.with(changed))
         : SchemaChange.of(changed);
@@ -122,6 +122,10 @@ public final class DefaultGrants {
           result = result.with(table.withProperties(table.properties().withPrivileges(granted)));
         }
       }
+      if (owner.isPresent() && relation instanceof RoutineDescriptor routine) {
+        List<Privilege> granted = granted(database, owner.get(), routine.schemaId(), Kind.FUNCTION);
+        result = result.with(routine.withPrivileges(granted));
+      }
       if (owner.isPresent() && relation instanceof SequenceDescriptor sequence) {
         result =
             result.with(
@@ -152,7 +156,11 @@ public final class DefaultGrants {
   /** What holds everywhere and what holds in the schema; the owner has everything anyway. */
   private static List<Privilege> granted(
       DatabaseDescriptor database, RoleDescriptor owner, long schemaId, Kind kind) {
-    List<Privilege> granted = List.of();
+    boolean replaced =
+        database.defaultPrivileges().stream()
+            .anyMatch(it -> it.roleId() == owner.id() && it.schemaId() == 0 && it.kind() == kind);
+    List<Privilege> granted =
+        kind == Kind.FUNCTION && !replaced ? RoutineDescriptor.OF_EVERYBODY : List.of();
     for (long place : schemaId == 0 ? new long[] {0} : new long[] {0, schemaId}) {
       for (DefaultPrivileges defaults : database.defaultPrivileges()) {
         boolean meant =

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -54,6 +55,8 @@ final class KnownRoles {
           it.withOwner(owner(it.owner()))
               .withProperties(it.properties().withPrivileges(grants(it.properties().privileges())));
       case SequenceDescriptor it ->
+          it.withOwner(owner(it.owner())).withPrivileges(grants(it.privileges()));
+      case RoutineDescriptor it ->
           it.withOwner(owner(it.owner())).withPrivileges(grants(it.privileges()));
       case TypeDescriptor it -> it.with(it.name(), it.schemaId(), it.type(), owner(it.owner()));
       case RoleDescriptor _, ClusterDescriptor _ -> descriptor;

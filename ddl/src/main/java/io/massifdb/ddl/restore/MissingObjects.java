@@ -6,6 +6,7 @@ import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
@@ -56,7 +57,7 @@ final class MissingObjects {
           switch (relation) {
             case TableDescriptor table -> settleDefinitions(settleForeignKeys(table));
             case SequenceDescriptor sequence -> settleOwner(sequence);
-            case TypeDescriptor type -> settleDefinitions(type);
+            case TypeDescriptor _, RoutineDescriptor _ -> settleDefinitions(relation);
           });
     }
   }

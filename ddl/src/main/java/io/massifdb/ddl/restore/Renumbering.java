@@ -5,6 +5,7 @@ import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.DescriptorIdCodec;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.Expression;
@@ -49,6 +50,11 @@ final class Renumbering {
           type.owner());
     }
     Descriptor renumbered = DescriptorIdCodec.renumbered(descriptor, ids);
+    if (renumbered instanceof RoutineDescriptor routine) {
+      return Definition.rewritten(
+          routine.withTypes(this::type),
+          it -> it.kind() == Definition.Kind.ROUTINE ? it.text() : text(it.text()));
+    }
     if (!(renumbered instanceof TableDescriptor table)) {
       return renumbered;
     }

@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.DescriptorCodec;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
@@ -142,7 +143,7 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
       throw new SqlException(
           SqlState.DUPLICATE_SCHEMA, "schema \"" + schema.name() + "\" already exists");
     }
-    if (added instanceof Relation relation) {
+    if (added instanceof Relation relation && !(added instanceof RoutineDescriptor)) {
       requireFree(relation, relation.name(), catalog);
     }
     if (added instanceof TableDescriptor table) {

@@ -5,6 +5,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -92,6 +93,7 @@ public final class Owners {
     return switch (relation) {
       case TableDescriptor table -> table.withOwner(owner).withVersion(table.version() + 1);
       case SequenceDescriptor sequence -> sequence.withOwner(owner);
+      case RoutineDescriptor routine -> routine.withOwner(owner);
       case TypeDescriptor type -> type.with(type.name(), type.schemaId(), type.type(), owner);
     };
   }
@@ -122,6 +124,9 @@ public final class Owners {
                 table
                     .withProperties(table.properties().withPrivileges(rest))
                     .withVersion(table.version() + 1));
+      }
+      if (relation instanceof RoutineDescriptor routine && mentions(routine.privileges(), role)) {
+        result = result.with(routine.withPrivileges(without(routine.privileges(), role)));
       }
       if (relation instanceof SequenceDescriptor sequence
           && mentions(sequence.privileges(), role)) {
@@ -169,6 +174,7 @@ public final class Owners {
     return switch (relation) {
       case TableDescriptor table -> table.properties().privileges();
       case SequenceDescriptor sequence -> sequence.privileges();
+      case RoutineDescriptor routine -> routine.privileges();
       case TypeDescriptor _ -> List.of();
     };
   }

@@ -9,6 +9,7 @@ import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -154,7 +155,8 @@ public final class TableAlterations {
     return switch (found.get()) {
       case TableDescriptor table -> table(table, action, context);
       case SequenceDescriptor sequence -> sequence(sequence, action, context);
-      case TypeDescriptor _ -> throw new AssertionError("types have statements of their own");
+      case TypeDescriptor _, RoutineDescriptor _ ->
+          throw new AssertionError("types have statements of their own");
     };
   }
 

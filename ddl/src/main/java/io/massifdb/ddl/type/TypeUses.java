@@ -48,6 +48,7 @@ public final class TypeUses {
                   old.stream()
                       .filter(was ->
                           was.kind() == it.kind()
+                              && was.kind() != Definition.Kind.ROUTINE
                               && was.number() == it.number()
                               && StoredText.isResolved(was.text()))
                       .findFirst()

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.authorization;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -97,6 +98,7 @@ public final class AccessCheck {
             default -> rights.mayOnColumn(privilege, table, access.columnId());
           };
       case SequenceDescriptor sequence -> rights.may(privilege, sequence);
+      case RoutineDescriptor routine -> rights.may(privilege, routine);
       case TypeDescriptor _ -> true;
     };
   }

@@ -6,8 +6,10 @@ import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.CanonicalText;
@@ -213,6 +215,19 @@ public final class Deparser {
                   tree, Clause.DEFAULT, null, ColumnDescriptor.of(1, domain.name(), base, true));
       return tree;
     }
+    if (definition.owner() instanceof RoutineDescriptor routine) {
+      RoutineParameter parameter = routine.parameters().get(definition.number());
+      SqlType type = parameter.type();
+      var _ =
+          binder.expression(
+              tree,
+              Clause.DEFAULT,
+              null,
+              type.kind().isPolymorphic()
+                  ? null
+                  : ColumnDescriptor.of(1, parameter.name(), type, true));
+      return tree;
+    }
     TableDescriptor table = (TableDescriptor) definition.owner();
     var _ =
         switch (definition.kind()) {
@@ -222,7 +237,8 @@ public final class Deparser {
               binder.expression(tree, Clause.GENERATED, table, table.column(definition.number()));
           case INDEXED -> binder.expression(tree, Clause.INDEX, table, null);
           case CHECK -> binder.expression(tree, Clause.CHECK, table, null);
-          case QUERY, DOMAIN_DEFAULT, DOMAIN_CHECK -> throw new AssertionError(definition.kind());
+          case QUERY, PARAMETER_DEFAULT, ROUTINE, DOMAIN_DEFAULT, DOMAIN_CHECK ->
+              throw new AssertionError(definition.kind());
         };
     return tree;
   }

@@ -1,0 +1,196 @@
+package io.massifdb.catalog.descriptor;
+
+import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.routine.AggregateParts;
+import io.massifdb.catalog.routine.RoutineBody;
+import io.massifdb.catalog.routine.RoutineOptions;
+import io.massifdb.catalog.routine.RoutineParameter;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// A function, a procedure or an aggregate of a user's. Routines have a name space of their own, in
+/// which the types of the inputs belong to the name.
+///
+/// @param result of one row. Several outputs, or any of a procedure, make a record with their names
+public record RoutineDescriptor(
+    long id,
+    long databaseId,
+    long schemaId,
+    String name,
+    long version,
+    String owner,
+    List<Privilege> privileges,
+    Kind kind,
+    List<RoutineParameter> parameters,
+    SqlType result,
+    boolean returnsSet,
+    RoutineBody body,
+    RoutineOptions options,
+    @Nullable String comment)
+    implements Relation {
+  /// What everybody may do with a new routine.
+  public static final List<Privilege> OF_EVERYBODY =
+      List.of(new Privilege(Privilege.PUBLIC, "execute", false));
+
+  /// How it is called.
+  public enum Kind {
+    FUNCTION,
+    PROCEDURE,
+    AGGREGATE;
+
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public RoutineDescriptor {
+    privileges = List.copyOf(privileges);
+    parameters = List.copyOf(parameters);
+  }
+
+  public List<RoutineParameter> inputs() {
+    return Each.filter(parameters, it -> it.mode().isInput());
+  }
+
+  public List<RoutineParameter> outputs() {
+    return Each.filter(parameters, it -> it.mode().isOutput());
+  }
+
+  public List<SqlType> inputTypes() {
+    return Each.map(inputs(), RoutineParameter::type);
+  }
+
+  /// As messages name it: `f(integer,text)`.
+  public String signature() {
+    return Quoting.identifier(name)
+        + "("
+        + String.join(",", Each.map(inputTypes(), SqlType::displayName))
+        + ")";
+  }
+
+  /// The ids of the types, tables and functions without which it cannot exist, defaults aside.
+  public List<Long> requirements() {
+    List<SqlType> types = new ArrayList<>(Each.map(parameters, RoutineParameter::type));
+    types.add(result);
+    List<Long> ids = new ArrayList<>(body.references());
+    AggregateParts parts = body.aggregate();
+    if (parts != null) {
+      types.add(parts.state());
+      ids.addAll(parts.functionIds());
+    }
+    for (SqlType type : types) {
+      SqlType named = type.isArray() && type.domain() == null ? type.elementWithDomain() : type;
+      if (named.user() != null && named.catalogOid() != named.kind().oid()) {
+        ids.add((long) named.catalogOid());
+      }
+    }
+    return ids.stream().distinct().toList();
+  }
+
+  @Override
+  public RoutineDescriptor withVersion(long newVersion) {
+    return new RoutineDescriptor(
+        id,
+        databaseId,
+        schemaId,
+        name,
+        newVersion,
+        owner,
+        privileges,
+        kind,
+        parameters,
+        result,
+        returnsSet,
+        body,
+        options,
+        comment);
+  }
+
+  public RoutineDescriptor withName(long newSchemaId, String newName) {
+    return new RoutineDescriptor(
+        id,
+        databaseId,
+        newSchemaId,
+        newName,
+        version + 1,
+        owner,
+        privileges,
+        kind,
+        parameters,
+        result,
+        returnsSet,
+        body,
+        options,
+        comment);
+  }
+
+  public RoutineDescriptor withOwner(String newOwner) {
+    return with(newOwner, privileges, options, comment);
+  }
+
+  public RoutineDescriptor withPrivileges(List<Privilege> newPrivileges) {
+    return with(owner, newPrivileges, options, comment);
+  }
+
+  public RoutineDescriptor withOptions(RoutineOptions newOptions) {
+    return with(owner, privileges, newOptions, comment);
+  }
+
+  public RoutineDescriptor withComment(@Nullable String text) {
+    return with(owner, privileges, options, text);
+  }
+
+  private RoutineDescriptor with(
+      String newOwner, List<Privilege> granted, RoutineOptions newOptions, @Nullable String text) {
+    return new RoutineDescriptor(
+        id,
+        databaseId,
+        schemaId,
+        name,
+        version + 1,
+        newOwner,
+        granted,
+        kind,
+        parameters,
+        result,
+        returnsSet,
+        body,
+        newOptions,
+        text);
+  }
+
+  /// Of the same version.
+  public RoutineDescriptor withDefinition(
+      List<RoutineParameter> newParameters, SqlType newResult, RoutineBody newBody) {
+    return new RoutineDescriptor(
+        id,
+        databaseId,
+        schemaId,
+        name,
+        version,
+        owner,
+        privileges,
+        kind,
+        newParameters,
+        newResult,
+        returnsSet,
+        newBody,
+        options,
+        comment);
+  }
+
+  /// Of the same version, with what the function makes of each of its types.
+  public RoutineDescriptor withTypes(UnaryOperator<SqlType> change) {
+    AggregateParts parts = body.aggregate();
+    return withDefinition(
+        Each.map(parameters, it -> it.withType(change.apply(it.type()))),
+        change.apply(result),
+        parts == null ? body : body.withAggregate(parts.withState(change.apply(parts.state()))));
+  }
+}

@@ -1,0 +1,74 @@
+package io.massifdb.catalog.routine;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Looks up the routines that users defined.
+public final class CatalogRoutines {
+  private CatalogRoutines() {}
+
+  /// The routines that a name or an id reference may mean, in the order of the search path, with
+  /// their types as they are now. As in PostgreSQL, a temporary routine is found only by a name
+  /// with a schema.
+  public static List<RoutineDescriptor> visible(
+      List<String> name, CatalogSnapshot catalog, long databaseId, List<String> searchPath) {
+    if (StoredText.isReference(name.getLast())) {
+      return catalog.routine(StoredText.objectId(name.getLast())).stream()
+          .map(it -> current(it, catalog))
+          .toList();
+    }
+    List<String> parts = CatalogNames.withoutDatabase(name, catalog, databaseId);
+    List<String> schemas =
+        parts.size() > 1
+            ? List.of(CatalogNames.schema(parts.getFirst(), searchPath))
+            : Each.filter(searchPath, it -> !CatalogNames.isTemporary(it));
+    List<RoutineDescriptor> found = new ArrayList<>();
+    for (String schema : schemas) {
+      for (RoutineDescriptor routine : catalog.routines(databaseId, schema, parts.getLast())) {
+        found.add(current(routine, catalog));
+      }
+    }
+    return found;
+  }
+
+  /// A routine keeps users' types as they were at its creation; this gives it those of a catalog.
+  public static RoutineDescriptor current(RoutineDescriptor routine, CatalogSnapshot catalog) {
+    return routine.withTypes(type -> current(type, catalog));
+  }
+
+  private static SqlType current(SqlType type, CatalogSnapshot catalog) {
+    if (type.isArray() && type.domain() == null) {
+      SqlType element = type.elementWithDomain();
+      return element.user() == null ? type : SqlType.declaredArray(current(element, catalog));
+    }
+    if (type.user() instanceof RowType row && !row.isNamed()) {
+      return SqlType.row(
+          RowType.of(
+              Each.map(
+                  row.fields(), it -> new RowType.Field(it.name(), current(it.type(), catalog)))));
+    }
+    if (type.user() == null) {
+      return type;
+    }
+    return switch (catalog.relation(type.catalogOid()).orElse(null)) {
+      case TypeDescriptor defined -> defined.type();
+      case TableDescriptor table -> SqlType.row(CatalogTypes.rowType(table));
+      case null, default -> type;
+    };
+  }
+
+  /// Whether two lists of argument types make the same signature.
+  public static boolean areSame(List<SqlType> first, List<SqlType> second) {
+    return Each.map(first, SqlType::catalogOid).equals(Each.map(second, SqlType::catalogOid));
+  }
+}

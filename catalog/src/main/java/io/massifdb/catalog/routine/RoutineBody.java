@@ -1,0 +1,52 @@
+package io.massifdb.catalog.routine;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What a routine does.
+///
+/// @param source of a standard body its statements, without BEGIN ATOMIC and END
+/// @param searchPath under which a standard body was written, and is always bound
+/// @param references the ids of what a standard body names
+/// @param aggregate null unless the routine is one
+public record RoutineBody(
+    String language,
+    String source,
+    Form form,
+    List<String> searchPath,
+    List<Long> references,
+    @Nullable AggregateParts aggregate) {
+  public static final String SQL = "sql";
+
+  /// How the body was given. The last two are the standard's.
+  public enum Form {
+    STRING,
+    RETURN,
+    ATOMIC
+  }
+
+  public RoutineBody {
+    searchPath = List.copyOf(searchPath);
+    references = List.copyOf(references);
+  }
+
+  public static RoutineBody of(String language, String source) {
+    return new RoutineBody(language, source, Form.STRING, List.of(), List.of(), null);
+  }
+
+  public static RoutineBody of(AggregateParts parts) {
+    return new RoutineBody("internal", "aggregate_dummy", Form.STRING, List.of(), List.of(), parts);
+  }
+
+  public boolean isStandard() {
+    return form != Form.STRING;
+  }
+
+  public RoutineBody withReferences(List<Long> ids) {
+    return new RoutineBody(language, source, form, searchPath, ids, aggregate);
+  }
+
+  public RoutineBody withAggregate(AggregateParts parts) {
+    return new RoutineBody(language, source, form, searchPath, references, parts);
+  }
+}
