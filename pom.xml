@@ -68,6 +68,8 @@
     <hikaricp.version>7.1.0</hikaricp.version>
     <jackson.version>2.18.6</jackson.version>
     <japicmp.version>0.27.0</japicmp.version>
+    <!-- Indexes hold its sort keys: see docs/formats before you change it. -->
+    <icu4j.version>76.1</icu4j.version>
     <jline.version>4.5.0</jline.version>
     <jmh.version>1.37</jmh.version>
     <jqwik.version>1.10.1</jqwik.version>
@@ -96,6 +98,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-bom</artifactId><version>${protobuf.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId><version>${icu4j.version}</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>

@@ -7,5 +7,6 @@
   <description>SQL values below the planner: types, vectors, kernels, functions, casts, encodings, scan programs.</description>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>kv-api</artifactId></dependency>
+    <dependency><groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId></dependency>
   </dependencies>
 </project>

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
@@ -22,6 +23,11 @@ public final class CatalogTypes {
   /// there is no such type.
   public static SqlType resolve(
       SqlType type, CatalogSnapshot catalog, long databaseId, List<String> searchPath) {
+    Collation stated = type.statedCollation();
+    if (stated != null && stated.isByCodePoints()) {
+      SqlType plain = resolve(type.withCollation(null), catalog, databaseId, searchPath);
+      return new CatalogCollations(catalog, databaseId).declared(plain, stated.name());
+    }
     SqlType element = type.element();
     if (element != null && element.kind() == TypeKind.NAMED) {
       return arrayOf(resolve(element, catalog, databaseId, searchPath));

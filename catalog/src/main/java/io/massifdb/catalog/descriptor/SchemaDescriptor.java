@@ -9,12 +9,29 @@ import java.util.List;
 /// A schema of one database. `pg_catalog` and `information_schema` have no descriptor: they are
 /// part of the program, see {@link SystemSchemas}.
 public record SchemaDescriptor(
-    long id, long databaseId, String name, String owner, List<Privilege> privileges, long version)
+    long id,
+    long databaseId,
+    String name,
+    String owner,
+    List<Privilege> privileges,
+    long version,
+    List<DefinedCollation> collations)
     implements Descriptor {
   public SchemaDescriptor {
     requireNonNull(name);
     requireNonNull(owner);
     privileges = List.copyOf(privileges);
+    collations = List.copyOf(collations);
+  }
+
+  public SchemaDescriptor(
+      long id,
+      long databaseId,
+      String name,
+      String owner,
+      List<Privilege> privileges,
+      long version) {
+    this(id, databaseId, name, owner, privileges, version, List.of());
   }
 
   /// A schema on which nothing was granted.
@@ -24,18 +41,26 @@ public record SchemaDescriptor(
 
   @Override
   public SchemaDescriptor withVersion(long newVersion) {
-    return new SchemaDescriptor(id, databaseId, name, owner, privileges, newVersion);
+    return new SchemaDescriptor(id, databaseId, name, owner, privileges, newVersion, collations);
   }
 
   public SchemaDescriptor withName(String newName) {
-    return new SchemaDescriptor(id, databaseId, newName, owner, privileges, version + 1);
+    return new SchemaDescriptor(
+        id, databaseId, newName, owner, privileges, version + 1, collations);
   }
 
   public SchemaDescriptor withOwner(String newOwner) {
-    return new SchemaDescriptor(id, databaseId, name, newOwner, privileges, version + 1);
+    return new SchemaDescriptor(
+        id, databaseId, name, newOwner, privileges, version + 1, collations);
   }
 
   public SchemaDescriptor withPrivileges(List<Privilege> newPrivileges) {
-    return new SchemaDescriptor(id, databaseId, name, owner, newPrivileges, version + 1);
+    return new SchemaDescriptor(
+        id, databaseId, name, owner, newPrivileges, version + 1, collations);
+  }
+
+  public SchemaDescriptor withCollations(List<DefinedCollation> newCollations) {
+    return new SchemaDescriptor(
+        id, databaseId, name, owner, privileges, version + 1, newCollations);
   }
 }

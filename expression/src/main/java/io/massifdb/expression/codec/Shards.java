@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.KeyOrder;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.Numeric;
@@ -42,16 +43,23 @@ public final class Shards {
 
   /// Whether values of a type can be told apart by their shard.
   public static boolean accepts(SqlType type) {
+    if (type.keyOrder() != null && !KeyCodec.isExact(type)) {
+      return KeyCodec.isSupported(type);
+    }
     return switch (type.kind()) {
       case BOOLEAN, INT2, INT4, INT8, OID, NUMERIC -> true;
       case TEXT, VARCHAR, CHAR, NAME, BYTEA, UUID, INET, CIDR, MACADDR -> true;
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> true;
-      default -> false;
+      default -> type.kind().dataType() != null && KeyCodec.isSupported(type);
     };
   }
 
   /// The same for all values that are equal.
   private static String text(@Nullable Object value, SqlType type) {
+    KeyOrder order = type.keyOrder();
+    if (value != null && order != null && !order.isExact()) {
+      return new String(order.key(value), StandardCharsets.ISO_8859_1);
+    }
     return switch (value) {
       case null -> "";
       case Numeric numeric -> numeric.isFinite() ? plain(numeric.value()) : numeric.toString();

@@ -1,5 +1,6 @@
 package io.massifdb.expression.codec;
 
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
 import io.massifdb.expression.type.RowType;
@@ -14,15 +15,26 @@ final class UserTypeCodec {
   private static final int ARRAY = 1;
   private static final int DOMAIN = 2;
   private static final int ROW = 3;
+  private static final int COLLATED = 190;
 
   private UserTypeCodec() {}
 
   static boolean isNeeded(SqlType type) {
-    return type.user() != null || type.isEnum() || type.hasFields();
+    return type.collation() != null || type.user() != null || type.isEnum() || type.hasFields();
   }
 
   static void write(ByteWriter out, SqlType type) {
     SqlType element = type.element();
+    Collation collation = type.collation();
+    if (collation != null) {
+      out.writeByte(COLLATED);
+      DatumCodec.writeType(out, type.withCollation(null));
+      out.writeString(collation.name());
+      out.writeString(collation.locale());
+      out.writeByte(collation.deterministic() ? 1 : 0);
+      out.writeString(collation.version());
+      return;
+    }
     switch (type.user()) {
       case EnumType labels -> {
         out.writeByte(ENUM);
@@ -57,6 +69,15 @@ final class UserTypeCodec {
       case ARRAY -> SqlType.declaredArray(DatumCodec.readType(in));
       case DOMAIN -> SqlType.domain(readDomain(in));
       case ROW -> SqlType.row(readRow(in));
+      case COLLATED ->
+          DatumCodec.readType(in)
+              .withCollation(
+                  new Collation(
+                      in.readString(),
+                      in.readString(),
+                      in.readByte() != 0,
+                      in.readString(),
+                      false));
       default -> throw ByteReader.corrupted();
     };
   }

@@ -9,6 +9,7 @@ import io.massifdb.expression.vector.DoubleVector;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Rows;
 import io.massifdb.expression.vector.Vector;
+import java.util.Objects;
 
 /// Conversions. Integers to wider numbers have loops of their own; one kind of text becomes another
 /// without a copy, but for the blanks that a char(n) loses.
@@ -35,7 +36,10 @@ final class CastNode extends CompiledExpression {
     boolean toText =
         (target.kind() == TypeKind.TEXT || target.kind() == TypeKind.VARCHAR)
             && target.typmod() < 0;
-    this.sameText = toText && (from == TypeKind.TEXT || from == TypeKind.VARCHAR);
+    this.sameText =
+        toText
+            && Objects.equals(operand.type().collation(), target.collation())
+            && (from == TypeKind.TEXT || from == TypeKind.VARCHAR);
     this.stripsBlanks = toText && from == TypeKind.CHAR;
   }
 

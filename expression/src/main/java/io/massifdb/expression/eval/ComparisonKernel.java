@@ -40,7 +40,10 @@ final class ComparisonKernel extends CompiledExpression {
 
   static @Nullable CompiledExpression find(
       Function function, CompiledExpression left, CompiledExpression right) {
-    if (!function.isOperator() || !hasKernel(left.type(), right.type())) {
+    boolean equality = function.name().equals("=") || function.name().equals("<>");
+    if (!function.isOperator()
+        || !hasKernel(left.type(), right.type())
+        || (!equality && left.type().keyOrder() != null)) {
       return null;
     }
     return switch (function.name()) {
@@ -62,10 +65,11 @@ final class ComparisonKernel extends CompiledExpression {
   }
 
   private static boolean hasKernel(SqlType left, SqlType right) {
-    if (left.keyOrder() != null || right.keyOrder() != null) {
+
+    if (left.kind() != right.kind() && !(left.kind().isInteger() && right.kind().isInteger())) {
       return false;
     }
-    if (left.kind() != right.kind() && !(left.kind().isInteger() && right.kind().isInteger())) {
+    if (left.keyOrder() != null && !KeyCodec.isExact(left)) {
       return false;
     }
     return switch (left.kind().representation()) {

@@ -7,6 +7,7 @@ import io.massifdb.expression.bit.BitFunctions;
 import io.massifdb.expression.citext.CitextFunctions;
 import io.massifdb.expression.codec.PostgresHash;
 import io.massifdb.expression.codec.Shards;
+import io.massifdb.expression.collation.Derivation;
 import io.massifdb.expression.function.array.ArrayFunctions;
 import io.massifdb.expression.function.datetime.DateTimeFunctions;
 import io.massifdb.expression.function.datetime.OverlapsFunctions;
@@ -142,7 +143,9 @@ public final class FunctionLibrary {
 
   /// Chooses the entry for a call. Null when none fits; an ambiguous call throws 42725.
   public static @Nullable ResolvedFunction resolve(String name, List<SqlType> arguments) {
-    return Resolutions.of(name, arguments);
+    return Derivation.isNeeded(arguments)
+        ? Derivation.resolve(name, arguments)
+        : Resolutions.of(name, arguments);
   }
 
   /// As [#resolve], but throws PostgreSQL's 42883 when none fits.

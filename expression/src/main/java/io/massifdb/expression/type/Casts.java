@@ -41,7 +41,9 @@ public final class Casts {
   /// The least explicit place where the conversion is allowed; null when there is no such
   /// conversion. Equal kinds are IMPLICIT whatever their modifiers.
   public static @Nullable Context context(SqlType from, SqlType to) {
-    if (from.sameKind(to) || from.kind() == TypeKind.UNKNOWN) {
+    if (from.sameKind(to)
+        || from.kind() == TypeKind.UNKNOWN
+        || (from.kind() == to.kind() && isString(to))) {
       return Context.IMPLICIT;
     }
     SqlType fromElement = from.element();

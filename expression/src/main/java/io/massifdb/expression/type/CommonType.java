@@ -1,5 +1,6 @@
 package io.massifdb.expression.type;
 
+import io.massifdb.expression.collation.Derivation;
 import io.massifdb.expression.collect.Each;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,10 @@ public final class CommonType {
   /// types that convert into each other, as varchar and text do, the first stays. Modifiers stay
   /// when all alternatives have them; a NULL or a string has none.
   public static @Nullable SqlType of(List<SqlType> types) {
+    if (Derivation.isNeeded(types)) {
+      SqlType common = of(Each.map(types, type -> type.withCollation(null)));
+      return common == null ? null : Derivation.apply(Derivation.of(types, false), common).plain();
+    }
     SqlType chosen = null;
     for (SqlType type : types) {
       if (type.kind() == TypeKind.UNKNOWN) {

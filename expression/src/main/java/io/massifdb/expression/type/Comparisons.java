@@ -49,7 +49,7 @@ public final class Comparisons {
   }
 
   public static boolean equal(Object left, Object right, SqlType type) {
-    return (type.kind() == TypeKind.TEXT && type.user() == null)
+    return (type.kind() == TypeKind.TEXT && type.stated() == null)
         ? left.equals(right)
         : compare(left, right, type) == 0;
   }

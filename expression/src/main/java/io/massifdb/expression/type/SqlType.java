@@ -1,11 +1,13 @@
 package io.massifdb.expression.type;
 
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.value.IntervalFields;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A type of a value: its kind, its modifiers, and the element type of an array. Whether a column
@@ -18,8 +20,14 @@ import org.jspecify.annotations.Nullable;
 /// @param element element type of an ARRAY, without modifiers, else null
 /// @param user what makes it one of the users' own types: of an ENUM, of a domain, or of a NAMED
 ///   type that is still to be looked up; else null
+/// @param stated the collation of a string as a statement has it; see [#collation]
 public record SqlType(
-    TypeKind kind, int precision, int scale, @Nullable SqlType element, @Nullable UserType user) {
+    TypeKind kind,
+    int precision,
+    int scale,
+    @Nullable SqlType element,
+    @Nullable UserType user,
+    @Nullable Collation stated) {
   public static final SqlType BOOLEAN = of(TypeKind.BOOLEAN);
   public static final SqlType INT2 = of(TypeKind.INT2);
   public static final SqlType INT4 = of(TypeKind.INT4);
@@ -62,6 +70,11 @@ public record SqlType(
     this(kind, precision, scale, element, null);
   }
 
+  public SqlType(
+      TypeKind kind, int precision, int scale, @Nullable SqlType element, @Nullable UserType user) {
+    this(kind, precision, scale, element, user, null);
+  }
+
   public SqlType {
     if (kind == TypeKind.ENUM && user == null) {
       throw new AssertionError("an enum has labels");
@@ -93,7 +106,7 @@ public record SqlType(
 
   public static SqlType domain(DomainType domain) {
     SqlType base = domain.base();
-    return new SqlType(base.kind, base.precision, base.scale, base.element, domain);
+    return new SqlType(base.kind, base.precision, base.scale, base.element, domain, base.stated);
   }
 
   public static SqlType row(RowType fields) {
@@ -259,12 +272,12 @@ public record SqlType(
   /// The same type without length, precision and scale, and without the conditions of a domain.
   public SqlType withoutModifiers() {
     if (user instanceof DomainType domain) {
-      return domain.base().withoutModifiers();
+      return domain.base().withoutModifiers().withCollation(statedCollation());
     }
     if (user instanceof UserType.DomainArray) {
       return array(elementType());
     }
-    return precision < 0 && scale < 0 ? this : new SqlType(kind, -1, -1, element, user);
+    return precision < 0 && scale < 0 ? this : new SqlType(kind, -1, -1, element, user, stated);
   }
 
   /// The type as which a text for a value of this type is read before the modifiers apply: without
@@ -329,7 +342,7 @@ public record SqlType(
     SqlType plain = elementType();
     return precision < 0 && scale < 0
         ? plain
-        : new SqlType(plain.kind, precision, scale, plain.element, plain.user);
+        : new SqlType(plain.kind, precision, scale, plain.element, plain.user, plain.stated);
   }
 
   /// The element type of an array as it was declared, which may be a domain.
@@ -349,6 +362,9 @@ public record SqlType(
 
   /// Null when values are ordered and equal as their datums are.
   public @Nullable KeyOrder keyOrder() {
+    if (stated != null && !stated.isByCodePoints()) {
+      return stated.order(kind == TypeKind.CHAR);
+    }
     DataType own = kind.dataType();
     return own == null ? null : own.order();
   }
@@ -364,6 +380,9 @@ public record SqlType(
 
   /// The oldest format version whose nodes know the type and all its parts.
   public int since() {
+    if (collation() != null) {
+      return 6;
+    }
     int since = element == null ? kind.since() : element.since();
     RowType row = row();
     for (SqlType field : row == null ? List.<SqlType>of() : row.types()) {
@@ -372,7 +391,39 @@ public record SqlType(
     return since;
   }
 
-  /// Same type when modifiers are left aside.
+  /// Whether it is a string that can have a collation, or an array of such.
+  public boolean isCollatable() {
+    return element != null
+        ? element.isCollatable()
+        : kind == TypeKind.TEXT || kind == TypeKind.VARCHAR || kind == TypeKind.CHAR;
+  }
+
+  /// Of a string, or of the elements of an array; null for the order of code points.
+  public @Nullable Collation collation() {
+    Collation said = statedCollation();
+    return said == null || said.isByCodePoints() ? null : said.withExplicit(false);
+  }
+
+  /// As [#collation], with what only the parser and the binder care for: "C", and COLLATE itself.
+  public @Nullable Collation statedCollation() {
+    return element != null ? element.stated : stated;
+  }
+
+  public SqlType withCollation(@Nullable Collation other) {
+    if (Objects.equals(other, statedCollation())) {
+      return this;
+    }
+    return element != null
+        ? new SqlType(kind, precision, scale, element.withCollation(other), user)
+        : new SqlType(kind, precision, scale, null, user, other);
+  }
+
+  /// With no more of a [#statedCollation] than its [#collation].
+  public SqlType plain() {
+    return withCollation(collation());
+  }
+
+  /// Same type and collation when modifiers are left aside.
   public boolean sameKind(SqlType other) {
     if (element != null && other.element != null) {
       return element.sameKind(other.element);
@@ -387,7 +438,7 @@ public record SqlType(
     if (row != null && otherRow != null) {
       return row.oid() == otherRow.oid();
     }
-    return kind == other.kind;
+    return kind == other.kind && Objects.equals(collation(), other.collation());
   }
 
   /// The text of an enum's value.

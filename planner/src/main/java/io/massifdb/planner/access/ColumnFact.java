@@ -17,6 +17,7 @@ import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// What one conjunct says about the values of one column.
@@ -217,6 +218,10 @@ record ColumnFact(int column, ColumnSpan span, boolean exact, Expression conjunc
   }
 
   private static boolean isPlainText(SqlType type) {
+    return type.collation() == null && isText(type);
+  }
+
+  private static boolean isText(SqlType type) {
     return type.kind() == TypeKind.TEXT
         || type.kind() == TypeKind.VARCHAR
         || type.kind() == TypeKind.NAME;
@@ -234,7 +239,10 @@ record ColumnFact(int column, ColumnSpan span, boolean exact, Expression conjunc
               || to.kind() == TypeKind.FLOAT8
               || (to.kind() == TypeKind.NUMERIC && to.precision() < 0);
       case INT8 -> to.kind() == TypeKind.NUMERIC && to.precision() < 0;
-      case VARCHAR, NAME -> to.kind() == TypeKind.TEXT && to.precision() < 0;
+      case VARCHAR, NAME ->
+          to.kind() == TypeKind.TEXT
+              && to.precision() < 0
+              && Objects.equals(from.collation(), to.collation());
       default -> false;
     };
   }
@@ -249,7 +257,8 @@ record ColumnFact(int column, ColumnSpan span, boolean exact, Expression conjunc
       case INT8 -> other.isInteger() || other == TypeKind.NUMERIC;
       case NUMERIC -> other.isInteger();
       case FLOAT8 -> other.isInteger() || other == TypeKind.NUMERIC || other == TypeKind.FLOAT4;
-      case TEXT, VARCHAR, NAME -> isPlainText(bound);
+      case TEXT, VARCHAR, NAME ->
+          isText(bound) && Objects.equals(column.collation(), bound.collation());
       default -> false;
     };
   }

@@ -351,7 +351,7 @@ final class JoinBuilder {
   private static boolean isHashable(SqlType left, SqlType right) {
     return left.sameKind(right)
         || (left.kind().isInteger() && right.kind().isInteger())
-        || (isText(left) && isText(right));
+        || (isText(left) && isText(right) && Objects.equals(left.collation(), right.collation()));
   }
 
   private static boolean isText(SqlType type) {

@@ -4,6 +4,7 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Cast;
 import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -66,6 +67,7 @@ public final class LookupPaths {
     return side instanceof Cast cast
             && cast.type().kind().isText()
             && isPlainText(cast.operand().type())
+            && haveSameEquality(cast.type(), cast.operand().type())
         ? cast.operand()
         : side;
   }
@@ -91,6 +93,12 @@ public final class LookupPaths {
     return null;
   }
 
+  /// Under all deterministic collations the same strings are equal.
+  private static boolean haveSameEquality(SqlType one, SqlType other) {
+    return Objects.equals(one.collation(), other.collation())
+        || (KeyCodec.isExact(one) && KeyCodec.isExact(other));
+  }
+
   /// Not char(n), which is compared without its padding.
   private static boolean isPlainText(SqlType type) {
     return type.kind() == TypeKind.TEXT || type.kind() == TypeKind.VARCHAR;
@@ -101,7 +109,9 @@ public final class LookupPaths {
         value.kind().isInteger()
             && key.kind().isInteger()
             && value.kind().compareTo(key.kind()) < 0;
-    return widened || value.sameKind(key) || (isPlainText(value) && isPlainText(key));
+    return widened
+        || value.sameKind(key)
+        || (isPlainText(value) && isPlainText(key) && haveSameEquality(value, key));
   }
 
   private @Nullable Path path(LookupTarget target, IndexLayout index, IntPredicate given) {

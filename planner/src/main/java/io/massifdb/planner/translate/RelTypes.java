@@ -5,6 +5,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
@@ -25,6 +26,7 @@ public final class RelTypes {
     List<TypeKind> kinds = List.of(one.kind(), other.kind());
     return (one.sameKind(other) && KeyCodec.isSupported(one))
         || Set.of(TypeKind.INT2, TypeKind.INT4, TypeKind.INT8).containsAll(kinds)
-        || Set.of(TypeKind.TEXT, TypeKind.VARCHAR).containsAll(kinds);
+        || (Set.of(TypeKind.TEXT, TypeKind.VARCHAR).containsAll(kinds)
+            && Objects.equals(one.collation(), other.collation()));
   }
 }

@@ -27,7 +27,7 @@ public final class ScalarType extends AbstractSqlType {
   private final transient @Nullable ScalarType element;
 
   ScalarType(SqlType sqlType, boolean nullable, @Nullable ScalarType element) {
-    super(typeName(sqlType.kind()), nullable, null);
+    super(sqlType.stated() != null ? SqlTypeName.OTHER : typeName(sqlType.kind()), nullable, null);
     this.sqlType = sqlType;
     this.element = element;
     computeDigest();
@@ -67,6 +67,9 @@ public final class ScalarType extends AbstractSqlType {
   /// not unique, and a type may change between two statements.
   private static void describe(StringBuilder text, SqlType type) {
     text.append(type.sqlName());
+    if (type.collation() != null) {
+      text.append(' ').append(type.collation());
+    }
     UserType user = type.user() == null && type.isArray() ? type.elementType().user() : type.user();
     if (user != null) {
       text.append('#').append(user.hashCode());

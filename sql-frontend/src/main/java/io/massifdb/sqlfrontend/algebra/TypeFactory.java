@@ -63,6 +63,9 @@ public final class TypeFactory extends SqlTypeFactoryImpl {
   @SuppressWarnings("EnumOrdinal") // a place in a table
   public RelDataType type(SqlType type, boolean nullable) {
     checkpoint();
+    if (type.statedCollation() != null) {
+      return interned(type.plain(), nullable);
+    }
     if (type.user() != null || type.isArray() || type.precision() >= 0 || type.scale() != -1) {
       return interned(type, nullable);
     }

@@ -59,7 +59,9 @@ final class ExpressionPrinter {
       case Expr.Cast it -> conversions.explicit(it);
       case Expr.Collate it ->
           printer.operation(
-              printer.operand(print(it.operand())) + " COLLATE " + Printer.name(it.collation()),
+              printer.operand(print(it.operand()))
+                  + " COLLATE "
+                  + printer.objects.ofCollation(it.collation()),
               Shape.OPEN);
       case Expr.Case it -> choice(it);
       case Expr.Row it -> row(it, conversions.converted(it));

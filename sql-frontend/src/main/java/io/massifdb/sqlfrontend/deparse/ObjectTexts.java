@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.deparse;
 
+import io.massifdb.catalog.CatalogCollations;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.StoredText;
@@ -119,6 +120,16 @@ final class ObjectTexts {
             && CatalogNames.withImplicit(context.searchPath()).contains(schema)
             && find(List.of(name)) == null;
     return (visible ? "" : schema + ".") + Quoting.identifier(name);
+  }
+
+  String ofCollation(String name) {
+    return new CatalogCollations(context.catalog(), context.databaseId())
+            .defined(name)
+            .map(it -> it.schema().name())
+            .filter(schema -> !stores && !context.searchPath().contains(schema))
+            .map(schema -> Quoting.identifier(schema) + ".")
+            .orElse("")
+        + Quoting.identifier(name);
   }
 
   /// Of a type as the parser or the binder has it.

@@ -383,15 +383,7 @@ public class QueryParser extends MassifGrammar {
 
   @Override
   protected String collation(SqlIdentifier collation) {
-    String name = collation.names.getLast();
-    return switch (name) {
-      case "default", "C", "POSIX", "ucs_basic", "C.UTF-8", "C.utf8" -> name;
-      default ->
-          throw new SqlException(
-                  SqlState.UNDEFINED_OBJECT,
-                  "collation \"" + name + "\" for encoding \"UTF8\" does not exist")
-              .withPosition(collation.getParserPosition().getColumnNum());
-    };
+    return collation.names.getLast();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
+import io.massifdb.catalog.CatalogCollations;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.CatalogTypes;
@@ -80,6 +81,10 @@ public final class DatabaseView {
   /// As PostgreSQL shows it; null for null.
   public @Nullable String text(@Nullable Definition definition) {
     return definition == null ? null : deparser().shown(definition, Style.PLAIN);
+  }
+
+  public CatalogCollations collations() {
+    return new CatalogCollations(catalog(), context.databaseId());
   }
 
   public String name() {

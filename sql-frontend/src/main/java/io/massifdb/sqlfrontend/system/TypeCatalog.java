@@ -61,7 +61,15 @@ public final class TypeCatalog {
     UserType named = user instanceof UserType.DomainArray(DomainType element) ? element : user;
     String name = Quoting.parseIdentifier(named.name()).getLast();
     if (type.isArray() && type.domain() == null) {
-      return new PgType(type.catalogOid(), "_" + name, -1, false, "i", "x", 0, "A");
+      return new PgType(
+          type.catalogOid(),
+          "_" + name,
+          -1,
+          false,
+          "i",
+          "x",
+          of(type.elementType()).collation(),
+          "A");
     }
     if (type.row() != null && type.domain() == null) {
       return new PgType(type.oid(), name, -1, false, "d", "x", 0, "C");

@@ -6,7 +6,9 @@ import static io.massifdb.expression.function.Arguments.value;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.function.Arguments;
+import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.Function.CallSite;
 import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
@@ -21,6 +23,7 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -244,6 +247,14 @@ public final class StringFunctions {
   }
 
   /// One character for one, as C.UTF-8 does: ß stays ß.
+  private static Function.Scalar byCollation(
+      BiFunction<Collation, String, String> mapping, Function.Scalar otherwise) {
+    return (a, site) -> {
+      Collation collation = site.arguments().getFirst().collation();
+      return collation == null ? otherwise.call(a, site) : mapping.apply(collation, text(a, 0));
+    };
+  }
+
   private static String mapCase(String text, IntUnaryOperator mapping) {
     StringBuilder out = new StringBuilder(text.length());
     text.codePoints().map(mapping).forEach(out::appendCodePoint);
@@ -255,11 +266,17 @@ public final class StringFunctions {
   }
 
   private static void registerCase(FunctionRegistry registry) {
-    registry.strict("upper(text) text", (a, _) -> mapCase(text(a, 0), Character::toUpperCase));
-    registry.strict("lower(text) text", (a, _) -> lower(text(a, 0)));
+    registry.strict(
+        "upper(text) text",
+        byCollation(Collation::upper, (a, _) -> mapCase(text(a, 0), Character::toUpperCase)));
+    registry.strict("lower(text) text", byCollation(Collation::lower, (a, _) -> lower(text(a, 0))));
     registry.strict(
         "initcap(text) text",
-        (a, _) -> {
+        (a, site) -> {
+          Collation collation = site.arguments().getFirst().collation();
+          if (collation != null) {
+            return collation.title(text(a, 0));
+          }
           StringBuilder out = new StringBuilder();
           boolean inWord = false;
           for (int point : points(text(a, 0))) {

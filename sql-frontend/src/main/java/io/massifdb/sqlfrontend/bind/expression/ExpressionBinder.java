@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
@@ -16,6 +17,7 @@ import org.apache.calcite.rex.RexNode;
 /// Binds the expressions of one scope.
 public final class ExpressionBinder {
   private final Scope scope;
+  private final CollateClauses collations = new CollateClauses();
 
   public ExpressionBinder(Scope scope) {
     this.scope = scope;
@@ -35,7 +37,8 @@ public final class ExpressionBinder {
 
   public Value bind(Expr expression) {
     Work.checkpoint();
-    Value value = meaning(expression).from(expression);
+    Collation outer = collations.enter();
+    Value value = collations.leave(meaning(expression).from(expression), outer);
     binding().resolutions().noteType(expression, value.type());
     return value;
   }
@@ -86,7 +89,7 @@ public final class ExpressionBinder {
       case Expr.QuantifiedQuery it -> Value.of(new SubQueries(this).quantified(it));
       case Expr.SubQuery it -> Value.of(new SubQueries(this).of(it));
       case Expr.Cast it -> cast(it);
-      case Expr.Collate it -> bind(it.operand());
+      case Expr.Collate it -> CollateClauses.bind(it, bind(it.operand()), binding());
       case Expr.Case it -> Value.of(new Conditionals(this).choice(it));
       case Expr.Row it -> new RowValues(binding()).anonymous(expand(it.fields()));
       case Expr.ArrayOf it -> Value.of(new ArrayValues(this).constructor(it));
@@ -133,6 +136,7 @@ public final class ExpressionBinder {
         cast.operand() instanceof Expr.ArrayOf array && type.isArray()
             ? new ArrayValues(this).constructor(array, type)
             : bind(cast.operand());
-    return Value.of(coercion().explicit(operand, type, cast.position()));
+    return Value.of(
+        coercion().explicit(operand, CollateClauses.target(type, operand), cast.position()));
   }
 }

@@ -54,7 +54,7 @@ public final class Resolutions {
   }
 
   public void noteType(Expr expression, SqlType type) {
-    put(types, expression, type);
+    put(types, expression, type.withCollation(null));
   }
 
   /// The type that its context converts it to, implicitly or by assignment.
@@ -63,7 +63,7 @@ public final class Resolutions {
   }
 
   public void noteConversion(@Nullable Expr expression, SqlType type) {
-    put(conversions, expression, type);
+    put(conversions, expression, type.withCollation(null));
   }
 
   /// Before the tree is bound again. All else is noted anew, but a conversion may not recur.

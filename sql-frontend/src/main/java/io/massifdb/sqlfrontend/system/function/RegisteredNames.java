@@ -11,10 +11,10 @@ import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.FixedTable;
 import io.massifdb.sqlfrontend.system.FunctionCatalog;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgCollation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -26,8 +26,6 @@ final class RegisteredNames {
   private static final Pattern TYPE_NAME =
       Pattern.compile(
           "(?<name>.*?)\\s*(\\([0-9, ]*\\))?(?<rest>[^()\\[]*)(?<array>(\\s*\\[[0-9]*\\])*)");
-
-  private static final FixedTable COLLATIONS = new FixedTable("pg_collation");
 
   private final DatabaseView database;
   private final ObjectDefinitions definitions;
@@ -90,9 +88,9 @@ final class RegisteredNames {
               .findFirst()
               .orElse(null);
       case REGCOLLATION ->
-          COLLATIONS.content().stream()
-              .filter(row -> Long.valueOf(oid).equals(row.getFirst()))
-              .map(row -> Quoting.identifier(String.valueOf(row.get(1))))
+          PgCollation.names(database).stream()
+              .filter(it -> it.oid() == oid)
+              .map(it -> Quoting.identifier(it.name()))
               .findFirst()
               .orElse(null);
       default -> throw new AssertionError(kind + " has no names");
@@ -240,10 +238,12 @@ final class RegisteredNames {
     return (namesakes > 1 ? SystemSchemas.PG_CATALOG + "." : "") + operator.name();
   }
 
-  private static @Nullable Long collation(List<String> name) {
-    for (List<@Nullable Object> row : COLLATIONS.content()) {
-      if (isSystem(name) && name.getLast().equals(row.get(1))) {
-        return (Long) row.getFirst();
+  private @Nullable Long collation(List<String> name) {
+    for (PgCollation.Named it : PgCollation.names(database)) {
+      if (name.getLast().equals(it.name())
+          && (name.size() == 1
+              || name.get(name.size() - 2).equals(database.schemaName(it.schema())))) {
+        return it.oid();
       }
     }
     return null;

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.system.informationschema;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -28,6 +29,18 @@ public final class InformationColumns extends ListedTable {
         add(row, database, relation, attribute);
         type(row, attribute.type());
         names(row, attribute.type(), database);
+        Collation collation = attribute.type().collation();
+        if (collation != null) {
+          row.set("collation_catalog", database.name())
+              .set("collation_name", collation.name())
+              .set(
+                  "collation_schema",
+                  database
+                      .collations()
+                      .defined(collation.name())
+                      .map(it -> it.schema().name())
+                      .orElse(SystemSchemas.PG_CATALOG));
+        }
         if (attribute.filling().isIdentity()) {
           identity(row, attribute, database);
         }

@@ -82,7 +82,9 @@ public final class PgAttribute extends ListedTable {
         .set("attidentity", attribute.identity())
         .set("attgenerated", attribute.isGenerated() ? "s" : "")
         .set("attislocal", true)
-        .set("attcollation", collation(relation, attribute, type))
+        .set(
+            "attcollation",
+            database.collations().oid(attribute.type(), collation(relation, attribute, type)))
         .set("attacl", acl(relation, attribute, database));
   }
 

@@ -26,11 +26,11 @@ public final class PgIndex extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     for (TableIndex found : database.indexes()) {
-      add(rows, found);
+      add(rows, found, database);
     }
   }
 
-  private static void add(RowSet rows, TableIndex found) {
+  private static void add(RowSet rows, TableIndex found, DatabaseView database) {
     List<Long> numbers = new ArrayList<>();
     List<Long> collations = new ArrayList<>();
     List<Long> classes = new ArrayList<>();
@@ -43,7 +43,7 @@ public final class PgIndex extends ListedTable {
       if (expression) {
         expressions.add(NodeTrees.of(Definition.of(found.table(), column.columnId())));
       }
-      collations.add(TypeCatalog.of(type).collation());
+      collations.add(database.collations().oid(type, TypeCatalog.of(type).collation()));
       classes.add(TypeCatalog.operatorClass(type));
       options.add((column.descending() ? DESCENDING : 0) + (column.nullsFirst() ? NULLS_FIRST : 0));
     }

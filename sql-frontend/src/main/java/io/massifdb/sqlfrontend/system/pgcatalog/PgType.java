@@ -56,7 +56,7 @@ public final class PgType extends ListedTable {
         .set("typarray", descriptor.arrayOid())
         .set("typalign", facts.alignment())
         .set("typstorage", facts.storage())
-        .set("typcollation", facts.collation());
+        .set("typcollation", database.collations().oid(type, facts.collation()));
     DomainType domain = type.domain();
     if (domain == null && type.row() != null) {
       row.set("typrelid", descriptor.id())
@@ -111,6 +111,11 @@ public final class PgType extends ListedTable {
         .set("typoutput", ARRAY_OUT)
         .set("typreceive", ARRAY_RECV)
         .set("typsend", ARRAY_SEND)
+        .set(
+            "typcollation",
+            database
+                .collations()
+                .oid(descriptor.type(), TypeCatalog.of(descriptor.type()).collation()))
         .set("typalign", "i")
         .set("typstorage", "x");
   }

@@ -1,0 +1,70 @@
+package io.massifdb.expression.collation;
+
+import com.ibm.icu.util.ULocale;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The collations of `pg_catalog`: those by code points, and for each locale of ICU one named as
+/// PostgreSQL names it (`de-AT-x-icu`). The names of the C library's (`de_AT`, `de_AT.utf8`) mean
+/// the same.
+public final class BuiltInCollations {
+  private static final Set<String> BY_CODE_POINTS =
+      Set.of("default", "C", "POSIX", "ucs_basic", "C.UTF-8", "C.utf8");
+  private static final long FIRST_OID = 12_342;
+
+  /// A collation of ICU's and its `pg_collation.oid`.
+  public record Entry(long oid, Collation collation) {}
+
+  /// Apart, so that ICU is loaded only for who asks.
+  private static final class Icu {
+    private static final Map<String, Entry> BY_NAME = entries();
+  }
+
+  private BuiltInCollations() {}
+
+  public static boolean isByCodePoints(String name) {
+    return BY_CODE_POINTS.contains(name);
+  }
+
+  public static @Nullable Collation find(String name) {
+    if (isByCodePoints(name)) {
+      return Collation.named(name);
+    }
+    Entry entry = icu(name.replace(".UTF-8", ".utf8"));
+    return entry == null ? null : entry.collation();
+  }
+
+  public static @Nullable Entry icu(String name) {
+    return Icu.BY_NAME.get(name);
+  }
+
+  public static List<Entry> icu() {
+    return List.copyOf(Icu.BY_NAME.values());
+  }
+
+  private static Map<String, Entry> entries() {
+    Map<String, Entry> entries = new LinkedHashMap<>();
+    add(entries, "und-x-icu", "und");
+    for (ULocale locale : ULocale.getAvailableLocales()) {
+      String tag = locale.toLanguageTag();
+      add(entries, tag + "-x-icu", tag);
+      if (locale.getCountry().length() == 2 && locale.getVariant().isEmpty()) {
+        String name = locale.getLanguage() + "_" + locale.getCountry();
+        add(entries, name, name.replace('_', '-'));
+        add(entries, name + ".utf8", name.replace('_', '-'));
+      }
+    }
+    return entries;
+  }
+
+  private static void add(Map<String, Entry> entries, String name, String locale) {
+    entries.putIfAbsent(
+        name,
+        new Entry(
+            FIRST_OID + entries.size(),
+            new Collation(name, locale, true, IcuOrder.VERSION, false)));
+  }
+}

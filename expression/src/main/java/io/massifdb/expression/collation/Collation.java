@@ -1,0 +1,49 @@
+package io.massifdb.expression.collation;
+
+import io.massifdb.expression.type.KeyOrder;
+
+/// The rules by which strings are ordered.
+///
+/// @param name unique in its database
+/// @param locale ICU's; empty for the order of code points, and while the name is not looked up
+/// @param deterministic only the same characters are equal
+/// @param version of the ICU whose sort keys indexes hold
+/// @param explicit said by COLLATE in the expression at hand, so that it overrides those of columns
+public record Collation(
+    String name, String locale, boolean deterministic, String version, boolean explicit) {
+  /// A name that the parser read.
+  public static Collation named(String name) {
+    return new Collation(name, "", true, "", false);
+  }
+
+  /// 22023 when ICU has no collator for the locale.
+  public static Collation icu(String name, String locale, boolean deterministic) {
+    var _ = IcuOrder.collator(locale);
+    return new Collation(name, locale, deterministic, IcuOrder.VERSION, false);
+  }
+
+  public boolean isByCodePoints() {
+    return locale.isEmpty();
+  }
+
+  public Collation withExplicit(boolean said) {
+    return said == explicit ? this : new Collation(name, locale, deterministic, version, said);
+  }
+
+  /// @param padded whether trailing blanks do not count
+  public KeyOrder order(boolean padded) {
+    return new IcuOrder(this, padded);
+  }
+
+  public String lower(String text) {
+    return IcuCase.lower(text, locale);
+  }
+
+  public String upper(String text) {
+    return IcuCase.upper(text, locale);
+  }
+
+  public String title(String text) {
+    return IcuCase.title(text, locale);
+  }
+}

@@ -1,0 +1,89 @@
+package io.massifdb.expression.collation;
+
+import com.ibm.icu.text.Collator;
+import com.ibm.icu.util.ULocale;
+import com.ibm.icu.util.VersionInfo;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.Comparisons;
+import io.massifdb.expression.type.KeyOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Strings by one of ICU's collators. A key is ICU's sort key, which ends with its only zero byte;
+/// of a deterministic collation the UTF-8 follows, which breaks ties and gives the value back.
+record IcuOrder(Collation collation, boolean padded) implements KeyOrder {
+  static final String VERSION =
+      VersionInfo.ICU_VERSION.getMajor() + "." + VersionInfo.ICU_VERSION.getMinor();
+
+  private static final int COLLATORS_MAX = 256;
+  private static final Map<String, Collator> COLLATORS = new ConcurrentHashMap<>();
+
+  static Collator collator(String locale) {
+    Collator known = COLLATORS.get(locale);
+    if (known != null) {
+      return known;
+    }
+    if (COLLATORS.size() >= COLLATORS_MAX) {
+      COLLATORS.clear();
+    }
+    try {
+      return COLLATORS.computeIfAbsent(
+          locale, it -> Collator.getInstance(new ULocale(it)).freeze());
+    } catch (IllegalArgumentException | UnsupportedOperationException e) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "could not open collator for locale \"" + locale + "\": " + e.getMessage());
+    }
+  }
+
+  private String significant(Object value) {
+    return padded ? Casts.stripBlanks((String) value) : (String) value;
+  }
+
+  @Override
+  public byte[] key(Object value) {
+    if (!collation.version().equals(VERSION)) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "collation \"%s\" has the sort keys of ICU %s, but this node has ICU %s"
+              .formatted(collation.name(), collation.version(), VERSION));
+    }
+    String text = significant(value);
+    Headroom.require(8L * text.length());
+    ByteWriter key = new ByteWriter(32);
+    key.writeBytes(collator(collation.locale()).getCollationKey(text).toByteArray());
+    if (collation.deterministic()) {
+      key.writeBytes(text.getBytes(StandardCharsets.UTF_8));
+    }
+    return key.toBytes();
+  }
+
+  @Override
+  public Object value(byte[] key) {
+    int start = 0;
+    while (start < key.length && key[start++] != 0) {
+      // Passes the sort key.
+    }
+    return collation.deterministic()
+        ? new String(key, start, key.length - start, StandardCharsets.UTF_8)
+        : "…";
+  }
+
+  @Override
+  public boolean isExact() {
+    return collation.deterministic() && !padded;
+  }
+
+  @Override
+  public int compare(Object left, Object right) {
+    String one = significant(left);
+    String other = significant(right);
+    int order = one.equals(other) ? 0 : collator(collation.locale()).compare(one, other);
+    return order == 0 && collation.deterministic() ? Comparisons.compareText(one, other) : order;
+  }
+}

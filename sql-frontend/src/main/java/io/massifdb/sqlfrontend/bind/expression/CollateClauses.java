@@ -1,0 +1,70 @@
+package io.massifdb.sqlfrontend.bind.expression;
+
+import io.massifdb.catalog.CatalogCollations;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collation.Derivation;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.Value;
+import io.massifdb.sqlfrontend.tree.Expr;
+import org.jspecify.annotations.Nullable;
+
+/// COLLATE in the expressions of one binder. The algebra has a collation only as a part of a type;
+/// that it was said, and so overrides others, is known to the [Value]s of the expression alone.
+final class CollateClauses {
+  /// What COLLATE said in the operands that were bound so far of the expression at hand.
+  private @Nullable Collation said;
+
+  /// Begins an expression; the result is for [#leave].
+  @Nullable Collation enter() {
+    Collation outer = said;
+    said = null;
+    return outer;
+  }
+
+  /// Ends an expression. A string that is made of one with COLLATE has that clause, too.
+  Value leave(Value value, @Nullable Collation outer) {
+    Collation stated = value.type().statedCollation();
+    if (said != null && (stated == null || !stated.explicit()) && value.type().isCollatable()) {
+      SqlType marked = value.type().withCollation(said);
+      if (marked.sameKind(value.type())) {
+        return new Value(value.rex(), marked, value.source(), value.fields());
+      }
+    }
+    said = stated != null && stated.explicit() ? stated : outer;
+    return value;
+  }
+
+  static Value bind(Expr.Collate clause, Value operand, Binding binding) {
+    CatalogCollations known =
+        new CatalogCollations(binding.context().catalog(), binding.context().databaseId());
+    Collation collation =
+        Errors.placed(clause.position(), () -> known.resolve(clause.collation()))
+            .withExplicit(true);
+    SqlType type = operand.type();
+    if (collation.isByCodePoints() && type.collation() == null) {
+      return type.isCollatable() || operand.isUnknown()
+          ? new Value(operand.rex(), type.withCollation(collation), null, null)
+          : operand;
+    }
+    SqlType string =
+        operand.isUnknown() || type.kind() == TypeKind.NAME ? SqlType.TEXT : type.base();
+    SqlType collated =
+        Errors.placed(
+            clause.position(),
+            () -> {
+              CatalogCollations.requireCollatable(string);
+              return string.withCollation(collation);
+            });
+    return new Value(
+        new Coercion(binding).implicit(operand, collated.plain()), collated, null, null);
+  }
+
+  /// A conversion between strings keeps the collation.
+  static SqlType target(SqlType type, Value operand) {
+    Collation kept = operand.type().collation();
+    return kept == null || type.collation() != null ? type : Derivation.apply(kept, type);
+  }
+}
