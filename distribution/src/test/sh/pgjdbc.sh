@@ -9,11 +9,7 @@ set -euo pipefail
 version=42.7.13
 source=$(cd "${1:?usage: pgjdbc.sh CHECKOUT [postgresql] [massifdb]}" && pwd)
 shift
-massif=${MASSIF:-$(cd "$(dirname "$0")/../../../.." && pwd)/massif}
-work=${WORK:-$(mktemp -d)}
-port=${PORT:-26480}
-bin=/usr/lib/postgresql/15/bin
-mkdir -p "$work" && chmod 755 "$work"
+. "$(dirname "$0")/two-servers.sh"
 
 # These tests need certificates, Kerberos or replicas, or they dial addresses that are not ours.
 left_out='.*\.(ssl|gss|sspi|osgi|hostchooser)\..*|.*\.(ConnectTimeout|LoginTimeout|Driver)Test'
@@ -29,31 +25,6 @@ compile() {
   javac -nowarn -proc:none -parameters -cp "$work/lib/*" -d "$work/classes" "@$work/sources"
 }
 
-start_postgresql() {
-  local as=()
-  mkdir "$work/data"
-  if [ "$(id -u)" = 0 ]; then
-    as=(runuser -u postgres --)
-    chown postgres "$work/data"
-  fi
-  cd /
-  "${as[@]}" $bin/initdb -N -U massif -A trust --locale=C.UTF-8 -D "$work/data" >/dev/null
-  "${as[@]}" $bin/postgres -D "$work/data" -p "$port" -c listen_addresses=127.0.0.1 -c fsync=off \
-    -c wal_level=logical -c max_prepared_transactions=64 >"$work/postgresql.log" 2>&1 &
-}
-
-start_massifdb() {
-  "$massif" demo --nodes 1 --no-shell --data "$work/data" --sql-port "$port" --http-port $((port + 1)) \
-    >"$work/massifdb.log" 2>&1 &
-}
-
-stop() {
-  [ -z "${server:-}" ] || { kill "$server" && wait "$server"; } 2>/dev/null || true
-  server=
-  rm -rf "$work/data"
-}
-trap stop EXIT
-
 # One line for each test: its outcome, a tab, its id, a tab, the first line of its error.
 outcomes() { # REPORT
   awk '/^<testcase / { outcome = "passed"; why = "" }
@@ -63,12 +34,11 @@ outcomes() { # REPORT
 }
 
 run_on() { # SERVER
-  "start_$1"
-  server=$!
-  local sql=(psql -Xq -h 127.0.0.1 -p "$port" -U massif -d postgres)
-  until "${sql[@]}" -c 'SELECT 1' >/dev/null 2>&1; do kill -0 "$server" && sleep 0.5; done
-  "${sql[@]}" -c "CREATE USER test PASSWORD 'test' REPLICATION" -c 'CREATE USER postgres SUPERUSER' \
-    -c 'CREATE DATABASE test OWNER test' -c 'CREATE DATABASE test_2 OWNER test' -c '\c test' -c 'CREATE EXTENSION hstore'
+  local port=${ports[$1]}
+  start "$1"
+  psql -Xq -p "$port" -c "CREATE USER test PASSWORD 'test' REPLICATION" -c 'CREATE USER postgres SUPERUSER' \
+    -c 'CREATE DATABASE test OWNER test' -c 'CREATE DATABASE test_2 OWNER test'
+  psql -Xq -p "$port" -d test -c 'CREATE EXTENSION hstore' || true
   (cd "$source/pgjdbc" && java -XX:TieredStopAtLevel=1 -Dtest.url.PGHOST=127.0.0.1 -Dtest.url.PGPORT="$port" \
     -Dbuild.properties.relative.path=.. -cp "$work/classes:src/test/resources:$work/lib/*" \
     org.junit.platform.console.ConsoleLauncher execute --scan-class-path "$work/classes" \
