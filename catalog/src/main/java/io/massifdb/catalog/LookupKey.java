@@ -38,7 +38,7 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
     TYPE,
     /// The tables with a foreign key to a table.
     REFERENCING,
-    /// The table that has the foreign key of an oid.
+    /// The table that has the foreign key, or the deferrable key, of an oid.
     FOREIGN_KEY,
     /// Of a table.
     OWNED_SEQUENCE,
@@ -78,6 +78,9 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
       case SequenceDescriptor it -> keys.add(new LookupKey(Kind.OWNED_SEQUENCE, it.ownerTableId()));
       case TableDescriptor table -> {
         for (IndexDescriptor index : table.allIndexes()) {
+          if (index.isDeferrableKey()) {
+            keys.add(new LookupKey(Kind.FOREIGN_KEY, index.oid()));
+          }
           if (!isNameless(index, table)) {
             keys.add(new LookupKey(Kind.INDEX_NAME, table.schemaId(), index.name()));
           }

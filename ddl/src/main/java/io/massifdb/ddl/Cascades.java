@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.expression.text.Quoting;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -80,6 +81,11 @@ public final class Cascades {
         gone.add("column " + column.name() + of);
       } else if (column.defaultSql() != null && left.defaultSql() == null) {
         gone.add("default value for column " + column.name() + of);
+      }
+    }
+    for (Trigger trigger : before.triggers().list()) {
+      if (!after.triggers().has(trigger.oid())) {
+        gone.add("trigger " + trigger.name() + " on " + before.kindName() + " " + name(before));
       }
     }
     for (CheckConstraint check : before.checks()) {

@@ -5,6 +5,7 @@ import static io.massifdb.ddl.DdlContext.last;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.table.TableAlterations;
+import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -49,6 +50,7 @@ final class Comments {
         }
         yield store(table, "constraint", last(name), statement.text(), context);
       }
+      case "trigger" -> Triggers.comment(name, statement.text(), context);
       case "schema" -> {
         context.requireOwner(context.schemaNamed(last(name)));
         yield SchemaChange.of(context.catalog());

@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.table.ColumnChanges;
 import io.massifdb.ddl.table.TableAlterations;
+import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.ddl.type.Domains;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -26,6 +27,14 @@ public final class Dependents {
   public static List<Definition> ofColumn(
       TableDescriptor table, int columnId, CatalogSnapshot catalog) {
     return catalog.dependents(table.id()).stream()
+        .filter(it -> it.dependsOn(table.id(), columnId))
+        .toList();
+  }
+
+  /** The table's own triggers that name a column. */
+  public static List<Definition> triggersOf(TableDescriptor table, int columnId) {
+    return table.triggers().list().stream()
+        .map(it -> Definition.of(table, it))
         .filter(it -> it.dependsOn(table.id(), columnId))
         .toList();
   }
@@ -64,6 +73,7 @@ public final class Dependents {
       case DEFAULT -> "default value for column " + table.column(number).name() + " of " + name;
       case GENERATED -> "column " + table.column(number).name() + " of " + name;
       case CHECK -> "constraint " + table.checks().get(number).name() + " on " + name;
+      case TRIGGER -> "trigger " + definition.trigger().name() + " on " + name;
       case INDEXED ->
           table.indexes().stream()
               .filter(it -> it.uses(number))
@@ -107,6 +117,8 @@ public final class Dependents {
           TableAlterations.store(
                   ((TableDescriptor) owner).withColumn(number, it -> it.withDefault(null)), context)
               .catalog();
+      case TRIGGER ->
+          Triggers.without((TableDescriptor) owner, definition.trigger(), context).catalog();
       case GENERATED, INDEXED ->
           ColumnChanges.withoutColumn((TableDescriptor) owner, number, context).catalog();
       case CHECK -> {

@@ -46,6 +46,11 @@ public interface DataAccess {
     }
   }
 
+  /// The same access, but it leaves no check of an inserted key to the commit.
+  default DataAccess checkingAtOnce() {
+    return this;
+  }
+
   /// Whether [#readAhead] saves anything.
   default boolean readsAhead() {
     return false;

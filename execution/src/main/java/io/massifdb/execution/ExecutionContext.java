@@ -65,6 +65,11 @@ public record ExecutionContext(
         other, evaluation, memory, spill, rowIds, systemTables, system, profile, references);
   }
 
+  public ExecutionContext withReferences(ReferenceEvents other) {
+    return new ExecutionContext(
+        data, evaluation, memory, spill, rowIds, systemTables, system, profile, other);
+  }
+
   public ExecutionContext withProfile(@Nullable PlanProfile other) {
     return new ExecutionContext(
         data, evaluation, memory, spill, rowIds, systemTables, system, other, references);

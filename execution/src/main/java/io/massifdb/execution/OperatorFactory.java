@@ -42,6 +42,7 @@ import io.massifdb.execution.write.ChangedRows;
 import io.massifdb.execution.write.ConflictUpdate;
 import io.massifdb.execution.write.DeleteOperator;
 import io.massifdb.execution.write.InsertOperator;
+import io.massifdb.execution.write.InsteadOfOperator;
 import io.massifdb.execution.write.StepRows;
 import io.massifdb.execution.write.StepsOperator;
 import io.massifdb.execution.write.TargetRows;
@@ -198,6 +199,8 @@ public final class OperatorFactory {
         yield stored(scan.name()).reader();
       }
       case WorkingTable working -> new WorkingTableOperator(working(working.name()));
+      case PhysicalPlan.Mutation change when change.duties().ofView() ->
+          InsteadOfOperator.of(change, create(change.input()), context);
       case Insert insert -> insert(insert);
       case Update update ->
           new UpdateOperator(update, create(update.input()), targets(update), context);

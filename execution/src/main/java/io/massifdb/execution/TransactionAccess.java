@@ -145,6 +145,11 @@ public record TransactionAccess(
   }
 
   @Override
+  public DataAccess checkingAtOnce() {
+    return new TransactionAccess(transaction, false, guards, flows, usage);
+  }
+
+  @Override
   public boolean readsAhead() {
     return true;
   }

@@ -8,6 +8,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.collect.Each;
@@ -16,12 +17,13 @@ import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// A query or an expression that a descriptor holds as text: a node of the dependency graph, whose
 /// edges are the [references][StoredText] in the text.
 ///
-/// @param number the id of the column, or the place of the check from 0; else 0
+/// @param number the id of the column, or the place of the check or the trigger from 0; else 0
 public record Definition(Relation owner, Kind kind, int number, String text) {
   /// What the text defines.
   public enum Kind {
@@ -32,6 +34,9 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
     /// A key or the predicate of an index, which a hidden column computes.
     INDEXED,
     CHECK,
+    /// A query whose WHERE is the trigger's WHEN. It also refers to the trigger's function and
+    /// columns.
+    TRIGGER,
     /// The default of the parameter of a routine whose place from 0 is the number.
     PARAMETER_DEFAULT,
     /// No SQL: only the references to what a routine's signature and body need.
@@ -54,6 +59,7 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
           all.add(new Definition(table, kindOf(column), column.id(), text));
         }
       }
+      table.triggers().list().forEach(trigger -> all.add(of(table, trigger)));
       for (int i = 0; i < table.checks().size(); i++) {
         all.add(new Definition(table, Kind.CHECK, i, table.checks().get(i).expressionSql()));
       }
@@ -83,6 +89,20 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
   public static Definition of(TableDescriptor table, int columnId) {
     ColumnDescriptor column = table.column(columnId);
     return new Definition(table, kindOf(column), columnId, requireNonNull(column.defaultSql()));
+  }
+
+  public static Definition of(TableDescriptor table, Trigger trigger) {
+    String condition = trigger.conditionSql();
+    return new Definition(
+        table,
+        Kind.TRIGGER,
+        table.triggers().list().indexOf(trigger),
+        condition == null ? StoredText.resolved("SELECT") : condition);
+  }
+
+  /// Of a definition of that kind.
+  public Trigger trigger() {
+    return ((TableDescriptor) owner).triggers().list().get(number);
   }
 
   /// Null unless the type is a domain with a default.
@@ -127,6 +147,11 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
   private TableDescriptor replacedIn(TableDescriptor table, String other) {
     if (kind == Kind.QUERY) {
       return table.withViewSql(other);
+    }
+    if (kind == Kind.TRIGGER) {
+      return trigger().conditionSql() == null
+          ? table
+          : table.withTriggers(table.triggers().with(trigger().withCondition(other)));
     }
     if (kind == Kind.CHECK) {
       List<CheckConstraint> checks = new ArrayList<>(table.checks());
@@ -177,7 +202,17 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
 
   /// Without repetitions; the owner's own columns have its id.
   public List<StoredText.Reference> references() {
-    return StoredText.references(text).stream()
+    List<StoredText.Reference> all = new ArrayList<>(StoredText.references(text));
+    if (kind == Kind.TRIGGER) {
+      Trigger.Constraint constraint = trigger().constraint();
+      LongStream.of(
+              trigger().action().functionId(),
+              constraint == null ? 0 : constraint.referencedTableId())
+          .filter(id -> id != 0)
+          .forEach(id -> all.add(new StoredText.Reference(id, 0)));
+      trigger().columnIds().forEach(id -> all.add(new StoredText.Reference(0, id)));
+    }
+    return all.stream()
         .map(it -> it.objectId() == 0 ? new StoredText.Reference(owner.id(), it.columnId()) : it)
         .distinct()
         .toList();

@@ -24,6 +24,7 @@ public final class DescriptorIdCodec {
           "role_id",
           "grantor_id",
           "owner_table_id",
+          "function_id",
           "owned_sequence_id",
           "referenced_table_id",
           "publication_id",

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///   none
 /// @param primaryKey whether it is the table's PRIMARY KEY. The storage key is another one when the
 ///   constraint was added to a table that had been created without
+/// @param timing when its key is checked. The index of a deferrable key is not `unique`
 /// @param nullsNotDistinct UNIQUE NULLS NOT DISTINCT
 public record IndexDescriptor(
     int id,
@@ -32,6 +33,7 @@ public record IndexDescriptor(
     @Nullable String predicateSql,
     int conditionColumnId,
     boolean primaryKey,
+    ForeignKey.Timing timing,
     boolean nullsNotDistinct) {
 
   /// What a view has in place of a primary index: no column.
@@ -61,7 +63,38 @@ public record IndexDescriptor(
         predicateSql,
         0,
         false,
+        ForeignKey.Timing.NOT_DEFERRABLE,
         false);
+  }
+
+  /// Not deferrable.
+  public IndexDescriptor(
+      int id,
+      long oid,
+      String name,
+      boolean unique,
+      List<IndexColumn> columns,
+      List<Integer> storedColumnIds,
+      SchemaState state,
+      boolean constraint,
+      @Nullable String predicateSql,
+      int conditionColumnId,
+      boolean primaryKey,
+      boolean nullsNotDistinct) {
+    this(
+        id,
+        oid,
+        name,
+        unique,
+        columns,
+        storedColumnIds,
+        state,
+        constraint,
+        predicateSql,
+        conditionColumnId,
+        primaryKey,
+        ForeignKey.Timing.NOT_DEFERRABLE,
+        nullsNotDistinct);
   }
 
   public IndexDescriptor {
@@ -102,6 +135,19 @@ public record IndexDescriptor(
       copy.predicateSql = newPredicateSql;
       copy.conditionColumnId = columnId;
     });
+  }
+
+  /// As the index of a key that is checked then.
+  public IndexDescriptor withTiming(ForeignKey.Timing newTiming) {
+    return edit(copy -> {
+      copy.timing = newTiming;
+      copy.unique = !newTiming.isDeferrable();
+    });
+  }
+
+  /// Whether it belongs to a PRIMARY KEY or UNIQUE constraint that is DEFERRABLE.
+  public boolean isDeferrableKey() {
+    return timing.isDeferrable();
   }
 
   public IndexDescriptor withNullsNotDistinct(boolean notDistinct) {
@@ -148,6 +194,7 @@ public record IndexDescriptor(
     @Nullable String predicateSql;
     int conditionColumnId;
     boolean primaryKey;
+    ForeignKey.Timing timing;
     boolean nullsNotDistinct;
 
     Builder(IndexDescriptor from) {
@@ -162,6 +209,7 @@ public record IndexDescriptor(
       predicateSql = from.predicateSql;
       conditionColumnId = from.conditionColumnId;
       primaryKey = from.primaryKey;
+      timing = from.timing;
       nullsNotDistinct = from.nullsNotDistinct;
     }
 
@@ -178,6 +226,7 @@ public record IndexDescriptor(
           predicateSql,
           conditionColumnId,
           primaryKey,
+          timing,
           nullsNotDistinct);
     }
   }

@@ -41,6 +41,9 @@ final class TableCodec {
           .setName(comment.name())
           .setText(comment.text());
     }
+    if (!properties.triggers().equals(TableTriggers.NONE)) {
+      message.setTriggers(TriggerCodec.encode(properties.triggers()));
+    }
     if (!properties.zone().isInherited()) {
       message.setZone(ZoneCodec.encode(properties.zone()));
     }
@@ -77,6 +80,7 @@ final class TableCodec {
                 it -> new TableProperties.Comment(it.getOn(), it.getName(), it.getText())),
             AccessCodec.decodeGrants(table.getPrivilegesList()),
             TableProperties.CheckOption.valueOf(table.getCheckOption().name()),
+            TriggerCodec.decode(table.getTriggers()),
             ReplicationCodec.decode(table.getReplication()),
             ZoneCodec.decode(table.getZone())));
   }
@@ -123,6 +127,7 @@ final class TableCodec {
             .setConstraint(index.constraint())
             .setConditionColumnId(index.conditionColumnId())
             .setPrimaryKey(index.primaryKey())
+            .setTiming(Reference.Timing.valueOf(index.timing().name()))
             .setNullsNotDistinct(index.nullsNotDistinct());
     for (IndexColumn key : index.columns()) {
       message
@@ -150,6 +155,7 @@ final class TableCodec {
         index.hasPredicateSql() ? index.getPredicateSql() : null,
         index.getConditionColumnId(),
         index.getPrimaryKey(),
+        ForeignKey.Timing.valueOf(index.getTiming().name()),
         index.getNullsNotDistinct());
   }
 

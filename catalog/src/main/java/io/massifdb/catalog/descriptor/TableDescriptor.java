@@ -156,6 +156,7 @@ public record TableDescriptor(
     return columns.equals(other.columns)
         && primary.equals(other.primary)
         && checks.equals(other.checks)
+        && triggers().equals(other.triggers())
         && foreignKeys.equals(other.foreignKeys);
   }
 
@@ -330,6 +331,14 @@ public record TableDescriptor(
     all.removeIf(key -> key.oid() == changed.oid());
     all.add(changed);
     return withForeignKeys(all);
+  }
+
+  public TableTriggers triggers() {
+    return properties.triggers();
+  }
+
+  public TableDescriptor withTriggers(TableTriggers triggers) {
+    return withProperties(properties.withTriggers(triggers));
   }
 
   public TableDescriptor withProperties(TableProperties newProperties) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param comments texts of COMMENT ON
 /// @param privileges what was granted
 /// @param checkOption of a view: what rows may be written through it
+/// @param triggers what its changes fire
 /// @param replication its replica identity, and the publications that list it
 /// @param zone where its rows should lie
 public record TableProperties(
@@ -23,6 +24,7 @@ public record TableProperties(
     List<Comment> comments,
     List<Privilege> privileges,
     CheckOption checkOption,
+    TableTriggers triggers,
     TableReplication replication,
     ZoneConfiguration zone) {
   public static final TableProperties NONE =
@@ -32,8 +34,29 @@ public record TableProperties(
           List.of(),
           List.of(),
           CheckOption.NONE,
+          TableTriggers.NONE,
           TableReplication.NONE,
           ZoneConfiguration.INHERITED);
+
+  /// Of a release before triggers.
+  TableProperties(
+      OnCommit onCommit,
+      boolean populated,
+      List<Comment> comments,
+      List<Privilege> privileges,
+      CheckOption checkOption,
+      TableReplication replication,
+      ZoneConfiguration zone) {
+    this(
+        onCommit,
+        populated,
+        comments,
+        privileges,
+        checkOption,
+        TableTriggers.NONE,
+        replication,
+        zone);
+  }
 
   public TableProperties {
     comments = List.copyOf(comments);
@@ -79,11 +102,15 @@ public record TableProperties(
       changed.add(new Comment(on, name, text));
     }
     return new TableProperties(
-        onCommit, populated, changed, privileges, checkOption, replication, zone);
+        onCommit, populated, changed, privileges, checkOption, triggers, replication, zone);
   }
 
   public TableProperties withOnCommit(OnCommit newOnCommit) {
     return edit(copy -> copy.onCommit = newOnCommit);
+  }
+
+  TableProperties withTriggers(TableTriggers newTriggers) {
+    return edit(copy -> copy.triggers = newTriggers);
   }
 
   public TableProperties withPopulated(boolean newPopulated) {
@@ -114,6 +141,7 @@ public record TableProperties(
     List<Comment> comments;
     List<Privilege> privileges;
     CheckOption checkOption;
+    TableTriggers triggers;
     TableReplication replication;
     ZoneConfiguration zone;
 
@@ -123,13 +151,14 @@ public record TableProperties(
       comments = from.comments;
       privileges = from.privileges;
       checkOption = from.checkOption;
+      triggers = from.triggers;
       replication = from.replication;
       zone = from.zone;
     }
 
     TableProperties build() {
       return new TableProperties(
-          onCommit, populated, comments, privileges, checkOption, replication, zone);
+          onCommit, populated, comments, privileges, checkOption, triggers, replication, zone);
     }
   }
 }

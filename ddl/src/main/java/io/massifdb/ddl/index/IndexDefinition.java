@@ -3,6 +3,7 @@ package io.massifdb.ddl.index;
 import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
@@ -107,6 +108,7 @@ public final class IndexDefinition {
                 where == null ? null : table.column(condition).defaultSql(),
                 condition,
                 false,
+                ForeignKey.Timing.NOT_DEFERRABLE,
                 statement.nullsNotDistinct()));
     return change.then(created);
   }

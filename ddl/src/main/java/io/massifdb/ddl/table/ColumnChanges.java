@@ -17,6 +17,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Dependents;
@@ -25,6 +26,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -136,7 +138,6 @@ public final class ColumnChanges {
               .formatted(name, table.name()));
     }
     ColumnDescriptor column = column(table, drop.column());
-    requireNoKey(table, column);
     RowConstants.requireNone(table, context);
     List<String> dependants = dependants(table, column, context);
     if (!dependants.isEmpty() && !drop.cascade()) {
@@ -147,13 +148,25 @@ public final class ColumnChanges {
           String.join("\n", dependants),
           "Use DROP ... CASCADE to drop the dependent objects too.");
     }
-    return withoutColumn(table, column.id(), context);
+    if (table.columns().stream()
+        .noneMatch(
+            it -> table.primary().uses(it.id()) && (it.id() == column.id() || reads(it, column)))) {
+      return withoutColumn(table, column.id(), context);
+    }
+    SchemaChange keyless = KeyChange.dropWithColumn(table, drop.cascade(), context);
+    return keyless.then(
+        withoutColumn(
+            keyless.catalog().table(table.id()).orElseThrow(),
+            column.id(),
+            context.with(keyless.catalog())));
   }
 
+  /** A column that goes with something else, by CASCADE, cannot take the rows' key along. */
   private static void requireNoKey(TableDescriptor table, ColumnDescriptor column) {
-    if (table.primary().columnIds().contains(column.id())) {
+    if (table.primary().uses(column.id())) {
       throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "dropping a column of the primary key is not supported");
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a column of the primary key must be dropped by ALTER TABLE");
     }
   }
 
@@ -189,6 +202,7 @@ public final class ColumnChanges {
     String what = " depends on " + object;
     List<String> found =
         new ArrayList<>(Dependents.lines(Dependents.ofColumn(table, column.id(), catalog), object));
+    found.addAll(Dependents.lines(Dependents.triggersOf(table, column.id()), object));
     Relation sequence = catalog.relation(column.ownedSequenceId()).orElse(null);
     if (sequence != null) {
       List<Definition> others =
@@ -237,7 +251,9 @@ public final class ColumnChanges {
         result.indexes().stream().filter(index -> !index.uses(id)).toList();
     List<CheckConstraint> checks =
         result.checks().stream().filter(it -> !it.columnIds().contains(id)).toList();
+    List<Trigger> triggers = Each.map(Dependents.triggersOf(result, id), Definition::trigger);
     return result
+        .withTriggers(result.triggers().without(triggers::contains))
         .withIndexes(indexes)
         .withChecks(checks)
         .withForeignKeys(

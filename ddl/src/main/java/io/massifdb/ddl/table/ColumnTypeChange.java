@@ -47,6 +47,11 @@ final class ColumnTypeChange {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "cannot alter type of a column used by a view or rule");
     }
+    if (!Dependents.triggersOf(table, column.id()).isEmpty()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "cannot alter type of a column used in a trigger definition");
+    }
     for (ColumnDescriptor other : table.columns()) {
       if (!other.hidden() && ColumnChanges.reads(other, column)) {
         throw new SqlException(
@@ -187,6 +192,7 @@ final class ColumnTypeChange {
         store(
             table
                 .withColumns(columns)
+                .withPrimary(table.primary().withColumnReplaced(old.id(), newId))
                 .withIndexes(indexes)
                 .withChecks(
                     table.checks().stream().map(check -> moved(check, old.id(), newId)).toList()),

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.jspecify.annotations.Nullable;
 
 /** ADD, DROP, VALIDATE, ALTER and RENAME CONSTRAINT. */
 final class ConstraintChanges {
@@ -41,10 +40,10 @@ final class ConstraintChanges {
     }
     return switch (constraint) {
       case TableConstraint.Check check -> addCheck(table, check, notValid, context);
-      case TableConstraint.Unique(var name, var keys, var include, boolean notDistinct) ->
-          addKey(table, name, keys, include, false, notDistinct, context);
-      case TableConstraint.PrimaryKey(var name, var keys, var include) ->
-          addPrimaryKey(table, name, keys, include, context);
+      case TableConstraint.Unique unique -> addKey(table, unique, false, context);
+      case TableConstraint.PrimaryKey(var name, var keys, var include, var timing) ->
+          addPrimaryKey(
+              table, new TableConstraint.Unique(name, keys, include, false, timing), context);
       case TableConstraint.UsingIndex using -> usingIndex(table, using, context);
       case TableConstraint.Reference reference ->
           ForeignKeyDefinition.add(table, reference, notValid, context);
@@ -89,22 +88,18 @@ final class ConstraintChanges {
    * known as the primary key.
    */
   private static SchemaChange addPrimaryKey(
-      TableDescriptor table,
-      @Nullable SqlIdentifier given,
-      List<SqlIdentifier> keys,
-      List<SqlIdentifier> include,
-      DdlContext context) {
+      TableDescriptor table, TableConstraint.Unique definition, DdlContext context) {
     requireNoPrimaryKey(table);
     TableDescriptor required = table;
     SchemaChange checks = SchemaChange.of(context.catalog());
-    for (SqlIdentifier key : keys) {
+    for (SqlIdentifier key : definition.columns()) {
       ColumnDescriptor column = column(table, key);
       if (column.nullable()) {
         required = required.withColumn(column.id(), it -> it.withNullable(false));
         checks = checks.with(nulls(table, column));
       }
     }
-    return checks.then(addKey(required, given, keys, include, true, false, context));
+    return checks.then(addKey(required, definition, true, context));
   }
 
   private static void requireNoPrimaryKey(TableDescriptor table) {
@@ -128,15 +123,16 @@ final class ConstraintChanges {
 
   private static SchemaChange addKey(
       TableDescriptor table,
-      @Nullable SqlIdentifier given,
-      List<SqlIdentifier> keys,
-      List<SqlIdentifier> include,
+      TableConstraint.Unique definition,
       boolean primary,
-      boolean notDistinct,
       DdlContext context) {
+    SqlIdentifier given = definition.name();
+    List<SqlIdentifier> keys = definition.columns();
+    List<SqlIdentifier> include = definition.include();
     List<String> parts = new ArrayList<>();
     if (!primary) {
       keys.forEach(key -> parts.add(last(key)));
+      include.forEach(column -> parts.add(last(column)));
     }
     List<IndexColumn> columns = new ArrayList<>();
     for (SqlIdentifier key : keys) {
@@ -152,22 +148,41 @@ final class ConstraintChanges {
     if (given != null) {
       context.requireFree(table.schemaId(), name);
     }
-    return IndexDefinition.add(
-        context,
-        table,
+    IndexDescriptor index =
         new IndexDescriptor(
-            table.nextIndexId(),
-            context.newId().getAsLong(),
-            name,
-            true,
-            columns,
-            include.stream().map(it -> column(table, it).id()).toList(),
-            SchemaState.DELETE_ONLY,
-            true,
-            null,
-            0,
-            primary,
-            notDistinct));
+                table.nextIndexId(),
+                context.newId().getAsLong(),
+                name,
+                true,
+                columns,
+                include.stream().map(it -> column(table, it).id()).toList(),
+                SchemaState.DELETE_ONLY,
+                true,
+                null)
+            .asConstraint(primary)
+            .withNullsNotDistinct(definition.nullsNotDistinct())
+            .withTiming(definition.timing());
+    SchemaChange added = IndexDefinition.add(context, table, index);
+    return index.isDeferrableKey() ? added.with(duplicates(table, index, context)) : added;
+  }
+
+  /** The index of a deferrable key does not find them while it is built. */
+  private static SchemaChange.NewCheck duplicates(
+      TableDescriptor table, IndexDescriptor index, DdlContext context) {
+    List<String> columns =
+        index.columnIds().stream().map(id -> Names.quoted(table.column(id).name())).toList();
+    String counted =
+        index.nullsNotDistinct()
+            ? "true"
+            : String.join(" IS NOT NULL AND ", columns) + " IS NOT NULL";
+    return new SchemaChange.NewCheck(
+        table.id(),
+        "EXISTS (SELECT FROM %s WHERE %s GROUP BY %s HAVING count(*) > 1)"
+            .formatted(
+                Names.qualified(table, context.catalog()), counted, String.join(", ", columns)),
+        new SqlException(
+            SqlState.UNIQUE_VIOLATION, "could not create unique index \"" + index.name() + "\""),
+        it -> it.withoutIndex(index.id()));
   }
 
   private static SchemaChange usingIndex(
@@ -201,6 +216,18 @@ final class ConstraintChanges {
           result = result.withColumn(id, it -> it.withNullable(false));
         }
       }
+    }
+    if (using.timing().isDeferrable()) {
+      // Its entries are laid out otherwise, so it is built again.
+      withoutReferences(table, index, false, context.catalog());
+      IndexDescriptor rebuilt =
+          changed
+              .withId(table.nextIndexId())
+              .withTiming(using.timing())
+              .withState(SchemaState.DELETE_ONLY);
+      return checks
+          .then(IndexDefinition.add(context, result.withoutIndex(index.id()), rebuilt))
+          .with(duplicates(table, rebuilt, context));
     }
     return checks.then(store(result.withIndex(changed), context));
   }

@@ -16,6 +16,8 @@ import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * Changes of the key under which the rows of a table lie. The table begins anew under other keys,
@@ -64,6 +66,13 @@ final class KeyChange {
     TableDescriptor changed = Truncation.emptied(table.withColumns(columns).withPrimary(key));
     return SchemaChange.of(context.catalog().with(changed))
         .with(new SchemaChange.Rewrite(table, Map.of()));
+  }
+
+  /** For DROP COLUMN: without the key, and with CASCADE without the foreign keys to it. */
+  static SchemaChange dropWithColumn(TableDescriptor table, boolean cascade, DdlContext context) {
+    SqlIdentifier name = new SqlIdentifier(table.primary().name(), SqlParserPos.ZERO);
+    return ConstraintChanges.drop(
+        table, new AlterAction.DropConstraint(name, false, cascade), context);
   }
 
   static boolean isKey(TableDescriptor table, AlterAction.DropConstraint drop) {

@@ -26,6 +26,7 @@ import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.role.Roles;
 import io.massifdb.ddl.sequence.IdentityChanges;
 import io.massifdb.ddl.sequence.Sequences;
+import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -210,6 +211,7 @@ public final class TableAlterations {
           ConstraintChanges.add(table, constraint, notValid, context);
       case AlterAction.DropConstraint drop ->
           withoutBrokenViews(ConstraintChanges.drop(table, drop, context), table, drop, context);
+      case AlterAction.SetTriggerMode set -> Triggers.setMode(table, set, context);
       case AlterAction.SetReplicaIdentity set -> ReplicatedTables.setIdentity(table, set, context);
       case AlterAction.ValidateConstraint(var constraint) ->
           ConstraintChanges.validate(table, last(constraint), context);

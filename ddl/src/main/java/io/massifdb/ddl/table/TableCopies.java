@@ -159,8 +159,9 @@ final class TableCopies {
         List<SqlIdentifier> stored = columnNames(source, index.storedColumnIds());
         constraints.add(
             index.primaryKey() || index.id() == source.primary().id()
-                ? new TableConstraint.PrimaryKey(null, keys, List.of())
-                : new TableConstraint.Unique(null, keys, stored, index.nullsNotDistinct()));
+                ? new TableConstraint.PrimaryKey(null, keys, stored, index.timing())
+                : new TableConstraint.Unique(
+                    null, keys, stored, index.nullsNotDistinct(), index.timing()));
       }
     }
   }

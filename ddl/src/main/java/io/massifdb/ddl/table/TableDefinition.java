@@ -29,6 +29,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -184,30 +185,50 @@ public final class TableDefinition {
 
   private void addConstraint(TableConstraint constraint) {
     switch (constraint) {
-      case TableConstraint.PrimaryKey(var given, var keys, var include) -> {
-        if (primary != null) {
+      case TableConstraint.PrimaryKey(var given, var keys, var include, var timing) -> {
+        if (primary != null || indexes.stream().anyMatch(IndexDescriptor::primaryKey)) {
           throw new SqlException(
               SqlState.INVALID_TABLE_DEFINITION,
               "multiple primary keys for table \"" + name + "\" are not allowed");
         }
-        List<IndexColumn> columnsOfKey = keyColumns(keys, include);
+        List<IndexColumn> columnsOfKey = keyColumns(keys);
         for (IndexColumn key : columnsOfKey) {
           columns.set(key.columnId() - 1, columns.get(key.columnId() - 1).withNullable(false));
         }
-        primary =
-            index(1, indexName(given, List.of(), "pkey"), columnsOfKey, List.of())
+        IndexDescriptor key =
+            index(
+                    1,
+                    indexName(given, List.of(), "pkey"),
+                    columnsOfKey,
+                    include.stream().map(this::columnId).toList())
                 .asConstraint(true);
+        if (timing.isDeferrable()) {
+          // Rows cannot lie under a key that two of them may have for a while.
+          indexes.add(key.withId(indexes.size() + 2).withTiming(timing));
+        } else {
+          primary = key;
+        }
       }
-      case TableConstraint.Unique(var given, var keys, var include, boolean notDistinct) -> {
-        List<IndexColumn> columnsOfKey = keyColumns(keys, List.of());
-        String indexName = indexName(given, keys.stream().map(DdlContext::last).toList(), "key");
+      case TableConstraint.Unique(
+              var given,
+              var keys,
+              var include,
+              boolean notDistinct,
+              var timing) -> {
+        List<IndexColumn> columnsOfKey = keyColumns(keys);
+        String indexName =
+            indexName(
+                given,
+                Stream.concat(keys.stream(), include.stream()).map(DdlContext::last).toList(),
+                "key");
         indexes.add(
             index(
                     indexes.size() + 2,
                     indexName,
                     columnsOfKey,
                     include.stream().map(this::columnId).toList())
-                .withNullsNotDistinct(notDistinct));
+                .withNullsNotDistinct(notDistinct)
+                .withTiming(timing));
       }
       case TableConstraint.Check(var given, var condition) ->
           checks.add(check(given == null ? null : last(given), condition, name, columns, checks));
@@ -248,11 +269,7 @@ public final class TableDefinition {
         null);
   }
 
-  private List<IndexColumn> keyColumns(List<SqlIdentifier> keys, List<SqlIdentifier> include) {
-    if (!include.isEmpty()) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "INCLUDE of a primary key is not supported");
-    }
+  private List<IndexColumn> keyColumns(List<SqlIdentifier> keys) {
     Set<Integer> ids = new LinkedHashSet<>();
     for (SqlIdentifier key : keys) {
       int id = columnId(key);

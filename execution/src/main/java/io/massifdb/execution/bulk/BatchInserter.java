@@ -1,10 +1,13 @@
 package io.massifdb.execution.bulk;
 
 import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.write.ChangedRows;
 import io.massifdb.execution.write.InsertOperator;
+import io.massifdb.execution.write.InsteadOfOperator;
+import io.massifdb.execution.write.MutationOperator;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.vector.Batch;
@@ -52,18 +55,25 @@ public final class BatchInserter {
     return plan;
   }
 
-  /// Inserts one row for each row of the batch, whose columns are the parameters.
-  public void insert(Batch parameters, ExecutionContext context) {
+  /// Inserts one row for each row of the batch, whose columns are the parameters. Returns how many
+  /// no trigger has skipped.
+  public long insert(Batch parameters, ExecutionContext context) {
     Batch rows =
-        new Batch(
-            parameters.rowCount(),
-            values.evaluate(parameters, context.evaluation()),
-            parameters.selection(),
-            parameters.size());
-    try (Operator insert =
-        new InsertOperator(plan, new OneBatch(rows), null, new ChangedRows(context), context)) {
+        parameters.size() == 0
+            ? new BatchBuilder(plan.input().types()).take()
+            : new Batch(
+                parameters.rowCount(),
+                values.evaluate(parameters, context.evaluation()),
+                parameters.selection(),
+                parameters.size());
+    try (MutationOperator insert =
+        plan.duties().ofView()
+            ? InsteadOfOperator.of(plan, new OneBatch(rows), context)
+            : new InsertOperator(
+                plan, new OneBatch(rows), null, new ChangedRows(context), context)) {
       insert.open();
       var _ = insert.next();
+      return insert.affectedRows();
     }
   }
 

@@ -1,8 +1,12 @@
 package io.massifdb.execution.write;
 
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.execution.trigger.WriteTriggers;
 import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -13,6 +17,7 @@ import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +38,8 @@ final class ConflictResolver {
   private final ReferenceWatch references;
   private final GeneratedColumns generated;
   private final ChangedRows changed;
+  private final WriteTriggers triggers;
+  private final StaleRows stale;
 
   /// For the rows at hand, the table row that holds each arbiter key. DO NOTHING reads only the
   /// columns of the index entry.
@@ -44,7 +51,10 @@ final class ConflictResolver {
       @Nullable ConflictUpdate update,
       ReferenceWatch references,
       ChangedRows changed,
+      WriteTriggers triggers,
       ExecutionContext context) {
+    this.triggers = triggers;
+    this.stale = new StaleRows(plan.table(), context);
     this.references = references;
     this.changed = changed;
     this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
@@ -155,6 +165,7 @@ final class ConflictResolver {
   private @Nullable Object[] insert(@Nullable Object[] row) {
     writer.insert(row);
     references.written(null, row);
+    triggers.after(Trigger.Event.INSERT, null, row);
     return row;
   }
 
@@ -173,9 +184,13 @@ final class ConflictResolver {
                   + " constrained values.");
     }
     Batch assigned = update.newRow(pair(present, excluded));
+    if (assigned != null && triggers.fireBeforeRows()) {
+      assigned = afterTriggers(present, assigned);
+    }
     if (assigned == null) {
       return null;
     }
+    stale.requireNone(Collections.singletonList(present), "updated");
     Batch filled = generated.fill(assigned);
     constraints.test(filled);
     @Nullable Object[] row = new RowWrites(filled).row(0);
@@ -185,6 +200,20 @@ final class ConflictResolver {
     references.written(present, row);
     changed.add(table, present);
     arbiterKeys(present).forEach(holders::remove);
+    triggers.after(Trigger.Event.UPDATE, present, row);
     return row;
+  }
+
+  /// The new row as the BEFORE UPDATE triggers leave it; null when one skips it.
+  private @Nullable Batch afterTriggers(@Nullable Object[] present, Batch assigned) {
+    @Nullable Object[] row =
+        triggers.before(
+            Trigger.Event.UPDATE, present, generated.cleared(new RowWrites(assigned).row(0)));
+    if (row == null) {
+      return null;
+    }
+    BatchBuilder one = new BatchBuilder(table.columns().stream().map(TableColumn::type).toList());
+    one.appendDatums(row);
+    return one.take();
   }
 }

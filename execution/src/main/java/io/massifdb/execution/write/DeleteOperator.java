@@ -1,5 +1,6 @@
 package io.massifdb.execution.write;
 
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.RowSpool;
@@ -13,25 +14,41 @@ public final class DeleteOperator extends WritingOperator {
   private final RowWriter writer;
   private final ReferenceWatch references;
   private final TargetRows targets;
+  private final StaleRows stale;
 
   public DeleteOperator(Delete plan, Operator input, TargetRows targets, ExecutionContext context) {
-    super(plan.table(), input, plan.input().types(), plan.returning(), context);
+    super(plan, input, plan.returning(), context);
+    this.stale = new StaleRows(table, context);
     this.targets = targets;
     this.writer = new RowWriter(table, context.data(), context.evaluation());
-    this.references = new ReferenceWatch(table, java.util.List.of(), plan.referenced(), context);
+    this.references =
+        new ReferenceWatch(
+            table, java.util.List.of(), plan.referenced(), plan.duties().keys(), context);
   }
 
   @Override
   void write(RowSpool rows) {
-    targets.forEach(rows, this::delete);
+    targets.forEach(rows, triggers.fireBeforeRows() ? this::deleteOneByOne : this::delete);
+  }
+
+  private void deleteOneByOne(Batch batch) {
+    RowWrites old = new RowWrites(batch);
+    for (int i = 0; i < batch.size(); i++) {
+      @Nullable Object[] row = old.row(i, 0, table.columns().size());
+      if (triggers.before(Trigger.Event.DELETE, row, row) != null) {
+        delete(batch.select(new int[] {batch.row(i)}, 1));
+      }
+    }
   }
 
   private void delete(Batch batch) {
+    stale.requireNone(batch, "deleted");
     RowWrites old = new RowWrites(batch);
     for (int i = 0; i < batch.size(); i++) {
       @Nullable Object[] row = old.row(i, 0, table.columns().size());
       writer.delete(row);
       references.removed(row, null);
+      triggers.after(Trigger.Event.DELETE, row, null);
     }
     count(Change.DELETE, batch.size());
     returnRows(batch);

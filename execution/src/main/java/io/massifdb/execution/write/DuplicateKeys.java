@@ -61,7 +61,12 @@ public final class DuplicateKeys {
 
   static SqlException error(
       TableLayout table, IndexLayout index, Key key, EvaluationContext context) {
-    @Nullable Object[] values = KeyCodec.decode(key.bytes(), index.keyColumns());
+    return error(table, index, KeyCodec.decode(key.bytes(), index.keyColumns()), context);
+  }
+
+  /// For these values of the index's first columns.
+  public static SqlException error(
+      TableLayout table, IndexLayout index, @Nullable Object[] values, EvaluationContext context) {
     List<String> names = new ArrayList<>();
     List<String> texts = new ArrayList<>();
     for (int i = 0; i < values.length; i++) {

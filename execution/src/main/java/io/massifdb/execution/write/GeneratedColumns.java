@@ -6,6 +6,7 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.GeneratedValue;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Computes generated columns of new table rows.
 public final class GeneratedColumns {
@@ -17,6 +18,12 @@ public final class GeneratedColumns {
     this.generated = generated;
     this.values = new Expressions(generated.stream().map(GeneratedValue::value).toList());
     this.context = context;
+  }
+
+  /// The row as a BEFORE trigger sees it: its generated columns are not computed yet.
+  @Nullable Object[] cleared(@Nullable Object[] row) {
+    generated.forEach(column -> row[column.ordinal()] = null);
+    return row;
   }
 
   /// The same rows with their generated columns.

@@ -1,5 +1,6 @@
 package io.massifdb.execution.write;
 
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
@@ -11,10 +12,12 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Vector;
+import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,7 @@ public final class InsertOperator extends WritingOperator {
   private final ReferenceWatch references;
   private final @Nullable ConflictUpdate update;
   private final ChangedRows changed;
+  private final GeneratedColumns generated;
 
   public InsertOperator(
       Insert plan,
@@ -34,14 +38,17 @@ public final class InsertOperator extends WritingOperator {
       @Nullable ConflictUpdate update,
       ChangedRows changed,
       ExecutionContext context) {
-    super(plan.table(), input, plan.input().types(), plan.returning(), context);
+    super(plan, input, plan.returning(), context);
+    this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
     this.plan = plan;
     this.update = update;
     this.changed = changed;
     this.row = new Expressions(plan.row());
     this.constraints = new RowConstraints(table, plan.checks(), context.evaluation());
-    this.writer = new RowWriter(table, context.data(), context.evaluation());
-    this.references = new ReferenceWatch(table, plan.references(), plan.referenced(), context);
+    this.writer = new RowWriter(table, this.context.data(), context.evaluation());
+    this.references =
+        new ReferenceWatch(
+            table, plan.references(), plan.referenced(), plan.duties().keys(), context);
   }
 
   @Override
@@ -50,7 +57,7 @@ public final class InsertOperator extends WritingOperator {
     ConflictResolver resolver =
         conflict == null
             ? null
-            : new ConflictResolver(plan, conflict, update, references, changed, context);
+            : new ConflictResolver(plan, conflict, update, references, changed, triggers, context);
     Consumer<Batch> check = resolver == null ? references::check : references::checkChanged;
     if (!rows.isOnDisk() || !references.hasChecks()) {
       rows.forEach(batch -> check.accept(write(batch, resolver)));
@@ -65,7 +72,40 @@ public final class InsertOperator extends WritingOperator {
 
   /// Returns the rows that were written, if RETURNING or a foreign key needs them.
   private Batch write(Batch input, @Nullable ConflictResolver resolver) {
-    Batch batch = newRows(input);
+    Batch rows = newRows(input);
+    return triggers.fireBeforeRows() ? writeOneByOne(rows, resolver) : store(rows, resolver);
+  }
+
+  private Batch writeOneByOne(Batch rows, @Nullable ConflictResolver resolver) {
+    BatchBuilder written = new BatchBuilder(resolver == null ? tableTypes() : pairTypes());
+    RowWrites proposed = new RowWrites(rows);
+    for (int i = 0; i < rows.size(); i++) {
+      if (i % Batch.CAPACITY == 0) {
+        // Triggers seldom change keys, so the checks of these rows can share a round trip.
+        context
+            .data()
+            .readAhead(
+                uniqueKeys(proposed, i, Math.min(rows.size(), i + Batch.CAPACITY)), List.of());
+      }
+      @Nullable Object[] row = triggers.before(Trigger.Event.INSERT, null, proposed.row(i));
+      Batch stored = row == null ? null : store(tableRow(row), resolver);
+      if (stored != null && stored.size() > 0) {
+        written.append(stored.columns(), stored.row(0));
+      }
+    }
+    return written.take();
+  }
+
+  private List<Key> uniqueKeys(RowWrites rows, int from, int to) {
+    return IntStream.range(from, to)
+        .mapToObj(rows::row)
+        .flatMap(it -> writer.checkedKeys(it).stream())
+        .distinct()
+        .toList();
+  }
+
+  private Batch store(Batch rows, @Nullable ConflictResolver resolver) {
+    Batch batch = generated.fill(rows);
     constraints.test(batch);
     Batch written = resolver == null ? insert(batch) : resolve(batch, resolver);
     returnRows(written);
@@ -79,8 +119,11 @@ public final class InsertOperator extends WritingOperator {
       writer.insert(inserted);
       references.written(null, inserted);
       changed.add(table, inserted);
+      triggers.after(Trigger.Event.INSERT, null, inserted);
     }
-    references.readAhead(batch, writer);
+    if (!triggers.fireBeforeRows()) {
+      references.readAhead(batch, writer);
+    }
     writer.flush();
     count(Change.INSERT, batch.size());
     return batch;
@@ -117,7 +160,6 @@ public final class InsertOperator extends WritingOperator {
         columns[ordinal] = ids;
       }
     }
-    return new GeneratedColumns(plan.generated(), context.evaluation())
-        .fill(new Batch(rows.size(), columns));
+    return new Batch(rows.size(), columns);
   }
 }

@@ -6,6 +6,7 @@ import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,8 @@ public final class KeyEvents implements AutoCloseable {
     MISSING,
     /// A referencing row got it from one part of a statement, and a later part may remove it.
     WRITTEN,
+    /// A row got it as the value of a deferrable unique key, and another row may have it too.
+    CLAIMED,
     /// The referenced row is gone.
     DELETED,
     /// The referenced row has another key, whose values follow those of the old one.
@@ -38,6 +41,7 @@ public final class KeyEvents implements AutoCloseable {
   private final ExecutionContext context;
   private final List<@Nullable Object[]> recent = new ArrayList<>();
   private @Nullable RowSpool spool;
+  private boolean hasNulls;
 
   KeyEvents(long keyOid, Kind kind, List<SqlType> types, ExecutionContext context) {
     this.keyOid = keyOid;
@@ -64,7 +68,13 @@ public final class KeyEvents implements AutoCloseable {
     return spool == null ? recent : null;
   }
 
+  /// Whether a key has a NULL, as one of NULLS NOT DISTINCT may.
+  public boolean hasNulls() {
+    return hasNulls;
+  }
+
   void add(@Nullable Object[] row) {
+    hasNulls |= kind == Kind.CLAIMED && Arrays.asList(row).contains(null);
     recent.add(row);
     if (recent.size() > FEW_MAX) {
       spooled();
@@ -72,6 +82,7 @@ public final class KeyEvents implements AutoCloseable {
   }
 
   void addAll(KeyEvents other) {
+    hasNulls |= other.hasNulls;
     if (other.spool != null) {
       other.spool.forEach(spooled()::append);
     }

@@ -69,11 +69,13 @@ public final class PipelinedPlans {
       // The actions of foreign keys are statements of their own.
       case Update update ->
           update.referenced().isEmpty()
+              && update.duties().isEmpty()
               && areHarmless(update.row())
               && areHarmless(update.checks(), update.generated(), update.returning())
               && hasKnownKeys(update.input());
       case Delete delete ->
           delete.referenced().isEmpty()
+              && delete.duties().isEmpty()
               && areHarmless(delete.returning())
               && hasKnownKeys(delete.input());
       case Insert insert -> isUpsertOfKnownRows(insert);
@@ -141,6 +143,7 @@ public final class PipelinedPlans {
 
   private static boolean hasGivenRows(Insert insert) {
     return areGiven(insert.input())
+        && insert.duties().isEmpty()
         && areHarmless(insert.row())
         && areHarmless(insert.checks(), insert.generated(), insert.returning());
   }

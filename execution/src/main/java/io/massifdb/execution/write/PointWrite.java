@@ -23,6 +23,7 @@ import io.massifdb.planner.plan.PhysicalPlan.PointGet;
 import io.massifdb.planner.plan.PhysicalPlan.Update;
 import io.massifdb.planner.plan.RowCheck;
 import io.massifdb.planner.plan.SpanTemplate;
+import io.massifdb.planner.plan.WriteDuties;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -61,8 +62,9 @@ public record PointWrite(
               var generated,
               var references,
               var referenced,
-              List<Expression> returning) ->
-          generated.isEmpty() && references.isEmpty() && referenced.isEmpty()
+              List<Expression> returning,
+              WriteDuties duties) ->
+          generated.isEmpty() && references.isEmpty() && referenced.isEmpty() && duties.isEmpty()
               ? update(input, table, row, checks, returning)
               : null;
       case Delete(
@@ -70,8 +72,9 @@ public record PointWrite(
               PhysicalPlan input,
               TableLayout table,
               var referenced,
-              List<Expression> returning) ->
-          referenced.isEmpty() ? delete(input, table, returning) : null;
+              List<Expression> returning,
+              WriteDuties duties) ->
+          referenced.isEmpty() && duties.isEmpty() ? delete(input, table, returning) : null;
       default -> null;
     };
   }

@@ -1,6 +1,8 @@
 package io.massifdb.execution.write;
 
 import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.trigger.StatementTriggers;
+import io.massifdb.execution.trigger.TriggerSession;
 import io.massifdb.execution.write.KeyEvents.Kind;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
@@ -13,7 +15,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// The changes to foreign keys that only a statement's caller can judge: referenced keys that went,
-/// and references whose row may still come. Large numbers of them are on disk until [#close].
+/// and references whose row may still come. The triggers that are still to fire wait here too.
+/// Large numbers of them are on disk until [#close].
 public final class ReferenceEvents implements AutoCloseable {
   private static final Comparator<KeyEvents> ORDER =
       Comparator.comparing((KeyEvents events) -> events.kind().removes())
@@ -28,6 +31,44 @@ public final class ReferenceEvents implements AutoCloseable {
 
   private @Nullable ReferenceEvents currentPart;
   private boolean notesWritten;
+  private final TriggerSession session;
+  private @Nullable StatementTriggers triggers;
+  private boolean borrowsTriggers;
+
+  /// For a statement that fires no trigger, or for events that were taken from one.
+  public ReferenceEvents() {
+    this(TriggerSession.NONE);
+  }
+
+  public ReferenceEvents(TriggerSession session) {
+    this.session = session;
+  }
+
+  /// The events of a statement that is part of another, such as a cascade, and fires its triggers
+  /// with those.
+  public ReferenceEvents(TriggerSession session, StatementTriggers ofWhole) {
+    this.session = session;
+    this.triggers = ofWhole;
+    this.borrowsTriggers = true;
+  }
+
+  public TriggerSession session() {
+    return session;
+  }
+
+  public StatementTriggers triggers() {
+    if (triggers == null) {
+      triggers = new StatementTriggers(session);
+    }
+    return triggers;
+  }
+
+  /// Hands the triggers over to the caller.
+  public StatementTriggers takeTriggers() {
+    StatementTriggers taken = triggers();
+    triggers = null;
+    return taken;
+  }
 
   /// The events that follow belong to this part.
   void enterPart(int position) {
@@ -124,13 +165,18 @@ public final class ReferenceEvents implements AutoCloseable {
   }
 
   public boolean isEmpty() {
-    return groups.isEmpty() && parts.values().stream().allMatch(ReferenceEvents::isEmpty);
+    return groups.isEmpty()
+        && triggers == null
+        && parts.values().stream().allMatch(ReferenceEvents::isEmpty);
   }
 
   /// Forgets all events. The object can be used again.
   @Override
   public void close() {
     takeParts().forEach(ReferenceEvents::close);
+    if (triggers != null && !borrowsTriggers) {
+      takeTriggers().close();
+    }
     while (!groups.isEmpty()) {
       groups.removeLast().close();
     }

@@ -16,6 +16,7 @@ import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.planner.plan.ReferencedKey;
+import io.massifdb.planner.plan.WriteDuties;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,16 +33,21 @@ final class ReferenceWatch {
   private final TableLayout table;
   private final List<ReferenceCheck> checks;
   private final List<ReferencedKey> referenced;
+  private final List<WriteDuties.DeferrableKey> keys;
   private final ExecutionContext context;
 
   ReferenceWatch(
       TableLayout table,
       List<ReferenceCheck> checks,
       List<ReferencedKey> referenced,
+      List<WriteDuties.DeferrableKey> keys,
       ExecutionContext context) {
+    boolean off =
+        !(checks.isEmpty() && referenced.isEmpty()) && context.references().session().isReplica();
+    this.keys = keys;
     this.table = table;
-    this.checks = checks;
-    this.referenced = referenced;
+    this.checks = off ? List.of() : checks;
+    this.referenced = off ? List.of() : referenced;
     this.context = context;
   }
 
@@ -63,8 +69,16 @@ final class ReferenceWatch {
     }
   }
 
-  /// Notes the references that a part of a statement makes. `before` is null for an inserted row.
+  /// Notes new values of deferrable keys, and the references that a part of a statement makes.
+  /// `before` is null for an inserted row.
   void written(@Nullable Object @Nullable [] before, @Nullable Object[] after) {
+    for (WriteDuties.DeferrableKey key : keys) {
+      if ((key.nullsConflict()
+              || key.columns().stream().allMatch(ordinal -> after[ordinal] != null))
+          && (before == null || !same(key.columns(), before, after))) {
+        note(key.oid(), Kind.CLAIMED, key.columns(), after);
+      }
+    }
     if (!context.references().notesWritten()) {
       return;
     }

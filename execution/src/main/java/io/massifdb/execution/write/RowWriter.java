@@ -59,6 +59,15 @@ final class RowWriter {
     }
   }
 
+  /// The keys that inserting the row would check.
+  List<Key> checkedKeys(@Nullable Object[] row) {
+    return indexes.stream()
+        .filter(index ->
+            index.state().isWritten() && index.mayConflict(row) && !(numbered && index.primary()))
+        .map(index -> index.key(row))
+        .toList();
+  }
+
   /// Writes what was collected.
   void flush() {
     if (pending.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.massifdb.execution.write;
 
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
@@ -7,7 +8,6 @@ import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.PhysicalPlan.Update;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,25 +21,29 @@ public final class UpdateOperator extends WritingOperator {
   private final GeneratedColumns generated;
   private final ReferenceWatch references;
   private final TargetRows targets;
+  private final StaleRows stale;
 
   public UpdateOperator(Update plan, Operator input, TargetRows targets, ExecutionContext context) {
-    super(plan.table(), input, plan.input().types(), plan.returning(), context);
+    super(plan, input, plan.returning(), context);
+    this.stale = new StaleRows(table, context);
     this.targets = targets;
     this.row = new Expressions(plan.row());
     this.constraints = new RowConstraints(table, plan.checks(), context.evaluation());
-    this.writer = new RowWriter(table, context.data(), context.evaluation());
+    this.writer = new RowWriter(table, this.context.data(), context.evaluation());
     this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
-    this.references = new ReferenceWatch(table, plan.references(), plan.referenced(), context);
+    this.references =
+        new ReferenceWatch(
+            table, plan.references(), plan.referenced(), plan.duties().keys(), context);
   }
 
   @Override
   void write(RowSpool rows) {
-    if (!rows.isOnDisk()) {
+    if (!rows.isOnDisk() && !triggers.fireBeforeRows()) {
       targets.forEach(
           rows,
           old -> {
             if (old.size() > 0) {
-              Batch pairs = removeOld(old);
+              Batch pairs = removeOld(old, assigned(old));
               addNew(pairs);
               references.checkChanged(pairs);
             }
@@ -50,18 +54,48 @@ public final class UpdateOperator extends WritingOperator {
     List<SqlType> types = new ArrayList<>(tableTypes());
     types.addAll(rows.types());
     try (RowSpool pairs = new RowSpool(types, context)) {
-      targets.forEach(rows, old -> pairs.append(removeOld(old)));
-      pairs.forEach(this::addNew);
+      if (triggers.fireBeforeRows()) {
+        targets.forEach(rows, old -> updateOneByOne(old, rows.types(), pairs));
+      } else {
+        targets.forEach(rows, old -> pairs.append(removeOld(old, assigned(old))));
+        pairs.forEach(this::addNew);
+      }
       if (references.hasChecks()) {
         pairs.forEach(references::checkChanged);
       }
     }
   }
 
+  /// @param pairs gets the rows whose references are to be checked
+  private void updateOneByOne(Batch old, List<SqlType> types, RowSpool pairs) {
+    RowWrites oldRows = new RowWrites(old);
+    RowWrites newRows = new RowWrites(assigned(old));
+    for (int i = 0; i < old.size(); i++) {
+      @Nullable Object[] newRow =
+          triggers.before(
+              Trigger.Event.UPDATE,
+              oldRows.row(i, 0, table.columns().size()),
+              generated.cleared(newRows.row(i)));
+      if (newRow != null) {
+        Batch pair = removeOld(rowOf(old, i, types), tableRow(newRow));
+        addNew(pair);
+        if (references.hasChecks()) {
+          pairs.append(pair);
+        }
+      }
+    }
+  }
+
+  /// The new table rows as SET makes them.
+  private Batch assigned(Batch old) {
+    return new Batch(
+        old.rowCount(), row.evaluate(old, context.evaluation()), old.selection(), old.size());
+  }
+
   /// Returns each new table row followed by its input row.
-  private Batch removeOld(Batch old) {
-    Vector[] values = row.evaluate(old, context.evaluation());
-    Batch changed = generated.fill(new Batch(old.rowCount(), values, old.selection(), old.size()));
+  private Batch removeOld(Batch old, Batch assigned) {
+    stale.requireNone(old, "updated");
+    Batch changed = generated.fill(assigned);
     constraints.test(changed);
     RowWrites oldRows = new RowWrites(old);
     RowWrites newRows = new RowWrites(changed);
@@ -81,17 +115,11 @@ public final class UpdateOperator extends WritingOperator {
       targets.noteChanged(newRow);
       references.removed(oldRow, newRow);
       references.written(oldRow, newRow);
+      triggers.after(Trigger.Event.UPDATE, oldRow, newRow);
     }
     references.readAheadChanged(pairs, writer);
     writer.flush();
     count(Change.UPDATE, pairs.size());
     returnRows(pairs);
-  }
-
-  private static Batch beside(Batch left, Batch right) {
-    Vector[] columns = new Vector[left.columnCount() + right.columnCount()];
-    System.arraycopy(left.columns(), 0, columns, 0, left.columnCount());
-    System.arraycopy(right.columns(), 0, columns, left.columnCount(), right.columnCount());
-    return new Batch(left.rowCount(), columns, left.selection(), left.size());
   }
 }

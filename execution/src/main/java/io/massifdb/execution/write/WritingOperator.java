@@ -3,14 +3,17 @@ package io.massifdb.execution.write;
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.execution.trigger.WriteTriggers;
 import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
+import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,25 +24,31 @@ import org.jspecify.annotations.Nullable;
 abstract class WritingOperator implements MutationOperator {
   final TableLayout table;
   final ExecutionContext context;
+  final WriteTriggers triggers;
   private final Operator input;
   private final List<SqlType> inputTypes;
   private final @Nullable List<Expression> returning;
   private @Nullable Supplier<@Nullable Batch> unreadResults;
   private @Nullable RowSpool results;
+  private @Nullable Expressions returned;
   private boolean done;
   private long affected;
 
   WritingOperator(
-      TableLayout table,
+      PhysicalPlan.Mutation plan,
       Operator input,
-      List<SqlType> inputTypes,
       @Nullable List<Expression> returning,
       ExecutionContext context) {
-    this.table = table;
+    this.table = plan.table();
     this.input = input;
-    this.inputTypes = inputTypes;
+    this.inputTypes = plan.input().types();
     this.returning = returning;
-    this.context = context;
+    // No trigger may run for a row whose key turns out to be taken.
+    this.context =
+        plan.duties().triggers().isEmpty()
+            ? context
+            : context.withData(context.data().checkingAtOnce());
+    this.triggers = new WriteTriggers(table, plan.duties(), context);
   }
 
   /// Writes what the input rows ask for.
@@ -62,7 +71,10 @@ abstract class WritingOperator implements MutationOperator {
     if (expressions == null || store == null || batch.size() == 0) {
       return;
     }
-    Vector[] values = new Expressions(expressions).evaluate(batch, context.evaluation());
+    if (returned == null) {
+      returned = new Expressions(expressions);
+    }
+    Vector[] values = returned.evaluate(batch, context.evaluation());
     store.append(new Batch(batch.rowCount(), values, batch.selection(), batch.size()));
   }
 
@@ -72,6 +84,27 @@ abstract class WritingOperator implements MutationOperator {
 
   final List<SqlType> tableTypes() {
     return table.columns().stream().map(TableColumn::type).toList();
+  }
+
+  /// A batch of one table row.
+  final Batch tableRow(@Nullable Object[] row) {
+    BatchBuilder one = new BatchBuilder(tableTypes());
+    one.appendDatums(row);
+    return one.take();
+  }
+
+  /// A batch of one of the rows.
+  static Batch rowOf(Batch rows, int index, List<SqlType> types) {
+    BatchBuilder one = new BatchBuilder(types);
+    one.append(rows.columns(), rows.row(index));
+    return one.take();
+  }
+
+  static Batch beside(Batch left, Batch right) {
+    Vector[] columns = new Vector[left.columnCount() + right.columnCount()];
+    System.arraycopy(left.columns(), 0, columns, 0, left.columnCount());
+    System.arraycopy(right.columns(), 0, columns, left.columnCount(), right.columnCount());
+    return new Batch(left.rowCount(), columns, left.selection(), left.size());
   }
 
   @Override
@@ -88,10 +121,12 @@ abstract class WritingOperator implements MutationOperator {
   public @Nullable Batch next() {
     if (!done) {
       done = true;
+      triggers.begin();
       try (RowSpool rows = new RowSpool(inputTypes, context)) {
         rows.drain(input);
         write(rows);
       }
+      triggers.end();
       unreadResults = results == null ? null : results.reader();
     }
     return unreadResults == null ? null : unreadResults.get();

@@ -11,7 +11,7 @@ public enum Ignored {
   CHECKPOINT(false, "A commit is durable when it returns."),
 
   ROW_SECURITY(false, "MassifDB has no row-level security."),
-  TRIGGER(false, "MassifDB has no triggers or rules."),
+  RULE(false, "MassifDB has no rules."),
   EXTENSION(false, "The supported functions of this extension are built in."),
   EXPLAIN_OPTION(false, "The plan is printed with the same details either way."),
   DATABASE_OPTION(false, "Every database is created empty, in the same way."),
@@ -23,7 +23,6 @@ public enum Ignored {
   LANGUAGE(false, "PL/pgSQL is built in."),
   XML(false, "MassifDB has no XML type."),
 
-  DISABLED_TRIGGERS(true, "Foreign keys are still enforced."),
   LOCALE(true, "Text is sorted by code point and classified as in C.UTF-8."),
   QUOTING(true, "Names are quoted only where they need it."),
   ENCODING(true, "Every database is encoded in UTF8."),

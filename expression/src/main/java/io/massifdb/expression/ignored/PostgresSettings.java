@@ -41,7 +41,7 @@ final class PostgresSettings {
     only("0", "ssl_renegotiation_limit integer 0 0 0");
     only("", "restrict_nonsystem_relation_kind string ''");
     only("", "session_preload_libraries string ''");
-    only("origin|local", "session_replication_role enum origin origin,replica,local");
+    only("origin|local|replica", "session_replication_role enum origin origin,replica,local");
     only("Default", "timezone_abbreviations string Default");
     only("off", "transform_null_equals bool off");
     only("off", "zero_damaged_pages bool off");

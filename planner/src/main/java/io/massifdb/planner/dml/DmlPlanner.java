@@ -2,6 +2,7 @@ package io.massifdb.planner.dml;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
@@ -20,6 +21,7 @@ import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import io.massifdb.planner.plan.PhysicalPlan.KeyLookup;
 import io.massifdb.planner.plan.PhysicalPlan.Update;
 import io.massifdb.planner.plan.RowCheck;
+import io.massifdb.planner.plan.WriteDuties;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
 import io.massifdb.sqlfrontend.bind.BoundStatement.ConflictClause;
@@ -28,6 +30,7 @@ import io.massifdb.sqlfrontend.bind.BoundStatement.RowExpressions;
 import io.massifdb.sqlfrontend.bind.Heading;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexUtil;
@@ -55,6 +58,16 @@ public final class DmlPlanner {
     }
     Returning returning =
         returning(statement.returning(), publicToLayout(statement.table(), table, 0));
+    ConflictUpdate update = statement.onConflict() == null ? null : statement.onConflict().update();
+    WriteDuties duties =
+        Duties.of(
+            statement.table(),
+            table,
+            update == null
+                ? Set.of(Trigger.Event.INSERT)
+                : Set.of(Trigger.Event.INSERT, Trigger.Event.UPDATE),
+            update == null ? List.of() : update.assignedColumnIds(),
+            queries);
     return new Insert(
         returning.columns(),
         input,
@@ -67,7 +80,8 @@ public final class DmlPlanner {
             ? References.referenced(statement.table(), table, queries.catalog(), null)
             : List.of(),
         conflict(statement.onConflict(), statement.table(), table),
-        returning.expressions());
+        returning.expressions(),
+        duties);
   }
 
   public PhysicalPlan update(BoundStatement.Update statement) {
@@ -83,6 +97,14 @@ public final class DmlPlanner {
     int joined = 2 * width + statement.assignedColumnIds().size();
     Returning returning =
         returning(statement.returning(), returnedToLayout(statement.table(), table, joined));
+    WriteDuties duties =
+        Duties.of(
+            statement.table(),
+            table,
+            Set.of(Trigger.Event.UPDATE),
+            statement.assignedColumnIds(),
+            queries);
+    List<Integer> changed = duties.mayChangeRows() ? null : statement.assignedColumnIds();
     return new Update(
         returning.columns(),
         input,
@@ -90,11 +112,10 @@ public final class DmlPlanner {
         row,
         checks(statement.table(), table, statement.newRow()),
         generated(statement.table(), table, statement.newRow()),
-        References.checks(
-            statement.table(), table, queries.catalog(), statement.assignedColumnIds()),
-        References.referenced(
-            statement.table(), table, queries.catalog(), statement.assignedColumnIds()),
-        returning.expressions());
+        References.checks(statement.table(), table, queries.catalog(), changed),
+        References.referenced(statement.table(), table, queries.catalog(), changed),
+        returning.expressions(),
+        duties);
   }
 
   public PhysicalPlan delete(BoundStatement.Delete statement) {
@@ -109,7 +130,8 @@ public final class DmlPlanner {
         input,
         table,
         References.referenced(statement.table(), table, queries.catalog(), null),
-        returning.expressions());
+        returning.expressions(),
+        Duties.of(statement.table(), table, Set.of(Trigger.Event.DELETE), List.of(), queries));
   }
 
   // ---- old rows

@@ -30,6 +30,9 @@ final class References {
       TableLayout layout,
       CatalogSnapshot catalog,
       @Nullable List<Integer> changed) {
+    if (table.triggers().foreignKeysDisabled()) {
+      return List.of();
+    }
     List<ReferenceCheck> checks = new ArrayList<>();
     for (ForeignKey key : table.foreignKeys()) {
       if (changed == null || key.columnIds().stream().anyMatch(changed::contains)) {
@@ -96,6 +99,9 @@ final class References {
       TableLayout layout,
       CatalogSnapshot catalog,
       @Nullable List<Integer> changed) {
+    if (table.triggers().foreignKeysDisabled()) {
+      return List.of();
+    }
     List<ReferencedKey> found = new ArrayList<>();
     for (TableDescriptor child : catalog.referencing(table.id())) {
       for (ForeignKey key : child.foreignKeys()) {

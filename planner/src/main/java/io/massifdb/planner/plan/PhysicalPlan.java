@@ -513,7 +513,8 @@ public sealed interface PhysicalPlan {
       List<ReferenceCheck> references,
       List<ReferencedKey> referenced,
       @Nullable Conflict conflict,
-      @Nullable List<Expression> returning)
+      @Nullable List<Expression> returning,
+      WriteDuties duties)
       implements Unary, Mutation {
     public Insert {
       columns = List.copyOf(columns);
@@ -549,7 +550,8 @@ public sealed interface PhysicalPlan {
       List<GeneratedValue> generated,
       List<ReferenceCheck> references,
       List<ReferencedKey> referenced,
-      @Nullable List<Expression> returning)
+      @Nullable List<Expression> returning,
+      WriteDuties duties)
       implements Unary, Mutation {
     public Update {
       generated = List.copyOf(generated);
@@ -570,7 +572,8 @@ public sealed interface PhysicalPlan {
       PhysicalPlan input,
       TableLayout table,
       List<ReferencedKey> referenced,
-      @Nullable List<Expression> returning)
+      @Nullable List<Expression> returning,
+      WriteDuties duties)
       implements Unary, Mutation {
     public Delete {
       referenced = List.copyOf(referenced);
@@ -684,6 +687,10 @@ public sealed interface PhysicalPlan {
   /// A node that writes to a table.
   sealed interface Mutation extends PhysicalPlan {
     TableLayout table();
+
+    PhysicalPlan input();
+
+    WriteDuties duties();
   }
 
   /// Whether the plan, or any part of it, writes or locks.

@@ -210,6 +210,8 @@ public final class Authorizer {
       case Statement.Alter alter -> new Requires(role -> role.alter(alter));
       case Statement.Drop drop -> new Requires(role -> role.drop(drop));
       case Statement.DefineType define -> new Requires(role -> role.defineType(define.change()));
+      case Statement.DefineTrigger define ->
+          new Requires(role -> role.defineTrigger(define.change()));
       case Statement.DefinePublication define ->
           new Requires(role -> role.publications().check(define.change()));
       case Statement.ConfigureZone zone -> new Requires(role -> role.configureZone(zone));

@@ -13,6 +13,7 @@ import io.massifdb.ddl.table.Truncation;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
+import io.massifdb.sqlfrontend.tree.TriggerChange;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.List;
 import java.util.Objects;
@@ -155,6 +156,19 @@ final class Requirements {
   private boolean ownsSchemaOf(Relation relation) {
     SchemaDescriptor schema = schemaOf(relation);
     return !CatalogNames.isTemporary(schema.name()) && rights.owns(rights.owner(schema));
+  }
+
+  /** DROP TRIGGER IF EXISTS of a trigger that is not there takes no right. */
+  void defineTrigger(TriggerChange change) {
+    if (!(context.findRelation(change.table()).orElse(null) instanceof TableDescriptor table)) {
+      return;
+    }
+    if (change instanceof TriggerChange.Create) {
+      context.requirePrivilege("trigger", table);
+    } else if (change instanceof TriggerChange.Rename
+        || table.triggers().named(change.name()).isPresent()) {
+      context.requireOwner(table);
+    }
   }
 
   void reindex(Statement.Reindex reindex) {
@@ -320,7 +334,7 @@ final class Requirements {
     SqlIdentifier name = comment.name();
     switch (comment.objectKind()) {
       case "table", "view", "materialized view", "sequence" -> ownRelation(name);
-      case "column", "constraint" -> {
+      case "column", "trigger", "constraint" -> {
         if (!name.isSimple()) {
           ownRelation(name.skipLast(1));
         }

@@ -2,14 +2,23 @@ package io.massifdb.sqlengine.constraint;
 
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.execution.trigger.StatementTriggers;
 import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongPredicate;
 
-/** When a transaction checks its foreign keys: SET CONSTRAINTS, and what is left at COMMIT. */
+/**
+ * When a transaction checks its deferrable constraints: SET CONSTRAINTS, and what is left at
+ * COMMIT.
+ */
 public final class DeferredChecks {
   private final InternalExecutor statements;
   private final SessionTransaction transaction;
@@ -24,11 +33,28 @@ public final class DeferredChecks {
 
   /** Checks all that the transaction has put off. */
   public void run() {
-    transaction.deferredReferences().keys().groups().forEach(this::check);
+    run(_ -> true);
+  }
+
+  /** The triggers come first: they may add keys to be checked, and mend those that are there. */
+  private void run(LongPredicate isDue) {
+    DeferredReferences deferred = transaction.deferredReferences();
+    if (!deferred.triggers().isEmpty()) {
+      deferred.triggers().fire(it -> isDue.test(it.oid()), statements.triggers()::callDeferred);
+      if (!transaction.hasSavepoints()) {
+        deferred.triggers().releaseIfDone();
+      }
+    }
+    for (KeyEvents keys : deferred.keys().groups()) {
+      if (isDue.test(keys.keyOid())) {
+        check(keys);
+      }
+    }
   }
 
   private void check(KeyEvents keys) {
-    new ReferentialActions(statements, transaction).check(keys);
+    new ReferentialActions(statements, transaction, new StatementTriggers(statements.triggers()))
+        .check(keys);
     // A rollback to a savepoint may take back the rows that made the check pass.
     if (!transaction.hasSavepoints()) {
       transaction.deferredReferences().keys().remove(keys);
@@ -46,27 +72,41 @@ public final class DeferredChecks {
       }
       return;
     }
-    for (String name : names) {
-      long keyOid = foreignKey(name).oid();
-      deferred.set(keyOid, toDeferred);
-      if (!toDeferred) {
-        deferred.keys().groups().stream().filter(it -> it.keyOid() == keyOid).forEach(this::check);
-      }
+    Set<Long> oids = new TreeSet<>();
+    names.forEach(name -> oids.addAll(constraints(name, toDeferred)));
+    oids.forEach(oid -> deferred.set(oid, toDeferred));
+    if (!toDeferred) {
+      run(oids::contains);
     }
   }
 
-  private ForeignKey foreignKey(String name) {
+  /** The oids of all constraints of the name: different tables may have one each. */
+  private Set<Long> constraints(String name, boolean toDeferred) {
+    Map<Long, ForeignKey.Timing> found = new TreeMap<>();
     for (TableDescriptor table : transaction.catalog().tables(databaseId)) {
-      for (ForeignKey key : table.foreignKeys()) {
-        if (key.name().equals(name)) {
-          if (!key.timing().isDeferrable()) {
-            throw new SqlException(
-                SqlState.WRONG_OBJECT_TYPE, "constraint \"" + name + "\" is not deferrable");
-          }
-          return key;
-        }
+      if (table.hasConstraint(name)) {
+        table.checks().stream()
+            .filter(it -> it.name().equals(name))
+            .forEach(_ -> found.put(0L, ForeignKey.Timing.NOT_DEFERRABLE));
+        table.foreignKeys().stream()
+            .filter(it -> it.name().equals(name))
+            .forEach(it -> found.put(it.oid(), it.timing()));
+        table.index(name).ifPresent(it -> found.put(it.oid(), it.timing()));
       }
+      table
+          .triggers()
+          .named(name)
+          .filter(it -> it.constraint() != null)
+          .ifPresent(it -> found.put(it.oid(), it.timing()));
     }
-    throw new SqlException(SqlState.UNDEFINED_OBJECT, "constraint \"" + name + "\" does not exist");
+    if (found.isEmpty()) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT, "constraint \"" + name + "\" does not exist");
+    }
+    if (toDeferred && found.values().stream().noneMatch(ForeignKey.Timing::isDeferrable)) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE, "constraint \"" + name + "\" is not deferrable");
+    }
+    return found.keySet();
   }
 }

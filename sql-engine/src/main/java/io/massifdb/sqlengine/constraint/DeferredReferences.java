@@ -1,35 +1,37 @@
 package io.massifdb.sqlengine.constraint;
 
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.execution.trigger.DeferredTriggers;
 import io.massifdb.execution.write.ReferenceEvents;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The foreign keys whose check a transaction puts off, and the keys to be checked. A key that a
- * savepoint took back does no harm here: what counts is what is there in the end.
+ * The constraints whose check a transaction puts off, the keys to be checked and the triggers to be
+ * fired. A key that a savepoint took back does no harm here: what counts is what is there in the
+ * end.
  */
 public final class DeferredReferences {
   private final ReferenceEvents keys = new ReferenceEvents();
   private final Set<Long> deferred = new TreeSet<>();
   private final Set<Long> immediate = new TreeSet<>();
   private @Nullable Boolean all;
+  private final DeferredTriggers triggers = new DeferredTriggers();
 
-  boolean isDeferred(ForeignKey key) {
-    return switch (key.timing()) {
+  /** Whether the constraint of this oid is deferred now. */
+  public boolean isDeferred(long oid, ForeignKey.Timing timing) {
+    return switch (timing) {
       case NOT_DEFERRABLE -> false;
       case INITIALLY_IMMEDIATE, INITIALLY_DEFERRED -> {
-        if (deferred.contains(key.oid())) {
+        if (deferred.contains(oid)) {
           yield true;
         }
-        if (immediate.contains(key.oid())) {
+        if (immediate.contains(oid)) {
           yield false;
         }
         Boolean everything = all;
-        yield everything == null
-            ? key.timing() == ForeignKey.Timing.INITIALLY_DEFERRED
-            : everything;
+        yield everything == null ? timing == ForeignKey.Timing.INITIALLY_DEFERRED : everything;
       }
     };
   }
@@ -52,7 +54,27 @@ public final class DeferredReferences {
     return keys;
   }
 
+  public DeferredTriggers triggers() {
+    return triggers;
+  }
+
+  /** What a rollback to a savepoint of now has to run. */
+  public Runnable restorer() {
+    Runnable calls = triggers.restorer();
+    Set<Long> wereDeferred = Set.copyOf(deferred);
+    Set<Long> wereImmediate = Set.copyOf(immediate);
+    Boolean wereAll = all;
+    return () -> {
+      calls.run();
+      setAll(false);
+      all = wereAll;
+      deferred.addAll(wereDeferred);
+      immediate.addAll(wereImmediate);
+    };
+  }
+
   public void clear() {
+    triggers.clear();
     keys.close();
     deferred.clear();
     immediate.clear();

@@ -2,9 +2,11 @@ package io.massifdb.sqlengine.constraint;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Names;
 import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.trigger.StatementTriggers;
 import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.SqlException;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReferentialActions {
   private final InternalExecutor statements;
   private final SessionTransaction transaction;
+  private final StatementTriggers triggers;
 
   /** The events of each statement whose actions are still to run, oldest first. */
   private final Deque<ReferenceEvents> queue = new ArrayDeque<>();
@@ -41,7 +44,12 @@ public final class ReferentialActions {
   /** Only then can one action remove a key to which another has just moved references. */
   private boolean hasParts;
 
-  public ReferentialActions(InternalExecutor statements, SessionTransaction transaction) {
+  /**
+   * @param triggers gets those that the actions fire
+   */
+  public ReferentialActions(
+      InternalExecutor statements, SessionTransaction transaction, StatementTriggers triggers) {
+    this.triggers = triggers;
     this.statements = statements;
     this.transaction = transaction;
   }
@@ -79,6 +87,15 @@ public final class ReferentialActions {
   }
 
   private void act(KeyEvents keys, ReferenceEvents holder) {
+    if (keys.kind() == KeyEvents.Kind.CLAIMED) {
+      IndexDescriptor key =
+          new DeferrableKeys(statements, transaction.catalog()).find(keys.keyOid());
+      DeferredReferences deferred = transaction.deferredReferences();
+      holder.remove(keys);
+      (key != null && deferred.isDeferred(key.oid(), key.timing()) ? deferred.keys() : unchecked)
+          .add(keys);
+      return;
+    }
     if (keys.kind() == KeyEvents.Kind.WRITTEN
         && queue.stream().noneMatch(later -> later.removesKeysOf(keys.keyOid()))) {
       return;
@@ -89,14 +106,14 @@ public final class ReferentialActions {
     }
     ForeignKey.Action action =
         switch (keys.kind()) {
-          case MISSING, WRITTEN -> ForeignKey.Action.NO_ACTION;
+          case MISSING, WRITTEN, CLAIMED -> ForeignKey.Action.NO_ACTION;
           case DELETED -> reference.key().onDelete();
           case UPDATED -> reference.key().onUpdate();
         };
     switch (action) {
       case NO_ACTION -> {
         DeferredReferences deferred = transaction.deferredReferences();
-        boolean isDeferred = deferred.isDeferred(reference.key());
+        boolean isDeferred = deferred.isDeferred(keys.keyOid(), reference.key().timing());
         if (keys.kind() != KeyEvents.Kind.WRITTEN) {
           holder.remove(keys);
           (isDeferred ? deferred.keys() : unchecked).add(keys);
@@ -160,7 +177,7 @@ public final class ReferentialActions {
   }
 
   private void change(Reference reference, String sql, KeyMatch match) {
-    try (ResultCursor cursor = statements.openGuarding(sql, match)) {
+    try (ResultCursor cursor = statements.openAction(sql, match, triggers)) {
       if (hasParts && reference.key().onUpdate() == ForeignKey.Action.CASCADE) {
         // As in PostgreSQL, the new references are checked after the actions that are queued now.
         cursor.references().noteWritten();
@@ -179,8 +196,12 @@ public final class ReferentialActions {
     }
   }
 
-  /** Fails if a row refers to one of the keys and no row has it. */
+  /** Fails if a row refers to one of the keys and no row has it, or if two rows claim one. */
   void check(KeyEvents keys) {
+    if (keys.kind() == KeyEvents.Kind.CLAIMED) {
+      new DeferrableKeys(statements, transaction.catalog()).check(keys);
+      return;
+    }
     Reference reference = find(keys.keyOid());
     if (reference == null) {
       return;

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.copy;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.ddl.Names;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -52,7 +53,8 @@ public final class CopyRunner {
           "cannot execute COPY FROM in a read-only transaction");
     }
     TableDescriptor table = table(copy);
-    if (table.kind() != TableDescriptor.Kind.TABLE) {
+    if (table.kind() != TableDescriptor.Kind.TABLE
+        && !table.triggers().replaces(Trigger.Event.INSERT)) {
       throw new SqlException(
           SqlState.WRONG_OBJECT_TYPE, "cannot copy to view \"" + table.name() + "\"");
     }

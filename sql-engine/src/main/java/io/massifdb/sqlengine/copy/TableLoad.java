@@ -8,6 +8,7 @@ import io.massifdb.execution.bulk.RejectedRows;
 import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import java.util.Set;
@@ -26,7 +27,7 @@ public final class TableLoad implements AutoCloseable {
   private final @Nullable ExecutionContext ingesting;
 
   /** References that the batches left open: a row may refer to one of a later batch. */
-  private final ReferenceEvents unchecked = new ReferenceEvents();
+  private final ReferenceEvents unchecked;
 
   private long rows;
 
@@ -36,6 +37,7 @@ public final class TableLoad implements AutoCloseable {
   public TableLoad(PlanExecutor executor, PhysicalPlan.Insert plan) {
     this.executor = executor;
     this.inserter = new BatchInserter(plan);
+    this.unchecked = new ReferenceEvents(executor.triggers());
     tables.add(plan.table().tableId());
     plan.references().forEach(reference -> tables.add(reference.parent().tableId()));
     ingesting = executor.bulk().mayIngest(plan) ? executor.beginInsert(plan, tables) : null;
@@ -52,19 +54,20 @@ public final class TableLoad implements AutoCloseable {
   void add(
       Batch batch, @Nullable BiFunction<SqlException, RejectedRows.Place, SqlException> locate) {
     ExecutionContext context =
-        ingesting == null ? executor.beginInsert(inserter.plan(), tables) : ingesting;
+        (ingesting == null ? executor.beginInsert(inserter.plan(), tables) : ingesting)
+            .withReferences(new ReferenceEvents(executor.triggers(), unchecked.triggers()));
     try (ReferenceEvents events = context.references()) {
       events.checkAtEnd(inserter.plan().table().tableId());
-      inserter.insert(batch, context);
+      rows += inserter.insert(batch, context);
       unchecked.takeFrom(events);
     } catch (SqlException e) {
-      if (locate == null || !isAboutData(e)) {
+      // The rows that triggers have made cannot be tested again.
+      if (locate == null || !isAboutData(e) || inserter.plan().duties().mayChangeRows()) {
         throw e;
       }
       RejectedRows.Place place = inserter.rejected(batch, e, context);
       throw place == null ? e : locate.apply(e, place);
     }
-    rows += batch.size();
   }
 
   /** Data exceptions and constraint violations. */
@@ -79,6 +82,9 @@ public final class TableLoad implements AutoCloseable {
 
   /** Returns the number of rows. */
   public long finish() {
+    if (rows == 0 && !inserter.plan().duties().triggers().isEmpty()) {
+      add(new Batch(0, new Vector[0])); // for the statement triggers
+    }
     if (ingesting != null && ingesting.data() instanceof BulkLoad load) {
       load.finish();
     }

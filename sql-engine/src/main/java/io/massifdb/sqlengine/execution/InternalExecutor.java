@@ -1,7 +1,11 @@
 package io.massifdb.sqlengine.execution;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.trigger.StatementTriggers;
+import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -10,6 +14,7 @@ import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.plancache.SessionPlans;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.trigger.SessionTriggers;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -86,15 +91,28 @@ public final class InternalExecutor {
     }
   }
 
+  public SessionTriggers triggers() {
+    return executor.triggers();
+  }
+
   /** A statement that keeps a constraint: what it reads is validated at commit in any case. */
   public ResultCursor openGuarding(String sql, KeyMatch match) {
+    return open(sql, match, new ReferenceEvents(triggers()));
+  }
+
+  /** The same for the action of a foreign key, whose triggers fire with those of its cause. */
+  public ResultCursor openAction(String sql, KeyMatch match, StatementTriggers ofCause) {
+    return open(sql, match, new ReferenceEvents(triggers(), ofCause));
+  }
+
+  private ResultCursor open(String sql, KeyMatch match, ReferenceEvents events) {
     StoredRows stored = match.stored();
-    if (stored != null) {
-      return executor.openOver(plans.over(stored, sql), stored.name(), match.keys());
-    }
-    return executor.open(
-        plans.of(sql, match.parameterTypes()),
-        executor.evaluation(match.parameters()),
-        /* guards= */ true);
+    PlannedStatement plan =
+        stored == null ? plans.of(sql, match.parameterTypes()) : plans.over(stored, sql);
+    ExecutionContext context =
+        executor.beginGuarding(plan, match.parameters()).withReferences(events);
+    return stored == null
+        ? Executor.execute(plan.plan(), context)
+        : Executor.execute(plan.plan(), context, stored.name(), match.keys());
   }
 }

@@ -9,8 +9,8 @@ import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.profile.PlanProfile;
+import io.massifdb.execution.trigger.StatementTriggers;
 import io.massifdb.execution.usage.TableUsage;
-import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.execution.write.PostponedWrites;
 import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.SqlException;
@@ -21,6 +21,7 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.authorization.AccessCheck;
 import io.massifdb.sqlengine.backend.TableMode;
+import io.massifdb.sqlengine.constraint.DeferredReferences;
 import io.massifdb.sqlengine.constraint.ReferentialActions;
 import io.massifdb.sqlengine.copy.BulkLoads;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
@@ -33,6 +34,7 @@ import io.massifdb.sqlengine.session.SessionResources;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.trigger.SessionTriggers;
 import io.massifdb.sqlfrontend.bind.Access;
 import io.massifdb.txnlayer.Transaction;
 import java.util.List;
@@ -52,6 +54,7 @@ public final class PlanExecutor {
   private final SessionPlans plans;
   private final InternalExecutor own;
   private final BulkLoads bulk;
+  private final SessionTriggers triggers;
   private boolean followed;
 
   public PlanExecutor(
@@ -66,6 +69,7 @@ public final class PlanExecutor {
     this.plans = new SessionPlans(session, services, transaction);
     this.own = new InternalExecutor(this, plans, transaction);
     this.bulk = new BulkLoads(session, services, transaction);
+    this.triggers = new SessionTriggers(session, transaction, this);
   }
 
   public SessionPlans plans() {
@@ -82,6 +86,10 @@ public final class PlanExecutor {
 
   public TableUsage usage() {
     return session.usage().tables();
+  }
+
+  public SessionTriggers triggers() {
+    return triggers;
   }
 
   public BulkLoads bulk() {
@@ -169,10 +177,10 @@ public final class PlanExecutor {
     }
   }
 
-  /** Opens a statement that keeps a constraint and reads the keys as stored rows of that name. */
-  ResultCursor openOver(PlannedStatement plan, String name, KeyEvents keys) {
+  /** Begins a statement that keeps a constraint. */
+  ExecutionContext beginGuarding(PlannedStatement plan, List<@Nullable Object> parameters) {
     beginStatement(plan);
-    return Executor.execute(plan.plan(), context(evaluation(List.of()), null, true), name, keys);
+    return context(evaluation(parameters), null, true);
   }
 
   /** Begins a statement that inserts; its data access is a {@link BulkLoad} where that may be. */
@@ -198,6 +206,7 @@ public final class PlanExecutor {
 
   private Transaction beginStatement(Set<Long> tables, TableMode.ByTable modes) {
     transaction.noteUse(tables);
+    triggers.statementBegins(tables, modes);
     transaction.touch(tables, modes, session.interruption()::check);
     Transaction open = transaction.open();
     open.beginStatement();
@@ -217,13 +226,20 @@ public final class PlanExecutor {
         services.planner().systemTables(),
         resources::systemContext,
         profile,
-        new ReferenceEvents());
+        new ReferenceEvents(triggers));
   }
 
-  /** Runs the checks and actions of foreign keys after a statement has written its rows. */
+  /**
+   * Runs the checks and actions of keys and the AFTER triggers once a statement has written its
+   * rows.
+   */
   public void consequences(ReferenceEvents events) {
     if (!events.isEmpty()) {
-      new ReferentialActions(own, transaction).run(events);
+      try (StatementTriggers queued = events.takeTriggers()) {
+        new ReferentialActions(own, transaction, queued).run(events);
+        DeferredReferences deferred = transaction.deferredReferences();
+        queued.fire(it -> deferred.isDeferred(it.oid(), it.timing()), deferred.triggers());
+      }
     }
   }
 

@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ColumnDescriptor.Filling;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexIds;
@@ -137,7 +138,7 @@ final class ColumnBackfill {
   }
 
   private void updateComputed() {
-    TableDescriptor table = table().withChecks(List.of());
+    TableDescriptor table = table().withChecks(List.of()).withTriggers(TableTriggers.NONE);
     if (computed.isEmpty()) {
       return;
     }

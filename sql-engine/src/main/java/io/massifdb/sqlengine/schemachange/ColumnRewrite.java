@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.schemachange;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.sqlengine.execution.InternalExecutor;
@@ -26,6 +27,7 @@ record ColumnRewrite(InternalExecutor statements, CatalogSnapshot catalog) {
             .table(values.getFirst().tableId())
             .orElseThrow()
             .withChecks(List.of())
+            .withTriggers(TableTriggers.NONE)
             .withForeignKeys(List.of());
     for (ColumnDescriptor column : both.columns()) {
       // A column that the same statement adds has no values yet.

@@ -5,6 +5,7 @@ import io.massifdb.ddl.DdlStatements;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.Reindexing;
 import io.massifdb.ddl.publication.Publications;
+import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.ddl.zone.ZoneChanges;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -47,6 +48,7 @@ final class DdlDispatcher {
       case Statement.DefineType define -> DdlStatements.defineType(define, context);
       case Statement.DefinePublication define -> Publications.define(define.change(), context);
       case Statement.CreateIndex create -> DdlStatements.createIndex(create, context);
+      case Statement.DefineTrigger define -> Triggers.define(define.change(), context);
       case Statement.Reindex reindex -> Reindexing.reindex(reindex, context);
       case Statement.CreateView create -> {
         PlannedStatement query = planned(create.query(), create.querySql(), arguments);

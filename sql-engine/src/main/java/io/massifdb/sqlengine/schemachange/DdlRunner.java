@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.schemachange;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.DdlStatements;
 import io.massifdb.ddl.Definitions;
@@ -97,7 +98,7 @@ public final class DdlRunner {
               + " in a read-only transaction");
     }
     switch (parsed.statement()) {
-      case Statement.Truncate truncate -> transaction.runDdl(() -> truncate(truncate));
+      case Statement.Truncate truncate -> truncateWithTriggers(truncate);
       case Statement.Alter alter when isSplit(alter) -> split(alter);
       case Statement statement ->
           transaction.runDdl(() -> changeCatalog(statement, parsed.sql(), arguments));
@@ -205,6 +206,17 @@ public final class DdlRunner {
         .forEach(index -> work.add(new SchemaWork.FillIndex(index, sql)));
     change.restarts().forEach(restart -> work.add(new SchemaWork.Restart(restart)));
     return work;
+  }
+
+  private void truncateWithTriggers(Statement.Truncate statement) {
+    List<TableDescriptor> tables = new ArrayList<>();
+    transaction.runDdl(() -> {
+      contexts.authorize(statement);
+      tables.addAll(Truncation.tables(statement, contexts.of(transaction.catalog())));
+    });
+    executor.triggers().fireForTruncate(tables, Trigger.Time.BEFORE);
+    transaction.runDdl(() -> truncate(statement));
+    executor.triggers().fireForTruncate(tables, Trigger.Time.AFTER);
   }
 
   private void truncate(Statement.Truncate statement) {

@@ -21,6 +21,7 @@ final class DdlTags {
       case Statement.CreateView _ -> "CREATE VIEW";
       case Statement.DefineType define -> define.change().tag();
       case Statement.DefinePublication define -> define.change().tag();
+      case Statement.DefineTrigger define -> define.change().tag();
       case Statement.CreateSchema _ -> "CREATE SCHEMA";
       case Statement.CreateDatabase _ -> "CREATE DATABASE";
       case Statement.CreateSequence _ -> "CREATE SEQUENCE";

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.ddl.Names;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.type.SqlType;
@@ -72,7 +73,11 @@ final class RowCopy {
                 String.join(", ", names),
                 String.join(", ", inserted));
     CatalogSnapshot unchecked =
-        targetCatalog.with(target.withChecks(List.of()).withForeignKeys(List.of()));
+        targetCatalog.with(
+            target
+                .withChecks(List.of())
+                .withForeignKeys(List.of())
+                .withTriggers(TableTriggers.NONE));
     PhysicalPlan insert = executor.plans().under(unchecked, sql, types).plan();
     try (TableLoad load = new TableLoad(executor, (PhysicalPlan.Insert) insert);
         ResultCursor rows =

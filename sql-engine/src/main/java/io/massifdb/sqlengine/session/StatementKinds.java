@@ -26,6 +26,7 @@ public final class StatementKinds {
           Statement.CreateIndex _,
           Statement.CreateView _,
           Statement.DefineType _,
+          Statement.DefineTrigger _,
           Statement.DefinePublication _,
           Statement.RefreshMaterializedView _,
           Statement.CreateSchema _,

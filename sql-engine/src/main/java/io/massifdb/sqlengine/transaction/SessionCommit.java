@@ -98,8 +98,8 @@ public final class SessionCommit {
     List<NotificationRequests.Request> requests;
     boolean readOnly = transaction.isReadOnly();
     try {
+      deferred.run(); // its triggers may read the temporary tables
       temporary.beforeCommit();
-      deferred.run();
       failIfForced();
       ddl.beforeCommit();
       requests = transaction.notifications().all();

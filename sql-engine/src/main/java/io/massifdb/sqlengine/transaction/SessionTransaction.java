@@ -109,6 +109,7 @@ public final class SessionTransaction {
       int schemaWork,
       int notifications,
       int audited,
+      Runnable deferred,
       Runnable settings) {}
 
   public SessionTransaction(
@@ -615,6 +616,7 @@ public final class SessionTransaction {
             schemaWork.size(),
             notifications.mark(),
             audit.mark(),
+            deferredReferences.restorer(),
             settings.restorer()));
     seen();
   }
@@ -636,6 +638,7 @@ public final class SessionTransaction {
     schemaWork = new ArrayList<>(schemaWork.subList(0, savepoint.schemaWork()));
     notifications.rollbackTo(savepoint.notifications());
     audit.rolledBackTo(savepoint.audited());
+    savepoint.deferred().run();
     savepoint.settings().run();
     readOnly = isOn("transaction_read_only");
     savepoints.subList(at + 1, savepoints.size()).clear();

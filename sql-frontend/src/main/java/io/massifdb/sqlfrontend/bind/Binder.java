@@ -10,6 +10,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.BoundStatement.RowExpressions;
 import io.massifdb.sqlfrontend.bind.dml.StatementBinder;
 import io.massifdb.sqlfrontend.bind.dml.TableExpressions;
+import io.massifdb.sqlfrontend.bind.dml.TriggerCondition;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Resolutions;
@@ -100,6 +101,13 @@ public final class Binder {
   public RowExpressions generatedValue(TableDescriptor table, ColumnDescriptor column) {
     Expr value = SqlParser.parseExpression(requireNonNull(column.defaultSql())).node();
     return expression(value, Clause.GENERATED, table, column);
+  }
+
+  /// The stored WHEN of a trigger, over the table's old row and its new one.
+  public RowExpressions triggerCondition(TableDescriptor table, String sql) {
+    return guarded(
+        new Binding(context, cluster, resolutions),
+        scope -> TriggerCondition.bind(table, sql, scope));
   }
 
   /// The condition of a domain; the input row's one column is VALUE.

@@ -177,7 +177,7 @@ public final class Deparser {
 
   /// A view's columns may have been named or renamed apart from its query.
   private static List<String> names(Definition query, Style style) {
-    return style == Style.STORED
+    return style == Style.STORED || query.kind() == Definition.Kind.TRIGGER
         ? List.of()
         : ((TableDescriptor) query.owner())
             .visibleColumns().stream().map(ColumnDescriptor::name).toList();
@@ -200,7 +200,8 @@ public final class Deparser {
   }
 
   private static Node bind(Definition definition, Binder binder) {
-    if (definition.kind() == Definition.Kind.QUERY) {
+    if (definition.kind() == Definition.Kind.QUERY
+        || definition.kind() == Definition.Kind.TRIGGER) {
       Statement.Query query = (Statement.Query) SqlParser.parseOne(definition.text()).statement();
       var _ = binder.bind(query);
       return query.node();
@@ -237,7 +238,7 @@ public final class Deparser {
               binder.expression(tree, Clause.GENERATED, table, table.column(definition.number()));
           case INDEXED -> binder.expression(tree, Clause.INDEX, table, null);
           case CHECK -> binder.expression(tree, Clause.CHECK, table, null);
-          case QUERY, PARAMETER_DEFAULT, ROUTINE, DOMAIN_DEFAULT, DOMAIN_CHECK ->
+          case QUERY, TRIGGER, PARAMETER_DEFAULT, ROUTINE, DOMAIN_DEFAULT, DOMAIN_CHECK ->
               throw new AssertionError(definition.kind());
         };
     return tree;

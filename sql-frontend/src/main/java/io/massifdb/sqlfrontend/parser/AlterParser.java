@@ -48,6 +48,7 @@ final class AlterParser {
       case "sequence" -> sequence();
       case "publication" -> new PublicationParser(statements).alter();
       case "role", "user", "group" -> new RoleParser(statements).alter();
+      case "trigger" -> new TriggerParser(statements).alter();
       case "type" -> new TypeParser(statements).alterType();
       case "domain" -> new TypeParser(statements).alterDomain();
       case "large" -> {
@@ -163,6 +164,10 @@ final class AlterParser {
 
   private AlterAction action() throws ParseException {
     SqlToken first = in.next();
+    TriggerParser triggers = new TriggerParser(statements);
+    if (triggers.isModeAhead(first)) {
+      return triggers.mode(first);
+    }
     return switch (first.value) {
       case "add" -> add();
       case "drop" -> drop();

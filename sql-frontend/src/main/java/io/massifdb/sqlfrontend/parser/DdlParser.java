@@ -86,7 +86,7 @@ final class DdlParser {
       case "type" -> new TypeParser(statements).createType();
       case "domain" -> new TypeParser(statements).createDomain();
       case "cast" -> new TypeParser(statements).createCast();
-      case "trigger" -> throw trigger(kind);
+      case "trigger", "constraint" -> new TriggerParser(statements).create(orReplace);
       case "extension" -> createExtension();
       case "publication" -> new PublicationParser(statements).create();
       case "function",
@@ -124,26 +124,6 @@ final class DdlParser {
     }
     statements.ignored.add(Ignored.EXTENSION.of("CREATE EXTENSION", name));
     return new Statement.Upkeep("CREATE EXTENSION");
-  }
-
-  /// Triggers are refused, but only those that PostgreSQL would read.
-  private RuntimeException trigger(SqlToken kind) throws ParseException {
-    in.next();
-    statements.name();
-    SqlToken time = in.peek(1);
-    if (!time.is("before") && !time.is("after") && !time.is("instead")) {
-      return in.syntaxError(time);
-    }
-    while (!in.at(EOF) && !in.peek(1).is("execute")) {
-      in.next();
-    }
-    return in.at(EOF) ? in.syntaxError(in.peek(1)) : in.unsupported("CREATE TRIGGER", kind);
-  }
-
-  private RuntimeException droppedTrigger(SqlToken kind) throws ParseException {
-    statements.ifExists();
-    statements.name();
-    return in.at(ON) ? in.unsupported("DROP TRIGGER", kind) : in.syntaxError(in.peek(1));
   }
 
   private Statement createIndex() throws ParseException {
@@ -350,6 +330,9 @@ final class DdlParser {
     if (word.is("publication")) {
       return new PublicationParser(statements).drop();
     }
+    if (word.is("trigger")) {
+      return new TriggerParser(statements).drop();
+    }
     if (word.is("cast")) {
       return new TypeParser(statements).dropCast();
     }
@@ -366,7 +349,7 @@ final class DdlParser {
           case "schema" -> ObjectKind.SCHEMA;
           case "database" -> ObjectKind.DATABASE;
           case "role", "user", "group" -> ObjectKind.ROLE;
-          case "trigger" -> throw droppedTrigger(word);
+
           case "function" -> ObjectKind.FUNCTION;
           case "procedure" -> ObjectKind.PROCEDURE;
           case "routine" -> ObjectKind.ROUTINE;

@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.parser;
 
-import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ALL;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LPAREN;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ON;
 
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Reads the clauses that have no effect, and collects the notices of one statement.
 final class IgnoredClauses {
   private static final Set<String> STORED_COMMENTS =
-      Set.of("table", "view", "materialized view", "column", "index", "constraint");
+      Set.of("table", "view", "materialized view", "column", "index", "trigger", "constraint");
 
   private final StatementParser statements;
   private final QueryParser in;
@@ -126,17 +125,9 @@ final class IgnoredClauses {
     if (!in.accept("replica")) {
       in.accept("always");
     }
-    if (!in.accept("rule")) {
-      in.expect("trigger");
-    }
-    boolean all = in.accept(ALL);
-    if (!all && !in.accept("user")) {
-      statements.word();
-    }
-    // PostgreSQL's foreign keys are triggers, which ALL includes.
-    add(
-        (all && verb.is("disable") ? Ignored.DISABLED_TRIGGERS : Ignored.TRIGGER)
-            .of(in.textSince(verb)));
+    in.expect("rule");
+    statements.word();
+    add(Ignored.RULE.of(in.textSince(verb)));
   }
 
   /// What follows SET or RESET in ALTER COLUMN.

@@ -258,13 +258,14 @@ final class TableParser {
         in.next();
         in.expect("key");
         indexOptions();
-        column.constraints.add(new TableConstraint.PrimaryKey(name, self, List.of()));
+        column.constraints.add(new TableConstraint.PrimaryKey(name, self, List.of(), timing()));
       }
       case UNIQUE -> {
         in.next();
         boolean notDistinct = nullsNotDistinct();
         indexOptions();
-        column.constraints.add(new TableConstraint.Unique(name, self, List.of(), notDistinct));
+        column.constraints.add(
+            new TableConstraint.Unique(name, self, List.of(), notDistinct, timing()));
       }
       case CHECK -> column.constraints.add(check(name));
       case REFERENCES -> column.constraints.add(reference(name, self));
@@ -369,7 +370,7 @@ final class TableParser {
           yield usingIndex(name, true);
         }
         List<SqlIdentifier> columns = statements.columnList();
-        yield new TableConstraint.PrimaryKey(name, columns, indexOptions());
+        yield new TableConstraint.PrimaryKey(name, columns, indexOptions(), timing());
       }
       case UNIQUE -> {
         in.next();
@@ -378,7 +379,7 @@ final class TableParser {
         }
         boolean notDistinct = nullsNotDistinct();
         List<SqlIdentifier> columns = statements.columnList();
-        yield new TableConstraint.Unique(name, columns, indexOptions(), notDistinct);
+        yield new TableConstraint.Unique(name, columns, indexOptions(), notDistinct, timing());
       }
       case CHECK -> check(name);
       case FOREIGN -> {
@@ -401,8 +402,7 @@ final class TableParser {
     in.expect(USING);
     in.expect("index");
     SqlIdentifier index = in.SimpleIdentifier();
-    immediate();
-    return new TableConstraint.UsingIndex(name, index, primaryKey);
+    return new TableConstraint.UsingIndex(name, index, primaryKey, timing());
   }
 
   private List<SqlIdentifier> indexOptions() throws ParseException {
@@ -420,16 +420,7 @@ final class TableParser {
       in.expect("tablespace");
       statements.ignored.tablespace();
     }
-    immediate();
     return include;
-  }
-
-  /// Keys are checked at the end of each statement.
-  private void immediate() {
-    SqlToken first = in.peek(1);
-    if (timing().isDeferrable()) {
-      throw in.unsupported("a deferrable key", first);
-    }
   }
 
   /// NOT DEFERRABLE, DEFERRABLE, INITIALLY ..., in any order.

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.descriptor.TableReplication;
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import java.util.Map;
@@ -207,14 +208,18 @@ public sealed interface Statement {
     @Nullable SqlIdentifier name();
 
     record PrimaryKey(
-        @Nullable SqlIdentifier name, List<SqlIdentifier> columns, List<SqlIdentifier> include)
+        @Nullable SqlIdentifier name,
+        List<SqlIdentifier> columns,
+        List<SqlIdentifier> include,
+        ForeignKey.Timing timing)
         implements TableConstraint {}
 
     record Unique(
         @Nullable SqlIdentifier name,
         List<SqlIdentifier> columns,
         List<SqlIdentifier> include,
-        boolean nullsNotDistinct)
+        boolean nullsNotDistinct,
+        ForeignKey.Timing timing)
         implements TableConstraint {}
 
     record Check(@Nullable SqlIdentifier name, Expression condition) implements TableConstraint {}
@@ -233,7 +238,11 @@ public sealed interface Statement {
         implements TableConstraint {}
 
     /// UNIQUE or PRIMARY KEY USING INDEX.
-    record UsingIndex(@Nullable SqlIdentifier name, SqlIdentifier index, boolean primaryKey)
+    record UsingIndex(
+        @Nullable SqlIdentifier name,
+        SqlIdentifier index,
+        boolean primaryKey,
+        ForeignKey.Timing timing)
         implements TableConstraint {}
   }
 
@@ -274,6 +283,9 @@ public sealed interface Statement {
 
   /// CREATE, ALTER and DROP of types and domains.
   record DefineType(TypeChange change) implements Statement {}
+
+  /// CREATE, ALTER or DROP TRIGGER.
+  record DefineTrigger(TriggerChange change) implements Statement {}
 
   /// CREATE, ALTER or DROP PUBLICATION.
   record DefinePublication(PublicationChange change) implements Statement {}
@@ -439,6 +451,13 @@ public sealed interface Statement {
     record DropIdentity(SqlIdentifier column, boolean ifExists) implements AlterAction {}
 
     record SetOwner(SqlIdentifier owner) implements AlterAction {}
+
+    /// ENABLE or DISABLE TRIGGER.
+    ///
+    /// @param name null for USER and ALL
+    /// @param foreignKeys ALL, which includes them
+    record SetTriggerMode(Trigger.Mode mode, @Nullable String name, boolean foreignKeys)
+        implements AlterAction {}
 
     /// @param index empty unless the identity is an index
     record SetReplicaIdentity(TableReplication.Identity identity, String index)

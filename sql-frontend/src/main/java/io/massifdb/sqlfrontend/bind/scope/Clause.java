@@ -23,6 +23,7 @@ public enum Clause {
   UPDATE("UPDATE"),
   RETURNING("RETURNING"),
   MERGE_WHEN("MERGE WHEN conditions"),
+  TRIGGER_WHEN("trigger WHEN conditions"),
   DEFAULT("DEFAULT expressions"),
   CHECK("check constraints"),
   GENERATED("column generation expressions"),

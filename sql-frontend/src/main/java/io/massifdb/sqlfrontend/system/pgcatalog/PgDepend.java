@@ -95,6 +95,8 @@ public final class PgDepend extends ListedTable {
       case CHECK, DOMAIN_CHECK ->
           addReferences(
               rows, PgConstraint.OID, SyntheticOids.of(owner, number), definition, database);
+      case TRIGGER -> addReferences(rows, 2620, definition.trigger().oid(), definition, database);
+      case PARAMETER_DEFAULT, ROUTINE -> {}
       case DOMAIN_DEFAULT -> addReferences(rows, TYPE_CATALOG, owner, definition, database);
       case INDEXED ->
           ((TableDescriptor) definition.owner())

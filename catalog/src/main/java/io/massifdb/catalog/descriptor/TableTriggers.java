@@ -1,0 +1,51 @@
+package io.massifdb.catalog.descriptor;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// The triggers of a table or a view.
+///
+/// @param list in the order in which they fire, which is that of their names
+/// @param foreignKeysDisabled after DISABLE TRIGGER ALL: changes of this table neither check nor
+///   act on foreign keys, which are triggers in PostgreSQL
+public record TableTriggers(List<Trigger> list, boolean foreignKeysDisabled) {
+  public static final TableTriggers NONE = new TableTriggers(List.of(), false);
+
+  private static final Comparator<Trigger> ORDER =
+      Comparator.comparing(
+          it -> it.name().getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
+
+  public TableTriggers {
+    list = list.stream().sorted(ORDER).toList();
+  }
+
+  public Optional<Trigger> named(String name) {
+    return list.stream().filter(it -> it.name().equals(name)).findFirst();
+  }
+
+  public boolean has(long oid) {
+    return list.stream().anyMatch(it -> it.oid() == oid);
+  }
+
+  /// Whether a trigger does the work of such a statement on a view.
+  public boolean replaces(Trigger.Event event) {
+    return list.stream()
+        .anyMatch(it -> it.time() == Trigger.Time.INSTEAD_OF && it.events().contains(event));
+  }
+
+  /// With the trigger added, or in the place of the one that has its oid.
+  public TableTriggers with(Trigger trigger) {
+    List<Trigger> all = new ArrayList<>(without(it -> it.oid() == trigger.oid()).list);
+    all.add(trigger);
+    return new TableTriggers(all, foreignKeysDisabled);
+  }
+
+  public TableTriggers without(Predicate<Trigger> dropped) {
+    return new TableTriggers(list.stream().filter(dropped.negate()).toList(), foreignKeysDisabled);
+  }
+}

@@ -1,0 +1,132 @@
+package io.massifdb.execution.trigger;
+
+import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.execution.ExecutionContext;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// The calls of constraint triggers that a transaction has put off. They are numbered and never
+/// changed, since they may be on disk: a rollback to a savepoint notes the numbers that are void,
+/// and for each trigger a number says how far its calls were made.
+public final class DeferredTriggers {
+  private final List<Segment> segments = new ArrayList<>();
+
+  /// From the first number of each run of void calls to the one behind it.
+  private final NavigableMap<Long, Long> rolledBack = new TreeMap<>();
+
+  /// By the oid of the trigger.
+  private final Map<Long, Progress> progress = new TreeMap<>();
+
+  /// The last segment, until it is read.
+  private @Nullable CallQueue growing;
+
+  private long count;
+  private int firing;
+
+  private record Segment(long first, CallQueue calls) {}
+
+  /// The trigger's calls with numbers from `next` to below `end` are still to be made.
+  private record Progress(Trigger trigger, long next, long end) {}
+
+  void add(TriggerCall call, ExecutionContext context) {
+    if (growing == null) {
+      growing = new CallQueue(context);
+      segments.add(new Segment(count, growing));
+    }
+    growing.add(call);
+    Progress before = progress.get(call.trigger().oid());
+    progress.put(
+        call.trigger().oid(),
+        new Progress(call.trigger(), before == null ? count : before.next(), count + 1));
+    count++;
+  }
+
+  public boolean isEmpty() {
+    return progress.isEmpty();
+  }
+
+  /// Makes the calls of the triggers that are due, and those that these put off in turn.
+  public void fire(Predicate<Trigger> isDue, Consumer<TriggerCall> fire) {
+    firing++;
+    try {
+      for (Map<Long, Long> due = take(isDue); !due.isEmpty(); due = take(isDue)) {
+        fireFrom(due, fire);
+      }
+    } finally {
+      firing--;
+    }
+  }
+
+  /// Returns the number of the next call of each such trigger, and counts all its calls as made.
+  private Map<Long, Long> take(Predicate<Trigger> isDue) {
+    Map<Long, Long> due = new TreeMap<>();
+    for (Progress each : progress.values()) {
+      if (isDue.test(each.trigger())) {
+        due.put(each.trigger().oid(), each.next());
+      }
+    }
+    progress.keySet().removeAll(due.keySet());
+    return due;
+  }
+
+  private void fireFrom(Map<Long, Long> due, Consumer<TriggerCall> fire) {
+    growing = null;
+    long lowest = Collections.min(due.values());
+    int from = segments.size() - 1;
+    while (from > 0 && segments.get(from).first() > lowest) {
+      from--;
+    }
+    for (Segment segment : List.copyOf(segments.subList(from, segments.size()))) {
+      segment
+          .calls()
+          .forEach((call, place) -> {
+            long number = segment.first() + place;
+            if (number >= due.getOrDefault(call.trigger().oid(), Long.MAX_VALUE)
+                && !isVoid(number)) {
+              fire.accept(call);
+            }
+          });
+    }
+  }
+
+  private boolean isVoid(long number) {
+    Map.Entry<Long, Long> run = rolledBack.floorEntry(number);
+    return run != null && number < run.getValue();
+  }
+
+  /// What takes back the calls that are added from now on, and puts off again those that are made.
+  public Runnable restorer() {
+    long mark = count;
+    Map<Long, Progress> kept = Map.copyOf(progress);
+    return () -> {
+      if (count > mark) {
+        rolledBack.tailMap(mark).clear();
+        rolledBack.put(mark, count);
+      }
+      progress.clear();
+      progress.putAll(kept);
+    };
+  }
+
+  /// Frees the calls if all are made. Not while a savepoint may ask for them again.
+  public void releaseIfDone() {
+    if (firing == 0 && isEmpty()) {
+      clear();
+    }
+  }
+
+  public void clear() {
+    segments.forEach(it -> it.calls().close());
+    segments.clear();
+    rolledBack.clear();
+    progress.clear();
+    growing = null;
+  }
+}

@@ -1,0 +1,103 @@
+package io.massifdb.execution.trigger;
+
+import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.execution.ExecutionContext;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// The statement triggers of a statement and the AFTER triggers that it has queued, those of the
+/// actions of its foreign keys included.
+///
+/// A statement with several kinds of change to a table (ON CONFLICT, MERGE) fires the BEFORE
+/// STATEMENT triggers in the order INSERT, UPDATE, DELETE before the first row, and the AFTER
+/// STATEMENT triggers in the reverse order behind the last.
+public final class StatementTriggers implements AutoCloseable {
+  private final TriggerSession session;
+  private final List<TableEvent> events = new ArrayList<>();
+
+  /// The events whose rows are written, by [TableEvent#dueAt].
+  private final Deque<TableEvent> ended = new ArrayDeque<>();
+
+  private @Nullable CallQueue queue;
+
+  public StatementTriggers(TriggerSession session) {
+    this.session = session;
+  }
+
+  TableEvent event(long tableId, Trigger.Event event) {
+    for (TableEvent known : events) {
+      if (known.tableId == tableId && known.event == event) {
+        return known;
+      }
+    }
+    events.add(new TableEvent(tableId, event));
+    return events.getLast();
+  }
+
+  private List<TableEvent> eventsOf(long tableId) {
+    return events.stream()
+        .filter(it -> it.tableId == tableId)
+        .sorted(Comparator.comparing(it -> it.event))
+        .toList();
+  }
+
+  void begin(long tableId) {
+    eventsOf(tableId).forEach(it -> it.begin(session));
+  }
+
+  void add(TriggerCall call, ExecutionContext context) {
+    if (queue == null) {
+      queue = new CallQueue(context);
+    }
+    queue.add(call);
+  }
+
+  void end(long tableId) {
+    for (TableEvent event : eventsOf(tableId).reversed()) {
+      event.dueAt = queue == null ? 0 : queue.size();
+      ended.remove(event);
+      ended.add(event);
+    }
+  }
+
+  /// Fires the AFTER triggers, once the statement and its cascades have written all rows.
+  ///
+  /// @param isDeferred which of the constraint triggers go to `deferred` instead
+  public void fire(Predicate<Trigger> isDeferred, DeferredTriggers deferred) {
+    CallQueue calls = queue;
+    if (calls != null) {
+      calls.forEach((call, number) -> {
+        fireStatementTriggers(number);
+        if (isDeferred.test(call.trigger())) {
+          deferred.add(call, calls.context());
+        } else {
+          TriggerSite site = call.site();
+          TableEvent event = event(site.table().tableId(), site.event());
+          var _ =
+              session.call(
+                  new TriggerCall(
+                      site, call.oldRow(), call.newRow(), event.tables(site.trigger())));
+        }
+      });
+    }
+    fireStatementTriggers(Long.MAX_VALUE);
+  }
+
+  private void fireStatementTriggers(long rowCalls) {
+    while (!ended.isEmpty() && ended.getFirst().dueAt <= rowCalls) {
+      ended.removeFirst().fire(Trigger.Time.AFTER, session);
+    }
+  }
+
+  @Override
+  public void close() {
+    try (var _ = queue) {
+      events.forEach(TableEvent::close);
+    }
+  }
+}

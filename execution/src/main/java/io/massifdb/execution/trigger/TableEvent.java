@@ -1,0 +1,93 @@
+package io.massifdb.execution.trigger;
+
+import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.RecordValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// One kind of change of one table within a statement, whichever of its parts and cascades make it:
+/// the statement triggers, which fire once for all of them, and the transition tables.
+final class TableEvent implements AutoCloseable {
+  final long tableId;
+  final Trigger.Event event;
+  private final List<ArmedTrigger> statementTriggers = new ArrayList<>();
+  private @Nullable TransitionRows oldRows;
+  private @Nullable TransitionRows newRows;
+  private boolean begun;
+
+  /// The AFTER STATEMENT triggers follow so many calls of row triggers.
+  long dueAt;
+
+  TableEvent(long tableId, Trigger.Event event) {
+    this.tableId = tableId;
+    this.event = event;
+  }
+
+  void add(ArmedTrigger armed, ExecutionContext context) {
+    Trigger trigger = armed.site.trigger();
+    if (!trigger.forEachRow()
+        && statementTriggers.stream().noneMatch(it -> it.site.trigger().oid() == trigger.oid())) {
+      statementTriggers.add(armed);
+    }
+    List<SqlType> types = Objects.requireNonNull(armed.site.rowType().row()).types();
+    if (oldRows == null && !trigger.oldTable().isEmpty()) {
+      oldRows = new TransitionRows(types, context);
+    }
+    if (newRows == null && !trigger.newTable().isEmpty()) {
+      newRows = new TransitionRows(types, context);
+    }
+  }
+
+  boolean keepsRows() {
+    return oldRows != null || newRows != null;
+  }
+
+  void keep(@Nullable RecordValue oldRow, @Nullable RecordValue newRow) {
+    if (oldRows != null && oldRow != null) {
+      oldRows.add(oldRow);
+    }
+    if (newRows != null && newRow != null) {
+      newRows.add(newRow);
+    }
+  }
+
+  /// Those that the trigger names.
+  List<TriggerCall.TransitionTable> tables(Trigger trigger) {
+    List<TriggerCall.TransitionTable> tables = new ArrayList<>(2);
+    if (oldRows != null && !trigger.oldTable().isEmpty()) {
+      tables.add(new TriggerCall.TransitionTable(trigger.oldTable(), oldRows.all()));
+    }
+    if (newRows != null && !trigger.newTable().isEmpty()) {
+      tables.add(new TriggerCall.TransitionTable(trigger.newTable(), newRows.all()));
+    }
+    return tables;
+  }
+
+  void begin(TriggerSession session) {
+    if (!begun) {
+      begun = true;
+      fire(Trigger.Time.BEFORE, session);
+    }
+  }
+
+  void fire(Trigger.Time time, TriggerSession session) {
+    for (ArmedTrigger armed : statementTriggers) {
+      if (armed.is(time, false) && armed.holds(null, null)) {
+        var _ = session.call(new TriggerCall(armed.site, null, null, tables(armed.site.trigger())));
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    try (var _ = oldRows;
+        var _ = newRows) {
+      oldRows = null;
+      newRows = null;
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package io.massifdb.execution.trigger;
+
+import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.RecordValue;
+import io.massifdb.planner.plan.WriteDuties;
+import io.massifdb.planner.plan.WriteDuties.PlannedTrigger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The triggers of one operator that writes. Rows are table rows; functions get their visible
+/// columns.
+public final class WriteTriggers {
+  private final TableLayout table;
+  private final ExecutionContext context;
+  private final List<ArmedTrigger> armed = new ArrayList<>();
+  private final List<Integer> visible = new ArrayList<>();
+  private final List<SqlType> types;
+
+  /// All operators of a statement are made before the first one runs.
+  public WriteTriggers(TableLayout table, WriteDuties duties, ExecutionContext context) {
+    this.table = table;
+    this.context = context;
+    for (PlannedTrigger planned : duties.triggers()) {
+      if (planned.trigger().mode().firesIn(session().isReplica())) {
+        armed.add(new ArmedTrigger(planned, table, duties.rowType(), context.evaluation()));
+        statement().event(table.tableId(), planned.event()).add(armed.getLast(), context);
+      }
+    }
+    for (int i = 0; !armed.isEmpty() && i < table.columns().size(); i++) {
+      if (table.columns().get(i).state().isPublic() && !table.columns().get(i).hidden()) {
+        visible.add(i);
+      }
+    }
+    types = armed.isEmpty() ? List.of() : Objects.requireNonNull(duties.rowType().row()).types();
+  }
+
+  private TriggerSession session() {
+    return context.references().session();
+  }
+
+  private StatementTriggers statement() {
+    return context.references().triggers();
+  }
+
+  /// Before the operator reads its input.
+  public void begin() {
+    if (!armed.isEmpty()) {
+      statement().begin(table.tableId());
+    }
+  }
+
+  /// After its last row.
+  public void end() {
+    if (!armed.isEmpty()) {
+      statement().end(table.tableId());
+    }
+  }
+
+  /// Such a trigger sees the rows before its own, so they must be written one by one.
+  public boolean fireBeforeRows() {
+    return !armed.isEmpty() && armed.stream().anyMatch(it -> it.is(Trigger.Time.BEFORE, true));
+  }
+
+  /// Fires the BEFORE or INSTEAD OF triggers of a row.
+  ///
+  /// @param row the new row; of a DELETE the old one
+  /// @return the row to go on with; null when a trigger has skipped it
+  public @Nullable Object @Nullable [] before(
+      Trigger.Event event, @Nullable Object @Nullable [] oldRow, @Nullable Object[] row) {
+    boolean deletes = event == Trigger.Event.DELETE;
+    @Nullable Object[] present = row;
+    for (ArmedTrigger each : armed) {
+      Trigger trigger = each.site.trigger();
+      if (each.site.event() == event
+          && trigger.forEachRow()
+          && trigger.time() != Trigger.Time.AFTER
+          && each.holds(oldRow, present)) {
+        context.evaluation().checkCancelled();
+        RecordValue result =
+            session()
+                .call(
+                    new TriggerCall(
+                        each.site, record(oldRow), deletes ? null : record(present), List.of()));
+        if (result == null) {
+          return null;
+        }
+        present = deletes ? present : withValues(present, result);
+      }
+    }
+    return present;
+  }
+
+  /// Queues the AFTER triggers of a row that was written.
+  public void after(
+      Trigger.Event event,
+      @Nullable Object @Nullable [] oldRow,
+      @Nullable Object @Nullable [] newRow) {
+    if (armed.isEmpty()) {
+      return;
+    }
+    TableEvent all = statement().event(table.tableId(), event);
+    if (all.keepsRows()) {
+      all.keep(record(oldRow), record(newRow));
+    }
+    for (ArmedTrigger each : armed) {
+      if (each.site.event() == event
+          && each.is(Trigger.Time.AFTER, true)
+          && each.holds(oldRow, newRow)) {
+        statement()
+            .add(new TriggerCall(each.site, record(oldRow), record(newRow), List.of()), context);
+      }
+    }
+  }
+
+  private @Nullable RecordValue record(@Nullable Object @Nullable [] row) {
+    if (row == null) {
+      return null;
+    }
+    List<@Nullable Object> values = new ArrayList<>(visible.size());
+    for (int ordinal : visible) {
+      values.add(row[ordinal]);
+    }
+    return new RecordValue(types, values);
+  }
+
+  private @Nullable Object[] withValues(@Nullable Object[] row, RecordValue result) {
+    if (result.types().size() != types.size()) {
+      throw mismatch(
+          "Number of returned columns (%d) does not match expected column count (%d)."
+              .formatted(result.types().size(), types.size()));
+    }
+    @Nullable Object[] changed = row.clone();
+    for (int i = 0; i < types.size(); i++) {
+      SqlType given = result.types().get(i);
+      SqlType wanted = types.get(i);
+      Object value = result.values().get(i);
+      if (value != null && !given.sameKind(wanted)) {
+        throw mismatch(
+            "Returned type %s does not match expected type %s in column %d."
+                .formatted(given.displayName(), wanted.displayName(), i + 1));
+      }
+      changed[visible.get(i)] =
+          given.equals(wanted)
+              ? value
+              : Casts.cast(value, given, wanted, false, context.evaluation());
+    }
+    return changed;
+  }
+
+  private static SqlException mismatch(String detail) {
+    return new SqlException(
+            SqlState.DATATYPE_MISMATCH,
+            "returned row structure does not match the structure of the triggering table")
+        .withDetail(detail);
+  }
+}

@@ -1,0 +1,86 @@
+package io.massifdb.planner.dml;
+
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.QueryPlanner;
+import io.massifdb.planner.plan.WriteDuties;
+import io.massifdb.planner.plan.WriteDuties.DeferrableKey;
+import io.massifdb.planner.plan.WriteDuties.PlannedTrigger;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the triggers and the deferrable keys that a change of a table concerns.
+final class Duties {
+  private Duties() {}
+
+  /// @param assigned ids of the columns that an UPDATE among the events sets
+  static WriteDuties of(
+      TableDescriptor table,
+      TableLayout layout,
+      Set<Trigger.Event> events,
+      List<Integer> assigned,
+      QueryPlanner queries) {
+    List<PlannedTrigger> triggers = new ArrayList<>();
+    for (Trigger trigger : table.triggers().list()) {
+      for (Trigger.Event event : trigger.events()) {
+        if (events.contains(event)
+            && trigger.mode() != Trigger.Mode.DISABLED
+            && (event != Trigger.Event.UPDATE || watches(trigger, table, assigned))) {
+          triggers.add(
+              new PlannedTrigger(trigger, event, condition(trigger, table, layout, queries)));
+        }
+      }
+    }
+    List<DeferrableKey> keys = new ArrayList<>();
+    for (IndexDescriptor index : table.indexes()) {
+      if (index.isDeferrableKey() && !events.contains(Trigger.Event.DELETE)) {
+        keys.add(
+            new DeferrableKey(
+                index.oid(),
+                index.columnIds().stream().map(layout::ordinal).toList(),
+                index.nullsNotDistinct()));
+      }
+    }
+    return triggers.isEmpty() && keys.isEmpty() && !table.isView()
+        ? WriteDuties.NONE
+        : new WriteDuties(triggers, SqlType.row(CatalogTypes.rowType(table)), table.isView(), keys);
+  }
+
+  /// UPDATE OF a generated column fires when a column that it reads is set.
+  private static boolean watches(Trigger trigger, TableDescriptor table, List<Integer> assigned) {
+    for (int id : trigger.columnIds()) {
+      String value = table.column(id).isGenerated() ? table.column(id).defaultSql() : null;
+      if (assigned.contains(id)
+          || (value != null && !Collections.disjoint(StoredText.ownColumns(value), assigned))) {
+        return true;
+      }
+    }
+    return trigger.columnIds().isEmpty();
+  }
+
+  private static @Nullable Expression condition(
+      Trigger trigger, TableDescriptor table, TableLayout layout, QueryPlanner queries) {
+    String sql = trigger.conditionSql();
+    if (sql == null) {
+      return null;
+    }
+    List<ColumnDescriptor> shown = table.publicColumns();
+    return queries
+        .translate(
+            queries.binder(table.databaseId()).triggerCondition(table, sql),
+            column ->
+                column / shown.size() * layout.columns().size()
+                    + layout.ordinal(shown.get(column % shown.size()).id()))
+        .getFirst();
+  }
+}

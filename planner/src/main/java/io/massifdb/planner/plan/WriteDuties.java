@@ -1,0 +1,45 @@
+package io.massifdb.planner.plan;
+
+import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.type.SqlType;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What a change of rows has to do besides writing them and keeping foreign keys.
+///
+/// @param triggers those that may fire, in the order of their names
+/// @param rowType of OLD and NEW
+/// @param ofView whether nothing is stored, and INSTEAD OF triggers do the work
+/// @param keys the deferrable keys whose values may change
+public record WriteDuties(
+    List<PlannedTrigger> triggers, SqlType rowType, boolean ofView, List<DeferrableKey> keys) {
+  public static final WriteDuties NONE =
+      new WriteDuties(List.of(), SqlType.UNKNOWN, false, List.of());
+
+  public WriteDuties {
+    triggers = List.copyOf(triggers);
+    keys = List.copyOf(keys);
+  }
+
+  /// A trigger for one of its events.
+  ///
+  /// @param condition WHEN, over `old table row ++ new table row`
+  public record PlannedTrigger(
+      Trigger trigger, Trigger.Event event, @Nullable Expression condition) {}
+
+  /// @param oid of the key's index
+  /// @param columns ordinals in the table row
+  public record DeferrableKey(long oid, List<Integer> columns, boolean nullsConflict) {}
+
+  /// Only then may a statement take one of the short ways around the operators.
+  public boolean isEmpty() {
+    return triggers.isEmpty() && !ofView && keys.isEmpty();
+  }
+
+  /// Whether a trigger may set columns that the statement does not.
+  public boolean mayChangeRows() {
+    return triggers.stream()
+        .anyMatch(it -> it.trigger().forEachRow() && it.trigger().time() == Trigger.Time.BEFORE);
+  }
+}

@@ -1,0 +1,69 @@
+package io.massifdb.sqlengine.constraint;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.ddl.Names;
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.write.DuplicateKeys;
+import io.massifdb.execution.write.KeyEvents;
+import io.massifdb.execution.write.RowWrites;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.sqlengine.execution.InternalExecutor;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks deferrable unique and primary keys. Their indexes admit duplicates, so the values that
+ * rows were given are counted. That read is validated at the commit at every isolation level: of
+ * two transactions that write the same value unseen by each other, only one commits.
+ */
+record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
+  /** Null when the key was dropped. */
+  @Nullable IndexDescriptor find(long oid) {
+    return catalog.tableOfForeignKey(oid).stream()
+        .flatMap(table -> table.indexes().stream())
+        .filter(index -> index.oid() == oid)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Fails if two rows have one of the values. */
+  void check(KeyEvents keys) {
+    IndexDescriptor index = find(keys.keyOid());
+    if (index == null) {
+      return;
+    }
+    TableDescriptor table = catalog.tableOfForeignKey(keys.keyOid()).orElseThrow();
+    List<String> columns =
+        index.columnIds().stream().map(id -> Names.quoted(table.column(id).name())).toList();
+    KeyMatch match = KeyMatch.ofOldKeys(keys, columns);
+    List<String> own = columns.stream().map(column -> "child_row." + column).toList();
+    String query =
+        "SELECT %1$s FROM %2$s AS child_row"
+            .formatted(String.join(", ", own), Names.qualified(table, catalog));
+    String repeated = " GROUP BY " + String.join(", ", own) + " HAVING count(*) > 1 LIMIT 1";
+    requireNone(query + match.clauses(", ") + repeated, match, table, index);
+    if (keys.hasNulls()) {
+      requireNone(
+          query + " WHERE " + String.join(" IS NULL OR ", own) + " IS NULL" + repeated,
+          match,
+          table,
+          index);
+    }
+  }
+
+  private void requireNone(
+      String sql, KeyMatch match, TableDescriptor table, IndexDescriptor index) {
+    try (ResultCursor cursor = statements.openGuarding(sql, match)) {
+      Batch found = cursor.next();
+      if (found != null) {
+        TableLayout layout =
+            TableLayout.of(table, catalog.schema(table.schemaId()).orElseThrow().name());
+        throw DuplicateKeys.error(
+            layout, layout.index(index.id()), new RowWrites(found).row(0), statements.evaluation());
+      }
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package io.massifdb.sqlengine.trigger;
+
+import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.execution.trigger.TriggerCall;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.RowCodec;
+import io.massifdb.expression.codec.RowColumn;
+import io.massifdb.expression.codec.RowLayout;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.value.RecordValue;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The trigger functions that need no definition. */
+final class BuiltInTriggers {
+  private static final SqlState PROTOCOL_VIOLATED = new SqlState("39P01");
+
+  private BuiltInTriggers() {}
+
+  static @Nullable RecordValue call(TriggerCall call, EvaluationContext context) {
+    return suppressRedundantUpdate(call);
+  }
+
+  private static @Nullable RecordValue suppressRedundantUpdate(TriggerCall call) {
+    RecordValue oldRow = call.oldRow();
+    RecordValue newRow = call.newRow();
+    if (oldRow == null || newRow == null || call.trigger().time() != Trigger.Time.BEFORE) {
+      throw new SqlException(
+          PROTOCOL_VIOLATED,
+          "suppress_redundant_updates_trigger: must be called before update for each row");
+    }
+    List<RowColumn> columns = new ArrayList<>();
+    newRow.types().forEach(type -> columns.add(new RowColumn(columns.size() + 1, type, null)));
+    RowLayout layout = new RowLayout(columns);
+    // As they are stored: 1.0 and 1.00 differ, and json can be compared.
+    return Arrays.equals(
+            RowCodec.encode(layout, oldRow.values()), RowCodec.encode(layout, newRow.values()))
+        ? null
+        : newRow;
+  }
+}

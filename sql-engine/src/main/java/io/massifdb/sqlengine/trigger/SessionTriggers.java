@@ -1,0 +1,111 @@
+package io.massifdb.sqlengine.trigger;
+
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.trigger.TriggerCall;
+import io.massifdb.execution.trigger.TriggerSession;
+import io.massifdb.execution.trigger.TriggerSite;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.RecordValue;
+import io.massifdb.sqlengine.backend.TableMode;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.session.SessionContext;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Calls trigger functions in the session's transaction. */
+public final class SessionTriggers implements TriggerSession {
+  private static final int COUNTERS = 64;
+
+  private final SessionContext session;
+  private final SessionTransaction transaction;
+  private final PlanExecutor executor;
+
+  /** How many statements have written, by the hash of the table. */
+  private final long[] writes = new long[COUNTERS];
+
+  private int depth;
+
+  public SessionTriggers(
+      SessionContext session, SessionTransaction transaction, PlanExecutor executor) {
+    this.session = session;
+    this.transaction = transaction;
+    this.executor = executor;
+  }
+
+  /** {@code pg_trigger_depth()}. */
+  public int depth() {
+    return depth;
+  }
+
+  @Override
+  public boolean isReplica() {
+    return session.settings().get("session_replication_role").equals("replica");
+  }
+
+  public void statementBegins(Set<Long> tables, TableMode.ByTable modes) {
+    for (long table : tables) {
+      if (modes.of(table) != TableMode.ACCESS_SHARE) {
+        writes[Math.floorMod(table, COUNTERS)]++;
+      }
+    }
+  }
+
+  @Override
+  public long writesTo(long tableId) {
+    return writes[Math.floorMod(tableId, COUNTERS)];
+  }
+
+  @Override
+  public @Nullable RecordValue call(TriggerCall call) {
+    depth++;
+    try {
+      return BuiltInTriggers.call(call, executor.evaluation(List.of()));
+    } finally {
+      depth--;
+    }
+  }
+
+  /** Makes a call that was put off, unless its trigger was dropped meanwhile. */
+  public void callDeferred(TriggerCall call) {
+    if (transaction
+        .catalog()
+        .table(call.site().table().tableId())
+        .filter(it -> it.triggers().has(call.trigger().oid()))
+        .isPresent()) {
+      var _ = call(call);
+    }
+  }
+
+  public void fireForTruncate(List<TableDescriptor> tables, Trigger.Time time) {
+    for (TableDescriptor table : tables) {
+      for (Trigger trigger : table.triggers().list()) {
+        if (trigger.time() == time
+            && trigger.events().contains(Trigger.Event.TRUNCATE)
+            && trigger.mode().firesIn(isReplica())
+            && holds(trigger)) {
+          TableLayout layout =
+              TableLayout.of(
+                  table, transaction.catalog().schema(table.schemaId()).orElseThrow().name());
+          TriggerSite site =
+              new TriggerSite(
+                  trigger,
+                  Trigger.Event.TRUNCATE,
+                  layout,
+                  SqlType.row(CatalogTypes.rowType(table)));
+          var _ = call(new TriggerCall(site, null, null, List.of()));
+        }
+      }
+    }
+  }
+
+  /** The WHEN of a statement trigger reads no column. */
+  private boolean holds(Trigger trigger) {
+    String query = trigger.conditionSql();
+    return query == null || executor.own().define("SELECT WHERE " + Trigger.conditionOf(query)) > 0;
+  }
+}
