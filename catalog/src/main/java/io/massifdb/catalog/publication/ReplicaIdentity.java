@@ -20,7 +20,8 @@ public final class ReplicaIdentity {
   public static Optional<IndexDescriptor> index(TableDescriptor table) {
     TableReplication replication = table.properties().replication();
     return switch (replication.identity()) {
-      case DEFAULT -> table.primaryKey().filter(it -> it.state().isPublic());
+      case DEFAULT ->
+          table.primaryKey().filter(it -> it.state().isPublic() && !it.isDeferrableKey());
       case INDEX -> table.index(replication.indexName()).filter(it -> it.state().isPublic());
       case FULL, NOTHING -> Optional.empty();
     };

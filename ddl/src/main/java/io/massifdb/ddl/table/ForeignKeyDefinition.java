@@ -138,6 +138,15 @@ final class ForeignKeyDefinition {
                     && index.predicateSql() == null
                     && index.columnIds().size() == wanted.size()
                     && new TreeSet<>(index.columnIds()).equals(wanted));
+    if (!found
+        && parent.indexes().stream()
+            .anyMatch(it -> it.isDeferrableKey() && new TreeSet<>(it.columnIds()).equals(wanted))) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "cannot use a deferrable unique constraint for referenced table \""
+              + parent.name()
+              + "\"");
+    }
     if (!found || wanted.size() < referenced.size()) {
       throw new SqlException(
           SqlState.INVALID_FOREIGN_KEY,

@@ -1,9 +1,14 @@
 package io.massifdb.ddl.trigger;
 
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.TypeKind;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 
@@ -19,8 +24,27 @@ final class TriggerFunctions {
         }
       }
     }
-    throw new SqlException(
-        SqlState.UNDEFINED_FUNCTION,
-        "function " + String.join(".", name.names) + "() does not exist");
+    String written = String.join(".", name.names);
+    RoutineDescriptor function =
+        CatalogRoutines.visible(
+                name.names, context.catalog(), context.databaseId(), context.searchPath())
+            .stream()
+            .filter(it -> it.inputs().isEmpty())
+            .findFirst()
+            .orElseThrow(() ->
+                new SqlException(
+                    SqlState.UNDEFINED_FUNCTION, "function " + written + "() does not exist"));
+    SchemaDescriptor schema = context.catalog().schema(function.schemaId()).orElseThrow();
+    if (!context.rights().mayUse(schema)) {
+      throw Rights.denied("schema", schema.name());
+    }
+    if (!context.rights().may("execute", function)) {
+      throw Rights.denied("function", function.name());
+    }
+    if (function.result().kind() != TypeKind.TRIGGER) {
+      throw new SqlException(
+          SqlState.INVALID_OBJECT_DEFINITION, "function " + written + " must return type trigger");
+    }
+    return new Trigger.Action(function.id(), null, arguments);
   }
 }

@@ -75,6 +75,11 @@ public class ScopedEvaluation implements EvaluationContext {
   }
 
   @Override
+  public int triggerDepth() {
+    return session.triggerDepth();
+  }
+
+  @Override
   public void sleep(double seconds) {
     beforeVolatileCall();
     session.sleep(seconds);

@@ -59,6 +59,11 @@ public interface EvaluationContext {
     throw gatewayOnly("pg_backend_pid");
   }
 
+  /// How many triggers are running, one within the other.
+  default int triggerDepth() {
+    throw gatewayOnly("pg_trigger_depth");
+  }
+
   /// Blocks for so long; ends early with 57014 when the statement is cancelled.
   default void sleep(double seconds) {
     throw gatewayOnly("pg_sleep");

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * watching them allocates nothing. Confined to the session's thread.
  */
 public final class RunningStatement {
+  private int triggerDepth;
   private final WaitAccount waits;
   private final ShownActivity activity;
 
@@ -102,6 +103,15 @@ public final class RunningStatement {
   public void planned(long spentNanos) {
 
     planningNanos += spentNanos;
+  }
+
+  /** How many triggers are running within it, one inside the other. */
+  public int triggerDepth() {
+    return triggerDepth;
+  }
+
+  public void setTriggerDepth(int depth) {
+    triggerDepth = depth;
   }
 
   public void runs(PhysicalPlan chosen) {

@@ -130,6 +130,11 @@ public final class SessionEvaluation implements EvaluationContext {
     return resources.processId();
   }
 
+  @Override
+  public int triggerDepth() {
+    return session.statement().triggerDepth();
+  }
+
   /** In short pieces, so that a cancelled statement ends soon. */
   @Override
   public void sleep(double seconds) {

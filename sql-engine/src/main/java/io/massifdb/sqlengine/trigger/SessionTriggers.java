@@ -28,18 +28,11 @@ public final class SessionTriggers implements TriggerSession {
   /** How many statements have written, by the hash of the table. */
   private final long[] writes = new long[COUNTERS];
 
-  private int depth;
-
   public SessionTriggers(
       SessionContext session, SessionTransaction transaction, PlanExecutor executor) {
     this.session = session;
     this.transaction = transaction;
     this.executor = executor;
-  }
-
-  /** {@code pg_trigger_depth()}. */
-  public int depth() {
-    return depth;
   }
 
   @Override
@@ -62,11 +55,12 @@ public final class SessionTriggers implements TriggerSession {
 
   @Override
   public @Nullable RecordValue call(TriggerCall call) {
-    depth++;
+    int depth = session.statement().triggerDepth();
+    session.statement().setTriggerDepth(depth + 1);
     try {
       return BuiltInTriggers.call(call, executor.evaluation(List.of()));
     } finally {
-      depth--;
+      session.statement().setTriggerDepth(depth);
     }
   }
 

@@ -18,6 +18,15 @@ public sealed interface ConstraintView {
   /// Ids of the columns that it constrains.
   List<Integer> columnIds();
 
+  default ForeignKey.Timing timing() {
+    if (this instanceof KeyConstraint key) {
+      return key.key().index().timing();
+    }
+    return this instanceof Reference reference
+        ? reference.foreignKey().timing()
+        : ForeignKey.Timing.NOT_DEFERRABLE;
+  }
+
   /// A PRIMARY KEY or UNIQUE constraint. It has the oid of its index.
   record KeyConstraint(TableIndex key) implements ConstraintView {
     @Override

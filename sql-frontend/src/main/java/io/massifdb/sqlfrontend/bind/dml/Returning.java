@@ -13,6 +13,7 @@ import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
 import io.massifdb.sqlfrontend.bind.scope.Contents;
 import io.massifdb.sqlfrontend.bind.scope.Namespace;
+import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.tree.Target;
@@ -35,7 +36,12 @@ final class Returning {
 
   /// @param others what the statement joins the table with, the table's own entry first
   /// @param scope of the same query level as `others`
-  Returning(List<Target> targets, DmlTarget target, @Nullable Source others, Scope scope) {
+  Returning(
+      List<Target> targets,
+      DmlTarget target,
+      @Nullable Source others,
+      ReturnedXmax xmax,
+      Scope scope) {
     this.scope = scope;
     if (targets.isEmpty()) {
       this.outputs = List.of();
@@ -44,18 +50,23 @@ final class Returning {
     }
     DmlTarget.Row written = target.input(scope);
     this.row = written.rows().columns();
-    Namespace names = Namespace.of(written.entry());
+    RangeEntry entry = xmax.addedTo(written.entry(), targets, target, scope);
+    Namespace names = Namespace.of(entry);
     this.outputs =
         TargetList.bind(
             targets,
             scope
-                .seeing(others == null ? names : others.names().withFirst(written.entry()))
+                .seeing(others == null ? names : others.names().withFirst(entry))
                 .in(Clause.RETURNING));
     Set<Column> read = new LinkedHashSet<>();
     outputs.forEach(
         it -> ColumnRewriter.references(it.value().rex()).forEach(use -> read.add(use.column())));
     row.forEach(read::remove);
     joined.addAll(read);
+  }
+
+  Returning(List<Target> targets, DmlTarget target, @Nullable Source others, Scope scope) {
+    this(targets, target, others, ReturnedXmax.NONE, scope);
   }
 
   /// What it reads of other tables, which the statement's query must deliver last.

@@ -180,7 +180,7 @@ final class Grouping {
   private boolean isGroupedByKey(RangeEntry entry) {
     TableDescriptor table = entry.table();
     IndexDescriptor key = table == null ? null : table.primaryKey().orElse(null);
-    if (table == null || key == null) {
+    if (table == null || key == null || key.isDeferrableKey()) {
       return false;
     }
     for (int id : key.columnIds()) {

@@ -31,7 +31,7 @@ public final class ObjectDefinitions {
 
   public String index(TableIndex found, boolean pretty) {
     StringBuilder text = new StringBuilder("CREATE ");
-    if (found.index().unique()) {
+    if (found.index().unique() || found.index().isDeferrableKey()) {
       text.append("UNIQUE ");
     }
     text.append("INDEX ")
@@ -101,7 +101,8 @@ public final class ObjectDefinitions {
                       : "UNIQUE (")
               + columnNames(key.table(), key.columnIds())
               + ")"
-              + included(key.key());
+              + included(key.key())
+              + timing(key.timing());
       case Check check ->
           check(check.condition(), pretty) + (check.check().validated() ? "" : " NOT VALID");
       case Reference reference -> foreignKey(reference.table(), reference.foreignKey());
@@ -149,16 +150,19 @@ public final class ObjectDefinitions {
     if (!key.setOnDelete().isEmpty()) {
       text.append(" (").append(columnNames(table, key.setOnDelete())).append(')');
     }
-    if (key.timing().isDeferrable()) {
-      text.append(" DEFERRABLE");
-    }
-    if (key.timing() == ForeignKey.Timing.INITIALLY_DEFERRED) {
-      text.append(" INITIALLY DEFERRED");
-    }
+    text.append(timing(key.timing()));
     if (!key.validated()) {
       text.append(" NOT VALID");
     }
     return text.toString();
+  }
+
+  private static String timing(ForeignKey.Timing timing) {
+    return switch (timing) {
+      case NOT_DEFERRABLE -> "";
+      case INITIALLY_IMMEDIATE -> " DEFERRABLE";
+      case INITIALLY_DEFERRED -> " DEFERRABLE INITIALLY DEFERRED";
+    };
   }
 
   public static String actionText(ForeignKey.Action action) {

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.system.informationschema;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.sqlfrontend.system.ConstraintView;
 import io.massifdb.sqlfrontend.system.DatabaseView;
@@ -20,11 +21,17 @@ public final class InformationTableConstraints extends ListedTable {
 
     for (TableDescriptor table : database.tables()) {
       for (ConstraintView constraint : ConstraintView.of(table)) {
-        add(rows, database, table, constraint.name(), type(constraint));
+        add(rows, database, table, constraint.name(), type(constraint), constraint.timing());
       }
       for (ColumnDescriptor column : table.visibleColumns()) {
         if (!column.nullable()) {
-          add(rows, database, table, notNullName(table, column), "CHECK");
+          add(
+              rows,
+              database,
+              table,
+              notNullName(table, column),
+              "CHECK",
+              ForeignKey.Timing.NOT_DEFERRABLE);
         }
       }
     }
@@ -36,7 +43,12 @@ public final class InformationTableConstraints extends ListedTable {
   }
 
   private static void add(
-      RowSet rows, DatabaseView database, TableDescriptor table, String name, String type) {
+      RowSet rows,
+      DatabaseView database,
+      TableDescriptor table,
+      String name,
+      String type,
+      ForeignKey.Timing timing) {
     String schema = database.schemaName(table.schemaId());
     rows.add()
         .set("constraint_catalog", database.name())
@@ -46,8 +58,8 @@ public final class InformationTableConstraints extends ListedTable {
         .set("table_schema", schema)
         .set("table_name", table.name())
         .set("constraint_type", type)
-        .set("is_deferrable", "NO")
-        .set("initially_deferred", "NO")
+        .set("is_deferrable", timing.isDeferrable() ? "YES" : "NO")
+        .set("initially_deferred", timing == ForeignKey.Timing.INITIALLY_DEFERRED ? "YES" : "NO")
         .set("enforced", "YES")
         .set("nulls_distinct", type.equals("UNIQUE") ? "YES" : null);
   }

@@ -2,11 +2,13 @@ package io.massifdb.sqlfrontend.system.informationschema;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.function.ObjectDefinitions;
+import org.jspecify.annotations.Nullable;
 
 /// `information_schema.views`: views, in the standard's form.
 public final class InformationViews extends ListedTable {
@@ -30,9 +32,13 @@ public final class InformationViews extends ListedTable {
           .set("check_option", view == null ? "NONE" : view.properties().checkOption().name())
           .set("is_updatable", "NO")
           .set("is_insertable_into", "NO")
-          .set("is_trigger_updatable", "NO")
-          .set("is_trigger_deletable", "NO")
-          .set("is_trigger_insertable_into", "NO");
+          .set("is_trigger_updatable", replaced(view, Trigger.Event.UPDATE))
+          .set("is_trigger_deletable", replaced(view, Trigger.Event.DELETE))
+          .set("is_trigger_insertable_into", replaced(view, Trigger.Event.INSERT));
     }
+  }
+
+  private static String replaced(@Nullable TableDescriptor view, Trigger.Event event) {
+    return view != null && view.triggers().replaces(event) ? "YES" : "NO";
   }
 }

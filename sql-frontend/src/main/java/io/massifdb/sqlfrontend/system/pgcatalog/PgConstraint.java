@@ -28,6 +28,7 @@ public final class PgConstraint extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     for (TableDescriptor table : database.tables()) {
+      PgTrigger.addConstraints(rows, table);
       for (ConstraintView constraint : ConstraintView.of(table)) {
         add(rows, constraint, database);
       }
@@ -57,8 +58,8 @@ public final class PgConstraint extends ListedTable {
             .set("conname", constraint.name())
             .set("connamespace", constraint.table().schemaId())
             .set("convalidated", isValidated(constraint))
-            .set("condeferrable", false)
-            .set("condeferred", false)
+            .set("condeferrable", constraint.timing().isDeferrable())
+            .set("condeferred", constraint.timing() == ForeignKey.Timing.INITIALLY_DEFERRED)
             .set("conrelid", constraint.table().id())
             .set("conislocal", true)
             .set("connoinherit", !(constraint instanceof Check))
@@ -90,8 +91,6 @@ public final class PgConstraint extends ListedTable {
         .set("confupdtype", letter(key.onUpdate()))
         .set("confdeltype", letter(key.onDelete()))
         .set("confmatchtype", key.matchFull() ? "f" : "s")
-        .set("condeferrable", key.timing().isDeferrable())
-        .set("condeferred", key.timing() == ForeignKey.Timing.INITIALLY_DEFERRED)
         .set(
             "confkey",
             database

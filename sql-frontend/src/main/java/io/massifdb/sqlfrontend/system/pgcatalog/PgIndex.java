@@ -57,9 +57,9 @@ public final class PgIndex extends ListedTable {
         .set("indrelid", found.table().id())
         .set("indnatts", numbers.size())
         .set("indnkeyatts", classes.size())
-        .set("indisunique", found.index().unique())
+        .set("indisunique", found.index().unique() || found.index().isDeferrableKey())
         .set("indisprimary", found.isPrimary())
-        .set("indimmediate", true)
+        .set("indimmediate", !found.index().timing().isDeferrable())
         .set(
             "indisreplident",
             found.table().properties().replication().indexName().equals(found.index().name()))

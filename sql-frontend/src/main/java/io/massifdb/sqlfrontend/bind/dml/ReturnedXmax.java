@@ -1,0 +1,75 @@
+package io.massifdb.sqlfrontend.bind.dml;
+
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.algebra.TypeFactory;
+import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.scope.AccessLog;
+import io.massifdb.sqlfrontend.bind.scope.Attribute;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Target;
+import io.massifdb.sqlfrontend.tree.Trees;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+
+/// `xmax` in RETURNING, by which programs tell the rows that an upsert inserted from those that it
+/// updated. As in PostgreSQL it is 0 unless the row was deleted or replaced by ON CONFLICT; then it
+/// is a number of the transaction.
+enum ReturnedXmax {
+  NONE,
+  ZERO,
+  OF_TRANSACTION,
+  /// It reads a further column, behind the table's: a key column of the row that was replaced.
+  ZERO_IF_INSERTED;
+
+  private static final String NAME = "xmax";
+
+  /// The written row, with this column if the targets ask for it.
+  RangeEntry addedTo(RangeEntry row, List<Target> targets, DmlTarget target, Scope scope) {
+    TableDescriptor table = target.named();
+    if (this == NONE
+        || table.isView()
+        || table.column(NAME).isPresent()
+        || targets.stream()
+            .noneMatch(it ->
+                Trees.any(
+                    it.value(),
+                    node ->
+                        node instanceof Expr.ColumnRef name
+                            && name.parts().getLast().equals(NAME)))) {
+      return row;
+    }
+    RexNode value = value(table, scope);
+    List<Attribute> attributes = new ArrayList<>(row.attributes());
+    attributes.add(new Attribute(NAME, null, null, false, _ -> value));
+    return row.with(attributes);
+  }
+
+  private RexNode value(TableDescriptor table, Scope scope) {
+    Binding binding = scope.binding();
+    ExpressionBinder constants = new ExpressionBinder(Scope.root(binding, AccessLog.NONE));
+    RexNode zero = constants.bind(TableExpressions.parse("'0'::xid")).rex();
+    RexNode own =
+        constants
+            .bind(TableExpressions.parse("(pg_catalog.txid_current() % 4294967293 + 3)::text::xid"))
+            .rex();
+    return switch (this) {
+      case NONE, ZERO -> zero;
+      case OF_TRANSACTION -> own;
+      case ZERO_IF_INSERTED -> {
+        SqlType key = table.column(table.primary().columnIds().getFirst()).type();
+        Column replaced = scope.column("replaced", binding.types().type(key, true));
+        yield binding.call(
+            TypeFactory.sqlType(zero.getType()),
+            SqlStdOperatorTable.CASE,
+            List.of(binding.test(SqlStdOperatorTable.IS_NULL, replaced.read()), zero, own));
+      }
+    };
+  }
+}
