@@ -14,11 +14,12 @@ import java.util.function.Predicate;
 /// @param foreignKeysDisabled after DISABLE TRIGGER ALL: changes of this table neither check nor
 ///   act on foreign keys, which are triggers in PostgreSQL
 public record TableTriggers(List<Trigger> list, boolean foreignKeysDisabled) {
-  public static final TableTriggers NONE = new TableTriggers(List.of(), false);
 
   private static final Comparator<Trigger> ORDER =
       Comparator.comparing(
           it -> it.name().getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
+
+  public static final TableTriggers NONE = new TableTriggers(List.of(), false);
 
   public TableTriggers {
     list = list.stream().sorted(ORDER).toList();
