@@ -13,6 +13,7 @@ import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.role.Roles;
 import io.massifdb.ddl.table.ExpressionColumns;
+import io.massifdb.ddl.type.CollationDefinitions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -200,6 +201,7 @@ public final class Drops {
         catalog = Dependencies.withoutRelation(member, true, context.with(catalog));
       }
     }
+    CollationDefinitions.requireDroppable(schema, cascade, catalog);
     return DefaultGrants.withoutSchema(catalog.withoutSchema(schema.id()), schema);
   }
 

@@ -3,10 +3,12 @@ package io.massifdb.catalog.descriptor;
 import static io.massifdb.catalog.descriptor.DescriptorCodec.map;
 
 import com.google.protobuf.ByteString;
+import io.massifdb.catalog.proto.CatalogProto.Collator;
 import io.massifdb.catalog.proto.CatalogProto.Stored;
 import io.massifdb.catalog.proto.CatalogProto.Type;
 import io.massifdb.catalog.proto.CatalogProto.TypeDefinition;
 import io.massifdb.expression.codec.ExpressionCodec;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
 import io.massifdb.expression.type.RowType;
@@ -42,6 +44,10 @@ final class TypeCodec {
 
   static Type encodeType(SqlType type) {
     Type.Builder message = Type.newBuilder();
+    Collation collation = type.collation();
+    if (collation != null) {
+      message.setCollation(encodeCollation(collation));
+    }
     DomainType domain = type.domain();
     RowType row = type.row();
     EnumType labels = type.labels();
@@ -64,7 +70,30 @@ final class TypeCodec {
     return message.build();
   }
 
+  static Collator encodeCollation(Collation collation) {
+    return Collator.newBuilder()
+        .setName(collation.name())
+        .setLocale(collation.locale())
+        .setDeterministic(collation.deterministic())
+        .setVersion(collation.version())
+        .build();
+  }
+
+  static Collation decodeCollation(Collator stored) {
+    return new Collation(
+        stored.getName(),
+        stored.getLocale(),
+        stored.getDeterministic(),
+        stored.getVersion(),
+        false);
+  }
+
   static SqlType decodeType(Type type) {
+    SqlType plain = decodeKind(type);
+    return type.hasCollation() ? plain.withCollation(decodeCollation(type.getCollation())) : plain;
+  }
+
+  private static SqlType decodeKind(Type type) {
     return switch (type.getKindCase()) {
       case DOMAIN -> SqlType.domain(decodeDomain(type.getDomain()));
       case DOMAIN_ARRAY ->

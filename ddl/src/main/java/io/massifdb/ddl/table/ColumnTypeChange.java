@@ -121,6 +121,9 @@ final class ColumnTypeChange {
   }
 
   private static boolean readsSameBytes(SqlType from, SqlType to) {
+    if (!Objects.equals(from.collation(), to.collation())) {
+      return false;
+    }
     if (from.kind() == to.kind() && from.kind() == TypeKind.VARCHAR) {
       return to.precision() < 0 || (from.precision() >= 0 && to.precision() >= from.precision());
     }

@@ -53,6 +53,9 @@ public final class TypeDefinitions {
       case TypeChange.RenameDomainCheck rename -> Domains.renameCheck(rename, context);
       case TypeChange.ValidateDomainCheck validate -> Domains.validateCheck(validate, context);
       case TypeChange.AlterFields alter -> CompositeFields.alter(alter, context);
+      case TypeChange.CreateCollation create -> CollationDefinitions.create(create, context);
+      case TypeChange.SetCollationOwner set -> CollationDefinitions.setOwner(set, context);
+      case TypeChange.DropCollations drop -> CollationDefinitions.drop(drop, context);
       case TypeChange.CreateCast create -> CastDefinitions.create(create, context);
       case TypeChange.DropCast drop -> CastDefinitions.drop(drop, context);
       case TypeChange.Drop drop -> TypeDrops.drop(drop, context);

@@ -16,6 +16,7 @@ import io.massifdb.expression.program.WriteProgram;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.OlderNodes;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.Delete;
@@ -144,7 +145,11 @@ public record PointWrite(
   }
 
   private static @Nullable PointWrite pushable(PointWrite write) {
-    return write.expressions().allMatch(ExpressionTree::isPushable) ? write : null;
+    return write
+            .expressions()
+            .allMatch(it -> ExpressionTree.isPushable(it) && OlderNodes.areNoObstacle(it))
+        ? write
+        : null;
   }
 
   private Stream<Expression> expressions() {

@@ -29,6 +29,7 @@ import io.massifdb.expression.function.system.LargeObjectFunctions;
 import io.massifdb.expression.function.system.MonitoringFunctions;
 import io.massifdb.expression.function.system.NotificationFunctions;
 import io.massifdb.expression.function.system.SessionFunctions;
+import io.massifdb.expression.geometry.ShapeFunctions;
 import io.massifdb.expression.money.MoneyFunctions;
 import io.massifdb.expression.range.RangeFunctions;
 import io.massifdb.expression.type.SqlType;
@@ -86,6 +87,7 @@ public final class FunctionLibrary {
     BitFunctions.register(registry);
     RangeFunctions.register(registry);
     MoneyFunctions.register(registry);
+    ShapeFunctions.register(registry);
     CitextFunctions.register(registry);
     List<Function> functions = new ArrayList<>(registry.build());
     functions.addAll(DerivedFunctions.of(functions));

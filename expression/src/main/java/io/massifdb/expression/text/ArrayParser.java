@@ -125,7 +125,7 @@ final class ArrayParser {
       if (next == '}') {
         break;
       }
-      if (next != ',') {
+      if (next != element.kind().delimiter()) {
         throw malformed(next == 0 ? "Unexpected end of input." : "Unexpected array element.");
       }
     }
@@ -177,7 +177,9 @@ final class ArrayParser {
 
   private void parsePlain(StringBuilder plain) {
     int significant = 0;
-    while (at < text.length() && ",{}\"".indexOf(text.charAt(at)) < 0) {
+    while (at < text.length()
+        && peek() != element.kind().delimiter()
+        && "{}\"".indexOf(peek()) < 0) {
       if (text.charAt(at) == '\\') {
         at++;
         if (at >= text.length()) {

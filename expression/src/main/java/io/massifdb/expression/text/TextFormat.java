@@ -264,7 +264,7 @@ public final class TextFormat {
     int at = from;
     text.append('{');
     for (int i = 0; i < array.dimensions().get(depth); i++) {
-      text.append(i == 0 ? "" : ",");
+      text.append(i == 0 ? "" : Character.toString(array.element().kind().delimiter()));
       if (depth + 1 < array.dimensions().size()) {
         at = appendDimension(text, array, depth + 1, at, context);
       } else {
@@ -284,7 +284,10 @@ public final class TextFormat {
     String plain = format(value, type, context);
     if (plain.isEmpty()
         || plain.equalsIgnoreCase("null")
-        || plain.chars().anyMatch(c -> "{},\"\\".indexOf(c) >= 0 || isSpace(c))) {
+        || plain
+            .chars()
+            .anyMatch(
+                c -> c == type.kind().delimiter() || "{}\"\\".indexOf(c) >= 0 || isSpace(c))) {
       text.append('"').append(plain.replace("\\", "\\\\").replace("\"", "\\\"")).append('"');
     } else {
       text.append(plain);

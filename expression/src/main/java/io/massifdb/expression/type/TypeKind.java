@@ -7,6 +7,7 @@ import static io.massifdb.expression.type.TypeKind.Representation.OBJECT;
 
 import io.massifdb.expression.bit.BitType;
 import io.massifdb.expression.citext.CitextType;
+import io.massifdb.expression.geometry.ShapeType;
 import io.massifdb.expression.money.MoneyType;
 import io.massifdb.expression.range.RangeType;
 import io.massifdb.expression.type.DataType.Datum;
@@ -81,6 +82,13 @@ public enum TypeKind {
       4533, 6152, "tsmultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.TIMESTAMP)),
   TSTZMULTIRANGE(
       4534, 6153, "tstzmultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.TIMESTAMPTZ)),
+  POINT(600, 1017, "point", 'G', 16, ShapeType::new),
+  LSEG(601, 1018, "lseg", 'G', 32, ShapeType::new),
+  PATH(602, 1019, "path", 'G', -1, ShapeType::new),
+  BOX(603, 1020, "box", 'G', 32, ShapeType::new),
+  POLYGON(604, 1027, "polygon", 'G', -1, ShapeType::new),
+  LINE(628, 629, "line", 'G', 24, ShapeType::new),
+  CIRCLE(718, 719, "circle", 'G', 24, ShapeType::new),
   CITEXT(8000, 8001, "citext", 'S', -1, Datum.TEXT, CitextType::new),
   ARRAY(0, 0, "anyarray", "anyarray", 'A', false, -1, OBJECT),
   /// A type of a user's: which one, [SqlType#labels] says.
@@ -253,6 +261,17 @@ public enum TypeKind {
       case BYTEA, INET, CIDR, MACADDR, PG_LSN -> true;
       default -> datum == Datum.BYTES;
     };
+  }
+
+  /// `pg_type.typdelim`: what separates elements in the text of an array.
+  public char delimiter() {
+    return this == BOX ? ';' : ',';
+  }
+
+  /// Whether it is a [DataType] whose values cannot be sorted, grouped or hashed.
+  public boolean isUnordered() {
+    DataType own = dataType();
+    return own != null && !own.isOrdered();
   }
 
   public boolean isInteger() {

@@ -349,7 +349,7 @@ final class JoinBuilder {
 
   /// Equal values have the same key form.
   private static boolean isHashable(SqlType left, SqlType right) {
-    return left.sameKind(right)
+    return (left.sameKind(right) && !left.kind().isUnordered())
         || (left.kind().isInteger() && right.kind().isInteger())
         || (isText(left) && isText(right) && Objects.equals(left.collation(), right.collation()));
   }

@@ -21,6 +21,7 @@ final class FunctionCoverageTest {
           "array_set",
           "array_set_slice",
           "array_slice",
+          "point_coordinate",
           "record_field",
           "record_set",
           "similar_to");

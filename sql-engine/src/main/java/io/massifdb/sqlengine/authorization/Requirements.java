@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.table.Truncation;
+import io.massifdb.ddl.type.CollationDefinitions;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
@@ -325,9 +326,21 @@ final class Requirements {
       }
       case TypeChange.Drop it ->
           it.names().forEach(name -> context.findType(name).ifPresent(this::dropRelation));
+      case TypeChange.CreateCollation it -> create(it.name(), false);
+      case TypeChange.SetCollationOwner it -> {
+        ownCollation(it.name());
+        context.requireMember(context.roleName(it.owner()));
+      }
+      case TypeChange.DropCollations it -> it.names().forEach(this::ownCollation);
       case TypeChange.CreateCast it -> new CastOwnership(context).create(it);
       case TypeChange.DropCast it -> new CastOwnership(context).drop(it);
     }
+  }
+
+  private void ownCollation(SqlIdentifier name) {
+    CollationDefinitions.find(name, context)
+        .ifPresent(it ->
+            context.requireOwner("collation", it.defined().name(), it.owner(context.catalog())));
   }
 
   void comment(Statement.Comment comment) {

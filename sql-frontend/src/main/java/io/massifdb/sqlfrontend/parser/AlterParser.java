@@ -51,6 +51,7 @@ final class AlterParser {
       case "trigger" -> new TriggerParser(statements).alter();
       case "type" -> new TypeParser(statements).alterType();
       case "domain" -> new TypeParser(statements).alterDomain();
+      case "collation" -> new CollationParser(statements).alter();
       case "large" -> {
         in.expect("object");
         long oid = statements.integer();
@@ -353,7 +354,7 @@ final class AlterParser {
     }
     SqlType type = read.type();
     if (in.accept(COLLATE)) {
-      in.collation(in.CollationName());
+      type = CollationParser.collated(type, in);
     }
     return new AlterAction.SetType(
         column, type, in.accept(USING) ? statements.expression("transform expression") : null);

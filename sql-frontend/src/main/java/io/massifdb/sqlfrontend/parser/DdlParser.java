@@ -5,6 +5,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
@@ -86,6 +87,7 @@ final class DdlParser {
       case "type" -> new TypeParser(statements).createType();
       case "domain" -> new TypeParser(statements).createDomain();
       case "cast" -> new TypeParser(statements).createCast();
+      case "collation" -> new CollationParser(statements).create();
       case "trigger", "constraint" -> new TriggerParser(statements).create(orReplace);
       case "extension" -> createExtension();
       case "publication" -> new PublicationParser(statements).create();
@@ -94,7 +96,6 @@ final class DdlParser {
           "rule",
           "aggregate",
           "operator",
-          "collation",
           "language",
           "policy",
           "subscription",
@@ -172,7 +173,11 @@ final class DdlParser {
       SqlToken first = in.peek(1);
       Expr key = in.CollateExpression();
       Statement.Expression expression = statements.withText(first, key, "index expression");
-      Expr bare = key instanceof Expr.Collate collate ? collate.operand() : key;
+      Expr bare =
+          key instanceof Expr.Collate collate
+                  && BuiltInCollations.isByCodePoints(collate.collation())
+              ? collate.operand()
+              : key;
       SqlIdentifier column =
           bare instanceof Expr.ColumnRef(List<String> parts, int position) && parts.size() == 1
               ? new SqlIdentifier(parts.getFirst(), new SqlParserPos(1, position))
@@ -332,6 +337,9 @@ final class DdlParser {
     }
     if (word.is("trigger")) {
       return new TriggerParser(statements).drop();
+    }
+    if (word.is("collation")) {
+      return new CollationParser(statements).drop();
     }
     if (word.is("cast")) {
       return new TypeParser(statements).dropCast();

@@ -207,7 +207,7 @@ final class TableParser {
 
   private static final class ColumnState {
     final SqlIdentifier name;
-    final SqlType type;
+    SqlType type;
     boolean serial;
     ColumnDescriptor.Filling filling = ColumnDescriptor.Filling.DEFAULT;
     Statement.@Nullable SequenceOptions sequence;
@@ -271,7 +271,7 @@ final class TableParser {
       case REFERENCES -> column.constraints.add(reference(name, self));
       case COLLATE -> {
         in.next();
-        in.collation(in.CollationName());
+        column.type = CollationParser.collated(column.type, in);
       }
       case DEFERRABLE, INITIALLY -> {
         if (timing().isDeferrable()) {

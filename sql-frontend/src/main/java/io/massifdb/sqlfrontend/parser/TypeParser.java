@@ -57,10 +57,10 @@ final class TypeParser {
     if (!in.at(RPAREN)) {
       do {
         String name = in.SimpleIdentifier().getSimple();
-        fields.add(new RowType.Field(name, TypeNames.read(in).type()));
-        if (in.accept(COLLATE)) {
-          in.CollationName();
-        }
+        SqlType type = TypeNames.read(in).type();
+        fields.add(
+            new RowType.Field(
+                name, in.accept(COLLATE) ? CollationParser.collated(type, in) : type));
       } while (in.accept(COMMA));
     }
     return RowType.of(fields);
@@ -77,7 +77,7 @@ final class TypeParser {
     List<TableConstraint.Check> checks = new ArrayList<>();
     while (!in.at(EOF)) {
       if (in.accept(COLLATE)) {
-        in.collation(in.CollationName());
+        base = CollationParser.collated(base, in);
       } else if (in.accept(DEFAULT_)) {
         SqlToken first = in.peek(1);
         defaultValue = statements.defaultValue();

@@ -5,6 +5,7 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
 import java.util.List;
+import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,30 @@ public sealed interface TypeChange {
     @Override
     public String tag() {
       return "CREATE TYPE";
+    }
+  }
+
+  /// @param options by their names in lower case; `from` for the collation that is copied
+  record CreateCollation(SqlIdentifier name, boolean ifNotExists, Map<String, String> options)
+      implements TypeChange {
+    @Override
+    public String tag() {
+      return "CREATE COLLATION";
+    }
+  }
+
+  record SetCollationOwner(SqlIdentifier name, SqlIdentifier owner) implements TypeChange {
+    @Override
+    public String tag() {
+      return "ALTER COLLATION";
+    }
+  }
+
+  record DropCollations(List<SqlIdentifier> names, boolean ifExists, boolean cascade)
+      implements TypeChange {
+    @Override
+    public String tag() {
+      return "DROP COLLATION";
     }
   }
 

@@ -4,7 +4,9 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.geometry.ShapeFunctions;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
@@ -97,6 +99,9 @@ public final class ArrayValues {
         subscript.assigned() == null
             ? slices ? "array_slice" : "array_get"
             : slices ? "array_set_slice" : "array_set";
+    if (whole.type().kind() == TypeKind.POINT && name.equals("array_get")) {
+      name = ShapeFunctions.COORDINATE;
+    }
     ResolvedFunction resolved = FunctionLibrary.resolve(name, Value.types(arguments));
     if (resolved == null) {
       throw Errors.at(

@@ -54,7 +54,9 @@ public final class Comparisons {
     String name = symbol.equals("-") && LogPositions.are(left, right) ? "pg_wal_lsn_diff" : symbol;
     ResolvedFunction resolved = resolve(name, Value.types(values), position);
     List<RexNode> operands = new Coercion(binding).implicit(values, resolved.arguments());
-    SqlOperator known = Operators.binary(name);
+    // Calcite would take the equality of areas for that of values.
+    SqlOperator known =
+        resolved.arguments().getFirst().kind().isUnordered() ? null : Operators.binary(name);
     return known == null
         ? binding.call(resolved.result(), true, new ResolvedOperator(resolved.function()), operands)
         : binding.call(resolved.result(), known, operands);

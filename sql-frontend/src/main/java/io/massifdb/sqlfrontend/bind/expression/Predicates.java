@@ -93,7 +93,7 @@ final class Predicates {
     all.addAll(expressions.bind(in.values()));
     SqlType common =
         Comparisons.isConstructor(all.getFirst()) ? null : CommonType.of(Value.types(all));
-    if (common != null) {
+    if (common != null && !common.kind().isUnordered()) {
       var _ = Comparisons.resolve("=", List.of(common, common), in.position());
       List<RexNode> operands =
           expressions.coercion().implicit(all, Collections.nCopies(all.size(), common));

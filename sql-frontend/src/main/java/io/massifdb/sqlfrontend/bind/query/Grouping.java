@@ -3,7 +3,9 @@ package io.massifdb.sqlfrontend.bind.query;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.expression.SortKeys;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
@@ -78,6 +80,7 @@ final class Grouping {
   }
 
   private int add(RexNode key) {
+    SortKeys.requireEquality(TypeFactory.sqlType(key.getType()));
     return numbers.computeIfAbsent(
         key,
         _ -> {

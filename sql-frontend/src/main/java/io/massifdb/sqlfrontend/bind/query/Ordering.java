@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.Coercion;
 import io.massifdb.sqlfrontend.bind.expression.Comparisons;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
@@ -81,7 +82,7 @@ final class Ordering {
     distinctKeys.forEach(key -> distinctOn.add(key(key, "DISTINCT ON")));
     requireKeysFirst(distinctKeys);
     for (int i = 0; distinct && i < targets.shown(); i++) {
-      var _ = targets.settle(i);
+      SortKeys.requireEquality(TypeFactory.sqlType(targets.settle(i).getType()));
     }
     this.offset = count(query.offset(), Clause.OFFSET);
     this.limit = count(query.limit(), Clause.LIMIT);

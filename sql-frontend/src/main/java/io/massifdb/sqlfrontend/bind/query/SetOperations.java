@@ -5,6 +5,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
 import io.massifdb.sqlfrontend.bind.Heading;
 import io.massifdb.sqlfrontend.bind.expression.Coercion;
+import io.massifdb.sqlfrontend.bind.expression.SortKeys;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -34,6 +35,9 @@ final class SetOperations {
       return operands.getFirst().finish();
     }
     List<SqlType> types = types(operation, operands);
+    if (!operation.all()) {
+      types.forEach(SortKeys::requireEquality);
+    }
     List<RelNode> inputs = operands.stream().map(it -> converted(it, types).rows()).toList();
     RelNode node =
         switch (operation.kind()) {

@@ -1,0 +1,210 @@
+package io.massifdb.ddl.type;
+
+import static io.massifdb.ddl.DdlContext.last;
+
+import io.massifdb.catalog.CatalogCollations;
+import io.massifdb.catalog.CatalogCollations.Found;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.DefinedCollation;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.role.Owners;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.TypeChange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/** CREATE and DROP COLLATION. */
+public final class CollationDefinitions {
+  private static final Set<String> OPTIONS =
+      Set.of("from", "locale", "lc_collate", "lc_ctype", "provider", "deterministic", "version");
+
+  private CollationDefinitions() {}
+
+  static SchemaChange create(TypeChange.CreateCollation create, DdlContext context) {
+    SchemaDescriptor schema = context.targetSchema(create.name());
+    String name = last(create.name());
+    Collation collation = collation(name, create.options(), context);
+    if (known(context).defined(name).isPresent() || BuiltInCollations.find(name) != null) {
+      String text = "collation \"" + name + "\" already exists";
+      if (create.ifNotExists()) {
+        return SchemaChange.nothing(
+            context.catalog(), SqlState.DUPLICATE_OBJECT.code(), text + ", skipping");
+      }
+      // A name of ours that the user's PostgreSQL did not have, such as de_DE.
+      if (known(context).defined(name).isPresent() || BuiltInCollations.isByCodePoints(name)) {
+        throw new SqlException(SqlState.DUPLICATE_OBJECT, text);
+      }
+    }
+    List<DefinedCollation> all = new ArrayList<>(schema.collations());
+    all.add(
+        new DefinedCollation(
+            TypeDefinitions.newOid(context), collation, context.role(context.user()).id()));
+    return SchemaChange.of(context.catalog().with(schema.withCollations(all)));
+  }
+
+  private static Collation collation(String name, Map<String, String> options, DdlContext context) {
+    for (String option : options.keySet()) {
+      if (!OPTIONS.contains(option)) {
+        throw new SqlException(
+            SqlState.SYNTAX_ERROR, "collation attribute \"" + option + "\" not recognized");
+      }
+    }
+    String from = options.get("from");
+    if (from != null) {
+      Collation copied = known(context).resolve(from);
+      return new Collation(name, copied.locale(), copied.deterministic(), copied.version(), false);
+    }
+    String provider = options.getOrDefault("provider", "libc").toLowerCase(Locale.ROOT);
+    boolean icu = provider.equals("icu");
+    if (!icu && !provider.equals("libc")) {
+      throw new SqlException(
+          SqlState.INVALID_OBJECT_DEFINITION, "unrecognized collation provider: " + provider);
+    }
+    String locale = options.getOrDefault("locale", icu ? null : options.get("lc_collate"));
+    if (locale == null) {
+      throw new SqlException(
+          SqlState.INVALID_OBJECT_DEFINITION,
+          "parameter \"" + (icu ? "locale" : "lc_collate") + "\" must be specified");
+    }
+    boolean deterministic =
+        (Boolean)
+            TextParser.parse(
+                options.getOrDefault("deterministic", "true"),
+                SqlType.BOOLEAN,
+                EvaluationContext.NONE);
+    if (icu) {
+      return Collation.icu(name, locale.isEmpty() ? "und" : locale, deterministic);
+    }
+    if (!deterministic) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "nondeterministic collations not supported with this provider");
+    }
+    Collation same = BuiltInCollations.find(locale);
+    if (same == null) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE, "could not create locale \"" + locale + "\"");
+    }
+    return new Collation(name, same.locale(), true, same.version(), false);
+  }
+
+  static SchemaChange setOwner(TypeChange.SetCollationOwner set, DdlContext context) {
+    Found found = find(set.name(), context).orElseThrow(() -> missing(set.name()));
+    DefinedCollation defined = found.defined();
+    long owner = context.role(Owners.newOwner(set.owner(), context)).id();
+    List<DefinedCollation> all =
+        Each.map(
+            found.schema().collations(),
+            it -> it.equals(defined) ? new DefinedCollation(it.id(), it.collation(), owner) : it);
+    return SchemaChange.of(context.catalog().with(found.schema().withCollations(all)));
+  }
+
+  static SchemaChange drop(TypeChange.DropCollations drop, DdlContext context) {
+    SchemaChange change = SchemaChange.of(context.catalog());
+    for (SqlIdentifier name : drop.names()) {
+      DdlContext now = context.with(change.catalog());
+      Found found = find(name, now).orElse(null);
+      if (found == null && !drop.ifExists()) {
+        throw missing(name);
+      }
+      if (found == null) {
+        change =
+            change.then(
+                SchemaChange.nothing(
+                    now.catalog(),
+                    "00000",
+                    "collation \"" + last(name) + "\" does not exist, skipping"));
+        continue;
+      }
+      requireUnused(found.defined(), drop.cascade(), now.catalog(), now.databaseId());
+      List<DefinedCollation> rest =
+          Each.filter(found.schema().collations(), it -> !it.equals(found.defined()));
+      change =
+          change.then(SchemaChange.of(now.catalog().with(found.schema().withCollations(rest))));
+    }
+    return change;
+  }
+
+  /** For DROP SCHEMA, when the relations of the schema are gone from the catalog. */
+  public static void requireDroppable(
+      SchemaDescriptor schema, boolean cascade, CatalogSnapshot catalog) {
+    for (DefinedCollation defined : schema.collations()) {
+      if (!cascade) {
+        throw new SqlException(
+            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+            "cannot drop schema " + schema.name() + " because other objects depend on it",
+            "collation " + defined.name() + " depends on schema " + schema.name(),
+            "Use DROP ... CASCADE to drop the dependent objects too.");
+      }
+      requireUnused(defined, true, catalog, schema.databaseId());
+    }
+  }
+
+  private static void requireUnused(
+      DefinedCollation defined, boolean cascade, CatalogSnapshot catalog, long databaseId) {
+    for (Relation relation : catalog.relations()) {
+      if (relation.databaseId() == databaseId && uses(relation, defined.collation())) {
+        throw new SqlException(
+            cascade ? SqlState.FEATURE_NOT_SUPPORTED : SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+            "cannot drop collation " + defined.name() + " because other objects depend on it",
+            relation.name() + " depends on collation " + defined.name(),
+            "Drop or alter the dependent objects first: CASCADE does not drop what uses a"
+                + " collation.");
+      }
+    }
+  }
+
+  private static boolean uses(Relation relation, Collation collation) {
+    Pattern clause =
+        Pattern.compile(
+            Pattern.quote(" COLLATE " + Quoting.identifier(collation.name())) + "(?!\\w)");
+    return Each.any(Definition.of(relation), it -> clause.matcher(it.text()).find())
+        || (relation instanceof TypeDescriptor type && uses(type.type(), collation))
+        || (relation instanceof TableDescriptor table
+            && Each.any(table.publicColumns(), it -> uses(it.type(), collation)));
+  }
+
+  private static boolean uses(SqlType type, Collation collation) {
+    RowType row = type.row();
+    return collation.equals(type.collation())
+        || (row != null && Each.any(row.types(), it -> uses(it, collation)));
+  }
+
+  /** The user's collation of that name. */
+  public static Optional<Found> find(SqlIdentifier name, DdlContext context) {
+    return known(context)
+        .defined(last(name))
+        .filter(it -> name.isSimple() || it.schema().name().equals(last(name.skipLast(1))));
+  }
+
+  private static CatalogCollations known(DdlContext context) {
+    return new CatalogCollations(context.catalog(), context.databaseId());
+  }
+
+  private static SqlException missing(SqlIdentifier name) {
+    return new SqlException(
+        SqlState.UNDEFINED_OBJECT,
+        "collation \"" + last(name) + "\" for encoding \"UTF8\" does not exist");
+  }
+}
