@@ -66,6 +66,15 @@ public record PostgresSetting(
     return name.equalsIgnoreCase("log_min_duration_statement");
   }
 
+  /// Refuses what only a superuser may set, since it turns triggers and foreign keys off.
+  public static void requireNoReplicaRole(String name, @Nullable String value) {
+    if (name.equalsIgnoreCase("session_replication_role") && "replica".equalsIgnoreCase(value)) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied to set parameter \"session_replication_role\"");
+    }
+  }
+
   /// `pg_dump` turns on `restrict_nonsystem_relation_kind` if `pg_settings` lists it. The others
   /// are obsolete, and PostgreSQL hides them.
   public boolean isListed() {

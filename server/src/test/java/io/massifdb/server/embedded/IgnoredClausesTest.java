@@ -66,8 +66,8 @@ class IgnoredClausesTest {
           01000 | CREATE TABLE s (a int) TABLESPACE fast
           00000 | CREATE INDEX ON t (b text_pattern_ops)
           01000 | CREATE DATABASE german LC_COLLATE 'de_DE.UTF-8'
-          01000 | ALTER TABLE t DISABLE TRIGGER ALL
-          00000 | ALTER TABLE t ENABLE TRIGGER ALL
+          01000 | ALTER TABLE t DISABLE TRIGGER unknown
+          00000 | ALTER TABLE t ENABLE RULE unknown
           00000 | ALTER TABLE t RESET (fillfactor)
           00000 | ALTER TABLE t ALTER b SET STATISTICS -1
           00000 | COMMENT ON SCHEMA public IS 'lost'
@@ -121,7 +121,6 @@ class IgnoredClausesTest {
           0A000 | CREATE DATABASE twin TEMPLATE massif
           0A000 | ALTER TABLE t ALTER b SET EXPRESSION AS (1)
           42601 | ALTER TABLE t SET nonsense
-          0A000 | SET session_replication_role = replica
           0A000 | SET lc_numeric = 'de_DE.UTF-8'
           0A000 | ALTER ROLE massif SET transform_null_equals = on
           55000 | ALTER ROLE massif NOSUPERUSER VALID UNTIL '2020-01-01'
@@ -151,7 +150,7 @@ class IgnoredClausesTest {
     try (Connection connection = CLUSTER.connect(0, "massif", "massif?preferQueryMode=simple")) {
       run(connection, "CREATE TABLE counted AS SELECT generate_series(1, 7) AS a");
       assertThat(notices(connection, "VACUUM ANALYZE counted")).containsExactly(NOTICE);
-      assertThat(notices(connection, "ALTER TABLE counted DISABLE TRIGGER ALL"))
+      assertThat(notices(connection, "ALTER TABLE counted SET TABLESPACE fast"))
           .containsExactly(WARNING);
       assertThat(
               rows(
@@ -251,7 +250,7 @@ class IgnoredClausesTest {
       assertThat(states(connection.getWarnings())).isEmpty();
       run(connection, "SET client_min_messages = warning");
       assertThat(notices(connection, "VACUUM")).isEmpty();
-      assertThat(notices(connection, "ALTER TABLE t DISABLE TRIGGER ALL")).containsExactly(WARNING);
+      assertThat(notices(connection, "ALTER TABLE t SET TABLESPACE fast")).containsExactly(WARNING);
       assertThat(
               rows(
                   connection, "SELECT setting FROM pg_settings WHERE name = 'client_min_messages'"))

@@ -67,11 +67,13 @@ final class RowCopy {
         .limit(selected.size())
         .forEach(type -> types.add(type.withoutModifiers()));
     String sql =
-        "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE VALUES (%s)"
-            .formatted(
-                Names.qualified(target, targetCatalog),
-                String.join(", ", names),
-                String.join(", ", inserted));
+        names.isEmpty()
+            ? "INSERT INTO " + Names.qualified(target, targetCatalog) + " DEFAULT VALUES"
+            : "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE VALUES (%s)"
+                .formatted(
+                    Names.qualified(target, targetCatalog),
+                    String.join(", ", names),
+                    String.join(", ", inserted));
     CatalogSnapshot unchecked =
         targetCatalog.with(
             target

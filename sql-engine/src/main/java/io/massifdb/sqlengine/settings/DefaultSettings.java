@@ -40,6 +40,9 @@ public final class DefaultSettings {
     if (value != null && definition != null && !SessionUser.isSetting(name)) {
       var _ = definition.normalise(value);
     }
+    if (!context.rights().isUnrestricted()) {
+      PostgresSetting.requireNoReplicaRole(name, value);
+    }
     if (PostgresSetting.needsSuperuser(name) && !context.rights().isUnrestricted()) {
       Ignored kind = Ignored.SUPERUSER_SETTING;
       String message = kind.of("parameter", name).subject() + " " + kind.predicate();

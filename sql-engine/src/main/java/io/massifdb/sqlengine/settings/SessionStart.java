@@ -63,6 +63,9 @@ public final class SessionStart {
       return;
     }
     try {
+      if (!settings.get("is_superuser").equals("on")) {
+        PostgresSetting.requireNoReplicaRole(name, value);
+      }
       apply(name, value);
       IgnoredOptions.setting(name, value).ifPresent(notices::add);
     } catch (SqlException e) {
