@@ -4,6 +4,7 @@ import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.expression.SqlException;
@@ -51,6 +52,15 @@ final class Comments {
         yield store(table, "constraint", last(name), statement.text(), context);
       }
       case "trigger" -> Triggers.comment(name, statement.text(), context);
+      case Policies.COMMENT_KIND -> {
+        TableDescriptor table = relation(name.skipLast(1), context);
+        yield store(
+            table,
+            Policies.COMMENT_KIND,
+            Policies.existing(last(name), table).name(),
+            statement.text(),
+            context);
+      }
       case "schema" -> {
         context.requireOwner(context.schemaNamed(last(name)));
         yield SchemaChange.of(context.catalog());

@@ -213,11 +213,11 @@ public final class DdlStatements {
                 statement.querySql(),
                 context.user())
             .withVersion(existing.map(Relation::version).orElse(0L) + 1)
-            .withProperties(TableProperties.NONE.withCheckOption(statement.checkOption()));
+            .withProperties(withOptions(TableProperties.NONE, statement));
     view = Definitions.resolved(view, context);
     if (existing.orElse(null) instanceof TableDescriptor replaced) {
       view =
-          view.withProperties(replaced.properties().withCheckOption(statement.checkOption()))
+          view.withProperties(withOptions(replaced.properties(), statement))
               .withOwner(replaced.owner());
       // Scripts often say again what is there: no new version of the catalogue, no new plans.
       if (view.withVersion(replaced.version()).equals(replaced)) {
@@ -225,6 +225,11 @@ public final class DdlStatements {
       }
     }
     return SchemaChange.of(context.catalog().with(view));
+  }
+
+  private static TableProperties withOptions(TableProperties view, Statement.CreateView statement) {
+    return view.withCheckOption(statement.checkOption())
+        .withSecurity(view.security().withOptions(statement.security()));
   }
 
   private static long replaceable(Relation existing, List<String> names, List<SqlType> types) {

@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.table.ColumnChanges;
 import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.ddl.trigger.Triggers;
@@ -18,15 +19,18 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.Quoting;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The definitions that refer to what is dropped: RESTRICT names them, CASCADE takes them along. */
 public final class Dependents {
   private Dependents() {}
 
-  /** Those of other objects that read a column. */
+  /** Those of other objects, and of the policies of its table, that read a column. */
   public static List<Definition> ofColumn(
       TableDescriptor table, int columnId, CatalogSnapshot catalog) {
-    return catalog.dependents(table.id()).stream()
+    return Stream.concat(
+            Definition.of(table).stream().filter(Definition::isOfPolicy),
+            catalog.dependents(table.id()).stream())
         .filter(it -> it.dependsOn(table.id(), columnId))
         .toList();
   }
@@ -74,6 +78,7 @@ public final class Dependents {
       case GENERATED -> "column " + table.column(number).name() + " of " + name;
       case CHECK -> "constraint " + table.checks().get(number).name() + " on " + name;
       case TRIGGER -> "trigger " + definition.trigger().name() + " on " + name;
+      case POLICY_USING, POLICY_CHECK -> "policy " + definition.policy().name() + " on " + name;
       case INDEXED ->
           table.indexes().stream()
               .filter(it -> it.uses(number))
@@ -121,6 +126,10 @@ public final class Dependents {
           Triggers.without((TableDescriptor) owner, definition.trigger(), context).catalog();
       case GENERATED, INDEXED ->
           ColumnChanges.withoutColumn((TableDescriptor) owner, number, context).catalog();
+      case POLICY_USING, POLICY_CHECK ->
+          TableAlterations.store(
+                  Policies.without(definition.policy(), (TableDescriptor) owner), context)
+              .catalog();
       case CHECK -> {
         TableDescriptor table = (TableDescriptor) owner;
         List<CheckConstraint> checks = new ArrayList<>(table.checks());

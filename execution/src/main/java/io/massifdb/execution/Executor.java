@@ -17,8 +17,14 @@ public final class Executor {
   /// Runs a plan that reads the keys as stored rows of that name. The caller still holds them.
   public static ResultCursor execute(
       PhysicalPlan plan, ExecutionContext context, String name, KeyEvents keys) {
+    return execute(plan, context, name, keys.spooled());
+  }
+
+  /// Runs a plan that reads the rows as stored rows of that name. The caller still holds them.
+  public static ResultCursor execute(
+      PhysicalPlan plan, ExecutionContext context, String name, RowSpool rows) {
     OperatorFactory factory = new OperatorFactory(context);
-    factory.stored(name).set(keys.spooled());
+    factory.stored(name).set(rows);
     return execute(plan, factory, context);
   }
 

@@ -5,8 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
@@ -16,6 +18,7 @@ import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,9 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
     /// A key or the predicate of an index, which a hidden column computes.
     INDEXED,
     CHECK,
+    /// The number of these two is the place of the policy.
+    POLICY_USING,
+    POLICY_CHECK,
     /// A query whose WHERE is the trigger's WHEN. It also refers to the trigger's function and
     /// columns.
     TRIGGER,
@@ -63,6 +69,7 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
       for (int i = 0; i < table.checks().size(); i++) {
         all.add(new Definition(table, Kind.CHECK, i, table.checks().get(i).expressionSql()));
       }
+      table.properties().security().policies().forEach(it -> all.addAll(of(table, it)));
     } else if (owner instanceof RoutineDescriptor routine) {
       for (int i = 0; i < routine.parameters().size(); i++) {
         String text = routine.parameters().get(i).defaultSql();
@@ -83,6 +90,26 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
       }
     }
     return all;
+  }
+
+  /// The conditions that a policy has.
+  public static List<Definition> of(TableDescriptor table, Policy policy) {
+    int place = table.properties().security().policies().indexOf(policy);
+    List<Definition> all = new ArrayList<>();
+    Optional.ofNullable(policy.usingSql())
+        .ifPresent(it -> all.add(new Definition(table, Kind.POLICY_USING, place, it)));
+    Optional.ofNullable(policy.checkSql())
+        .ifPresent(it -> all.add(new Definition(table, Kind.POLICY_CHECK, place, it)));
+    return all;
+  }
+
+  public boolean isOfPolicy() {
+    return kind == Kind.POLICY_USING || kind == Kind.POLICY_CHECK;
+  }
+
+  /// Whose condition it is.
+  public Policy policy() {
+    return ((TableDescriptor) owner).properties().security().policies().get(number);
   }
 
   /// The default or the expression of a column that has one.
@@ -152,6 +179,13 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
       return trigger().conditionSql() == null
           ? table
           : table.withTriggers(table.triggers().with(trigger().withCondition(other)));
+    }
+    if (isOfPolicy()) {
+      RowSecurity security = table.properties().security();
+      Policy old = security.policies().get(number);
+      return security
+          .with(kind == Kind.POLICY_USING ? old.withUsing(other) : old.withCheck(other))
+          .on(table);
     }
     if (kind == Kind.CHECK) {
       List<CheckConstraint> checks = new ArrayList<>(table.checks());

@@ -17,6 +17,9 @@ public final class StoredText {
   /// The row of the table that an expression belongs to.
   public static final String OWN_ROW = alias(0);
 
+  /// The same row within a sub-query, where [#OWN_ROW] would mean a table of that query.
+  public static final String OUTER_ROW = MARK + "a00";
+
   /// Ends every text of the stored form, and means nothing to the parser.
   private static final String RESOLVED = MARK + "v";
 

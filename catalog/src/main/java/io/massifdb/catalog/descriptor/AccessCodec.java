@@ -118,6 +118,7 @@ final class AccessCodec {
             .setCreateRole(role.createRole())
             .setInherit(role.inherit())
             .setReplication(role.replication())
+            .setBypassRowSecurity(role.bypassRowSecurity())
             .setConnectionLimit(role.connectionLimit())
             .addAllSettings(encodeSettings(role.settings()));
     for (Membership membership : role.memberOf()) {
@@ -150,7 +151,8 @@ final class AccessCodec {
         stored.getVersion(),
         decodeSettings(role.getSettingsList()),
         role.hasValidUntil() ? Long.valueOf(role.getValidUntil()) : null,
-        role.getReplication());
+        role.getReplication(),
+        role.getBypassRowSecurity());
   }
 
   static List<Grant> encodeGrants(List<Privilege> privileges) {

@@ -247,6 +247,7 @@ final class LegacyDescriptors {
         version,
         LegacyLoginAttributes.settings(stored),
         LegacyLoginAttributes.validUntil(stored),
+        false,
         false);
   }
 

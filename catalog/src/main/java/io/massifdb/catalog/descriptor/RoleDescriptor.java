@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param settings what its sessions begin with
 /// @param validUntil when its password expires, in microseconds since 1970; null if not set
 /// @param replication whether it was given the attribute REPLICATION
+/// @param bypassRowSecurity whether it was given BYPASSRLS
 public record RoleDescriptor(
     long id,
     String name,
@@ -32,7 +33,8 @@ public record RoleDescriptor(
     long version,
     List<DefaultSetting> settings,
     @Nullable Long validUntil,
-    boolean replication)
+    boolean replication,
+    boolean bypassRowSecurity)
     implements Descriptor {
 
   /// The role that owns the schema `public` of each database. Whoever owns the database has its
@@ -53,13 +55,15 @@ public record RoleDescriptor(
   /// The role that a new cluster starts with.
   public static RoleDescriptor superuser(long id, String name) {
     return new RoleDescriptor(
-        id, name, true, true, true, true, true, -1, null, List.of(), 1, List.of(), null, false);
+        id, name, true, true, true, true, true, -1, null, List.of(), 1, List.of(), null, false,
+        false);
   }
 
   /// A role that has what nobody asked for anything gets.
   public static RoleDescriptor plain(long id, String name) {
     return new RoleDescriptor(
-        id, name, false, false, false, false, true, -1, null, List.of(), 1, List.of(), null, false);
+        id, name, false, false, false, false, true, -1, null, List.of(), 1, List.of(), null, false,
+        false);
   }
 
   /// The role {@link #DATABASE_OWNER}, under PostgreSQL's number.
@@ -72,7 +76,10 @@ public record RoleDescriptor(
     return replication || isBootstrap();
   }
 
-  /// Only this role is shown with BYPASSRLS, which is not stored.
+  public boolean showsBypassRowSecurity() {
+    return bypassRowSecurity || isBootstrap();
+  }
+
   public boolean isBootstrap() {
     return id == BOOTSTRAP_ID;
   }
@@ -133,6 +140,7 @@ public record RoleDescriptor(
     List<DefaultSetting> settings;
     @Nullable Long validUntil;
     boolean replication;
+    boolean bypassRowSecurity;
 
     Builder(RoleDescriptor from) {
       id = from.id;
@@ -149,6 +157,7 @@ public record RoleDescriptor(
       settings = from.settings;
       validUntil = from.validUntil;
       replication = from.replication;
+      bypassRowSecurity = from.bypassRowSecurity;
     }
 
     RoleDescriptor build() {
@@ -166,7 +175,8 @@ public record RoleDescriptor(
           version,
           settings,
           validUntil,
-          replication);
+          replication,
+          bypassRowSecurity);
     }
   }
 }

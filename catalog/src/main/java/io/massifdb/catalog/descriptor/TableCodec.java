@@ -44,6 +44,9 @@ final class TableCodec {
     if (!properties.triggers().equals(TableTriggers.NONE)) {
       message.setTriggers(TriggerCodec.encode(properties.triggers()));
     }
+    if (!properties.security().equals(RowSecurity.NONE)) {
+      message.setSecurity(RowSecurityCodec.encode(properties.security()));
+    }
     if (!properties.zone().isInherited()) {
       message.setZone(ZoneCodec.encode(properties.zone()));
     }
@@ -80,6 +83,7 @@ final class TableCodec {
                 it -> new TableProperties.Comment(it.getOn(), it.getName(), it.getText())),
             AccessCodec.decodeGrants(table.getPrivilegesList()),
             TableProperties.CheckOption.valueOf(table.getCheckOption().name()),
+            RowSecurityCodec.decode(table.getSecurity()),
             TriggerCodec.decode(table.getTriggers()),
             ReplicationCodec.decode(table.getReplication()),
             ZoneCodec.decode(table.getZone())));

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param privileges what was granted
 /// @param checkOption of a view: what rows may be written through it
 /// @param triggers what its changes fire
+/// @param security its policies; of a view, how it hides rows
 /// @param replication its replica identity, and the publications that list it
 /// @param zone where its rows should lie
 public record TableProperties(
@@ -24,6 +25,7 @@ public record TableProperties(
     List<Comment> comments,
     List<Privilege> privileges,
     CheckOption checkOption,
+    RowSecurity security,
     TableTriggers triggers,
     TableReplication replication,
     ZoneConfiguration zone) {
@@ -34,6 +36,7 @@ public record TableProperties(
           List.of(),
           List.of(),
           CheckOption.NONE,
+          RowSecurity.NONE,
           TableTriggers.NONE,
           TableReplication.NONE,
           ZoneConfiguration.INHERITED);
@@ -53,6 +56,7 @@ public record TableProperties(
         comments,
         privileges,
         checkOption,
+        RowSecurity.NONE,
         TableTriggers.NONE,
         replication,
         zone);
@@ -102,7 +106,19 @@ public record TableProperties(
       changed.add(new Comment(on, name, text));
     }
     return new TableProperties(
-        onCommit, populated, changed, privileges, checkOption, triggers, replication, zone);
+        onCommit,
+        populated,
+        changed,
+        privileges,
+        checkOption,
+        security,
+        triggers,
+        replication,
+        zone);
+  }
+
+  public TableProperties withSecurity(RowSecurity newSecurity) {
+    return edit(copy -> copy.security = newSecurity);
   }
 
   public TableProperties withOnCommit(OnCommit newOnCommit) {
@@ -141,6 +157,7 @@ public record TableProperties(
     List<Comment> comments;
     List<Privilege> privileges;
     CheckOption checkOption;
+    RowSecurity security;
     TableTriggers triggers;
     TableReplication replication;
     ZoneConfiguration zone;
@@ -151,6 +168,7 @@ public record TableProperties(
       comments = from.comments;
       privileges = from.privileges;
       checkOption = from.checkOption;
+      security = from.security;
       triggers = from.triggers;
       replication = from.replication;
       zone = from.zone;
@@ -158,7 +176,15 @@ public record TableProperties(
 
     TableProperties build() {
       return new TableProperties(
-          onCommit, populated, comments, privileges, checkOption, triggers, replication, zone);
+          onCommit,
+          populated,
+          comments,
+          privileges,
+          checkOption,
+          security,
+          triggers,
+          replication,
+          zone);
     }
   }
 }

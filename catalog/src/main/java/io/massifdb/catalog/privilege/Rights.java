@@ -97,6 +97,10 @@ public final class Rights {
     return unrestricted;
   }
 
+  public boolean bypassesRowSecurity() {
+    return unrestricted || (role != null && role.bypassRowSecurity());
+  }
+
   public boolean mayCreateRoles() {
     return unrestricted || (role != null && role.createRole());
   }

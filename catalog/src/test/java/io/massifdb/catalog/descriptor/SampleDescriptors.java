@@ -80,6 +80,7 @@ final class SampleDescriptors {
             8,
             List.of(new DefaultSetting(0, "work_mem", "1024")),
             -17L,
+            false,
             false));
   }
 

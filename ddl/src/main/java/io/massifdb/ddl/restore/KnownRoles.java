@@ -53,7 +53,10 @@ final class KnownRoles {
           it.withOwner(owner(it.owner())).withPrivileges(grants(it.privileges()));
       case TableDescriptor it ->
           it.withOwner(owner(it.owner()))
-              .withProperties(it.properties().withPrivileges(grants(it.properties().privileges())));
+              .withProperties(
+                  it.properties()
+                      .withPrivileges(grants(it.properties().privileges()))
+                      .withSecurity(it.properties().security().keepingRoles(this::isKnown)));
       case SequenceDescriptor it ->
           it.withOwner(owner(it.owner())).withPrivileges(grants(it.privileges()));
       case RoutineDescriptor it ->

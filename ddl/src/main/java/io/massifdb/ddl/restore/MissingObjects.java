@@ -116,7 +116,8 @@ final class MissingObjects {
       leaveOut("constraint \"" + name + "\" of " + describe(table), missing, null);
       return table.withChecks(checks);
     }
-    if (!isGone(missing)) {
+    // Without one of its policies a table could show more than it did.
+    if (!isGone(missing) || definition.isOfPolicy()) {
       throw refusal(describe(owner), missing, null);
     }
     // Stored values depend on it, and the rows matter more than the definition.

@@ -16,6 +16,7 @@ import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Drops;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.grant.DefaultGrants;
+import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.publication.Publications;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -52,6 +53,7 @@ public final class Owners {
                 catalog.relation(relation.id()).orElseThrow(), cascade, context.with(catalog));
       }
     }
+    catalog = Policies.withoutRole(role.id(), context.databaseId(), catalog);
     for (SchemaDescriptor schema : context.catalog().schemas(context.databaseId())) {
       if (schema.owner().equals(role.name())) {
         catalog = Drops.withoutSchema(schema, cascade, context.with(catalog));
@@ -162,7 +164,11 @@ public final class Owners {
                 .filter(it -> !CatalogNames.isTemporary(it.name()))
                 .anyMatch(it -> it.owner().equals(name) || mentions(it.privileges(), role))
             || catalog.relations().stream()
-                .anyMatch(it -> it.owner().equals(name) || mentions(privileges(it), role));
+                .anyMatch(it ->
+                    it.owner().equals(name)
+                        || mentions(privileges(it), role)
+                        || (it instanceof TableDescriptor table
+                            && table.properties().security().mentions(role.id())));
     if (used) {
       throw new SqlException(
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST,

@@ -241,7 +241,8 @@ public final class Roles {
         role.version() + 1,
         role.settings(),
         until == null ? role.validUntil() : Long.valueOf(LoginOptions.validUntil(until, context)),
-        or(options.replication(), role.replication()));
+        or(options.replication(), role.replication()),
+        or(options.bypassRowSecurity(), role.bypassRowSecurity()));
   }
 
   private static boolean or(@Nullable Boolean given, boolean otherwise) {

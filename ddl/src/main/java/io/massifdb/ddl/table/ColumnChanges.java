@@ -23,6 +23,7 @@ import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -241,6 +242,11 @@ public final class ColumnChanges {
   /** The column goes with all that needs it: indexes, checks, generated columns, references. */
   private static TableDescriptor without(TableDescriptor table, ColumnDescriptor column) {
     TableDescriptor result = table;
+    for (Definition each : Definition.of(table)) {
+      if (each.isOfPolicy() && each.dependsOn(table.id(), column.id())) {
+        result = Policies.without(each.policy(), result);
+      }
+    }
     for (ColumnDescriptor other : table.columns()) {
       if (reads(other, column)) {
         result = without(result, other);

@@ -19,6 +19,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -42,6 +43,12 @@ final class ColumnTypeChange {
       throw new SqlException(
           SqlState.INVALID_COLUMN_DEFINITION,
           "cannot specify USING when altering type of generated column");
+    }
+    if (Each.any(
+        Dependents.ofColumn(table, column.id(), context.catalog()), Definition::isOfPolicy)) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "cannot alter type of a column used in a policy definition");
     }
     if (!Dependents.ofColumn(table, column.id(), context.catalog()).isEmpty()) {
       throw new SqlException(

@@ -21,6 +21,7 @@ import io.massifdb.ddl.Definitions;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.publication.ReplicatedTables;
 import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.role.Roles;
@@ -212,6 +213,8 @@ public final class TableAlterations {
       case AlterAction.DropConstraint drop ->
           withoutBrokenViews(ConstraintChanges.drop(table, drop, context), table, drop, context);
       case AlterAction.SetTriggerMode set -> Triggers.setMode(table, set, context);
+      case AlterAction.SetRowSecurity set -> Policies.set(table, set, context);
+      case AlterAction.SetViewOptions set -> Policies.set(table, set, context);
       case AlterAction.SetReplicaIdentity set -> ReplicatedTables.setIdentity(table, set, context);
       case AlterAction.ValidateConstraint(var constraint) ->
           ConstraintChanges.validate(table, last(constraint), context);
@@ -269,13 +272,14 @@ public final class TableAlterations {
   private static void requireOfView(TableDescriptor view, AlterAction action) {
     switch (action) {
       case AlterAction.RenameColumn _,
+          AlterAction.SetViewOptions _,
           AlterAction.RenameTo _,
           AlterAction.SetOwner _,
           AlterAction.SetSchema _ -> {}
       // Options of views restrict what may be seen or written, so none can be passed over.
       case AlterAction.SetDefault _, AlterAction.Ignored _ ->
           throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED, "defaults and options of a view cannot be altered");
+              SqlState.FEATURE_NOT_SUPPORTED, "this form of ALTER VIEW is not supported");
       default ->
           throw new SqlException(
               SqlState.WRONG_OBJECT_TYPE, "\"" + view.name() + "\" is not a table");

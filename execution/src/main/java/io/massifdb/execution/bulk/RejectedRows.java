@@ -42,7 +42,7 @@ public final class RejectedRows {
             .map(column -> new Expressions(List.of(ExpressionTree.substitute(column, values))))
             .toList();
     this.generated = new GeneratedColumns(plan.generated(), evaluation);
-    this.constraints = new RowConstraints(table, plan.checks(), context.evaluation());
+    this.constraints = new RowConstraints(table, plan.checks(), context);
   }
 
   /// Null when no row causes this failure again.

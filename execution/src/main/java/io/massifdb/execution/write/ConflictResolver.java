@@ -61,7 +61,7 @@ final class ConflictResolver {
     this.table = plan.table();
     this.context = context;
     this.writer = new RowWriter(table, context.data(), context.evaluation());
-    this.constraints = new RowConstraints(table, plan.checks(), context.evaluation());
+    this.constraints = RowConstraints.afterConflict(table, plan.checks(), context);
     this.arbiters =
         table.indexes().stream()
             .filter(IndexLayout::unique)

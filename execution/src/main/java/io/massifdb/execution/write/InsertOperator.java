@@ -44,7 +44,7 @@ public final class InsertOperator extends WritingOperator {
     this.update = update;
     this.changed = changed;
     this.row = new Expressions(plan.row());
-    this.constraints = new RowConstraints(table, plan.checks(), context.evaluation());
+    this.constraints = new RowConstraints(table, plan.checks(), context);
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());
     this.references =
         new ReferenceWatch(

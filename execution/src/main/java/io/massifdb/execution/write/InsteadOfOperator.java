@@ -37,7 +37,7 @@ public final class InsteadOfOperator extends WritingOperator {
               case PhysicalPlan.Update update -> update.checks();
               case PhysicalPlan.Delete _ -> List.of();
             },
-            context.evaluation());
+            context);
     this.newRow = row == null ? null : new Expressions(row);
   }
 

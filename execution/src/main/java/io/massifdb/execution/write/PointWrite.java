@@ -10,6 +10,7 @@ import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.expression.program.WriteProgram;
@@ -87,7 +88,9 @@ public record PointWrite(
       List<RowCheck> checks,
       @Nullable List<Expression> returning) {
     OldRow old = OldRow.of(input, table);
-    if (old == null || !touchesOnlyPrimary(table, row)) {
+    if (old == null
+        || !touchesOnlyPrimary(table, row)
+        || Each.any(checks, it -> it.query() != null)) {
       return null;
     }
     int width = table.columns().size();

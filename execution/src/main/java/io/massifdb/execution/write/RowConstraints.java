@@ -2,9 +2,16 @@ package io.massifdb.execution.write;
 
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.Executor;
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlException.Subject;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
@@ -12,40 +19,85 @@ import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.planner.plan.RowCheck;
+import io.massifdb.sqlfrontend.bind.CheckKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// NOT NULL and CHECK on new table rows.
+/// Policies, NOT NULL and CHECK on new table rows, in this order.
 public final class RowConstraints {
   private static final int VALUE_CHARACTERS_MAX = 64;
 
   private final TableLayout table;
   private final List<RowCheck> checks;
   private final List<CompiledExpression> conditions = new ArrayList<>();
+  private final ExecutionContext execution;
   private final EvaluationContext context;
 
-  public RowConstraints(TableLayout table, List<RowCheck> checks, EvaluationContext context) {
+  public RowConstraints(TableLayout table, List<RowCheck> checks, ExecutionContext context) {
+    this(table, checks, CheckKind.POLICY_AFTER_CONFLICT, context);
+  }
+
+  private RowConstraints(
+      TableLayout table, List<RowCheck> all, CheckKind others, ExecutionContext execution) {
     this.table = table;
-    this.checks = checks;
-    this.context = context;
+    this.checks = Each.filter(all, it -> it.kind() != others);
+    this.execution = execution;
+    this.context = execution.evaluation();
     for (RowCheck check : checks) {
       conditions.add(Evaluator.compile(check.condition()));
     }
   }
 
+  /// For the rows that ON CONFLICT DO UPDATE makes.
+  static RowConstraints afterConflict(
+      TableLayout table, List<RowCheck> checks, ExecutionContext context) {
+    return new RowConstraints(table, checks, CheckKind.POLICY, context);
+  }
+
   /// @param rows new table rows
   public void test(Batch rows) {
+    testChecks(rows, true);
     for (int i = 0; i < rows.size(); i++) {
       testNotNull(rows, i);
     }
-    for (int c = 0; c < conditions.size(); c++) {
+    testChecks(rows, false);
+  }
+
+  private void testChecks(Batch rows, boolean ofPolicies) {
+    for (int c = 0; c < checks.size(); c++) {
+      RowCheck check = checks.get(c);
+      if (check.kind().isPolicy() != ofPolicies) {
+        continue;
+      }
+      RowCheck.Query query = check.query();
+      if (query != null) {
+        if (findsRow(query, rows)) {
+          throw violation(check, null);
+        }
+        continue;
+      }
       LongVector truth = (LongVector) conditions.get(c).evaluate(rows, context);
       for (int i = 0; i < rows.size(); i++) {
         int row = rows.row(i);
         if (!truth.isNull(row) && !truth.getBoolean(row)) {
-          throw checkViolation(checks.get(c), rows, i);
+          throw violation(check, failingRow(rows, i));
         }
+      }
+    }
+  }
+
+  private boolean findsRow(RowCheck.Query query, Batch rows) {
+    try (RowSpool spool = new RowSpool(Each.map(query.row(), Expression::type), execution)) {
+      spool.append(
+          new Batch(
+              rows.rowCount(),
+              new Expressions(query.row()).evaluate(rows, context),
+              rows.selection(),
+              rows.size()));
+      try (ResultCursor failing =
+          Executor.execute(query.plan(), execution, RowCheck.Query.ROWS, spool)) {
+        return failing.next() != null;
       }
     }
   }
@@ -67,23 +119,26 @@ public final class RowConstraints {
     }
   }
 
-  private SqlException checkViolation(RowCheck check, Batch rows, int i) {
-    if (check.ofView()) {
-      return new SqlException(
-              SqlState.WITH_CHECK_OPTION_VIOLATION,
-              "new row violates check option for view \"" + check.name() + "\"")
-          .withDetail(failingRow(rows, i))
-          .withSubject(new Subject(table.schemaName(), table.name(), null, null));
-    }
-    return new SqlException(
-            SqlState.CHECK_VIOLATION,
-            "new row for relation \""
-                + table.name()
-                + "\" violates check constraint \""
-                + check.name()
-                + "\"")
-        .withDetail(failingRow(rows, i))
-        .withSubject(new Subject(table.schemaName(), table.name(), null, check.name()));
+  private SqlException violation(RowCheck check, @Nullable String detail) {
+    return switch (check.kind()) {
+      case POLICY, POLICY_AFTER_CONFLICT ->
+          new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, check.name());
+      case VIEW ->
+          new SqlException(
+                  SqlState.WITH_CHECK_OPTION_VIOLATION,
+                  "new row violates check option for view \"" + check.name() + "\"",
+                  detail,
+                  null)
+              .withSubject(new Subject(table.schemaName(), table.name(), null, null));
+      case CONSTRAINT ->
+          new SqlException(
+                  SqlState.CHECK_VIOLATION,
+                  "new row for relation \"%s\" violates check constraint \"%s\""
+                      .formatted(table.name(), check.name()),
+                  detail,
+                  null)
+              .withSubject(new Subject(table.schemaName(), table.name(), null, check.name()));
+    };
   }
 
   private String failingRow(Batch rows, int i) {

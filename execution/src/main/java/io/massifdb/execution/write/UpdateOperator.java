@@ -28,7 +28,7 @@ public final class UpdateOperator extends WritingOperator {
     this.stale = new StaleRows(table, context);
     this.targets = targets;
     this.row = new Expressions(plan.row());
-    this.constraints = new RowConstraints(table, plan.checks(), context.evaluation());
+    this.constraints = new RowConstraints(table, plan.checks(), context);
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());
     this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
     this.references =

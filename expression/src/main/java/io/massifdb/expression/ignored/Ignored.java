@@ -10,7 +10,6 @@ public enum Ignored {
   CLUSTER(false, "Rows are always stored in primary key order."),
   CHECKPOINT(false, "A commit is durable when it returns."),
 
-  ROW_SECURITY(false, "MassifDB has no row-level security."),
   RULE(false, "MassifDB has no rules."),
   EXTENSION(false, "The supported functions of this extension are built in."),
   EXPLAIN_OPTION(false, "The plan is printed with the same details either way."),

@@ -244,9 +244,7 @@ public final class DmlPlanner {
       TableDescriptor descriptor, TableLayout table, BoundStatement.NewRow row) {
     List<RowCheck> checks = new ArrayList<>();
     for (BoundStatement.Check check : row.checks()) {
-      Expression condition =
-          queries.translate(check.condition(), publicToLayout(descriptor, table, 0)).getFirst();
-      checks.add(new RowCheck(check.name(), condition, check.ofView()));
+      checks.add(RowChecks.of(check, publicToLayout(descriptor, table, 0), queries));
     }
     return checks;
   }

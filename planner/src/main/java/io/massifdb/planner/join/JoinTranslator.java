@@ -19,6 +19,7 @@ import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Apply;
+import io.massifdb.planner.translate.Barriers;
 import io.massifdb.planner.translate.Leaves;
 import io.massifdb.planner.translate.Piece;
 import io.massifdb.planner.translate.RelTranslator;
@@ -113,7 +114,9 @@ public final class JoinTranslator {
     List<Piece> pieces = new ArrayList<>();
     offset = 0;
     for (int i = 0; i < inputs.size(); i++) {
-      pieces.add(leaf(inputs.get(i), offset, width, carried, own.get(i)));
+      pieces.add(
+          Barriers.joined(
+              leaf(inputs.get(i), offset, width, carried, own.get(i)), inputs.get(i), open));
       offset += inputs.get(i).getRowType().getFieldCount();
     }
     Piece whole = RelTranslator.filtered(order.order(pieces, open), constant);
@@ -251,7 +254,13 @@ public final class JoinTranslator {
                 .shifted(0, width)
             : leaf(join.getLeft(), 0, width, carried, leftOwn);
     Piece right = leaf(join.getRight(), leftWidth, width, carried, rightOwn);
-    Piece joined = joins.join(narrowed, left, right, open, join.getHints().contains(MAY_REPEAT));
+    Piece joined =
+        joins.join(
+            narrowed,
+            Barriers.joined(left, join.getLeft(), open),
+            Barriers.joined(right, join.getRight(), open),
+            open,
+            join.getHints().contains(MAY_REPEAT));
     Piece own = kind.showsRight() ? joined : truncated(joined, leftWidth);
     Piece whole = RelTranslator.filtered(own, above);
     return first == null ? whole : first.of(whole);

@@ -3,6 +3,7 @@ package io.massifdb.planner.metadata;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.planner.Statistics;
 import io.massifdb.planner.statistics.ColumnStatistics;
+import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Correlate;
@@ -36,7 +37,7 @@ final class ColumnSources {
           project.getProjects().get(column) instanceof RexInputRef source
               ? column(project.getInput(), source.getIndex())
               : null;
-      case Filter _, Sort _ -> column(node.getInput(0), column);
+      case Filter _, Sort _, SecurityBarrier _ -> column(node.getInput(0), column);
       case Aggregate aggregate when column < aggregate.getGroupCount() ->
           column(aggregate.getInput(), aggregate.getGroupSet().nth(column));
       case Join _, Correlate _ -> {

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.algebra.Volatility;
 import io.massifdb.planner.translate.RelTypes;
+import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -44,6 +45,7 @@ final class Keys implements BuiltInMetadata.ColumnUniqueness.Handler {
     return switch (node.stripped()) {
       case TableScan scan -> isKey(scan.getTable().unwrap(TableDescriptor.class), columns);
       case Filter filter -> isKey(filter.getInput(), columns.union(fixed(filter.getCondition())));
+      case SecurityBarrier barrier -> isKey(barrier.getInput(), columns);
       case Project project -> isKey(project.getInput(), sources(project, columns));
       case Aggregate aggregate ->
           aggregate.getGroupSets().size() == 1

@@ -1,8 +1,34 @@
 package io.massifdb.planner.plan;
 
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.bind.CheckKind;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
-/// A CHECK constraint: boolean over the table row, must not be false.
+/// A condition over a new table row, which must not be false.
 ///
-/// @param ofView whether it is the CHECK OPTION of the view of this name
-public record RowCheck(String name, Expression condition, boolean ofView) {}
+/// @param name of the constraint or the view; for a policy the message of the error
+/// @param query null unless the condition has sub-queries; then it decides, and `condition` is
+///   false
+public record RowCheck(String name, Expression condition, CheckKind kind, @Nullable Query query) {
+  /// Reads new rows as the stored rows [#ROWS], and delivers those that fail.
+  ///
+  /// @param row makes such a row of a table row
+  public record Query(List<Expression> row, PhysicalPlan plan) {
+    public static final String ROWS = "new rows";
+  }
+
+  /// The same check over renumbered columns.
+  public RowCheck mapColumns(IntUnaryOperator places) {
+    return new RowCheck(
+        name,
+        ExpressionTree.mapColumns(condition, places),
+        kind,
+        query == null
+            ? null
+            : new Query(
+                Each.map(query.row(), it -> ExpressionTree.mapColumns(it, places)), query.plan()));
+  }
+}

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
+import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -31,9 +32,17 @@ final class LateLocks {
   private final RelNode rest;
 
   LateLocks(RelNode top, Leaves leaves) {
+    this(top, top instanceof Join || top instanceof Correlate, leaves);
+  }
+
+  private LateLocks(RelNode top, boolean late, Leaves leaves) {
     this.leaves = leaves;
-    this.rest =
-        top instanceof Join || top instanceof Correlate ? without(top, column -> column) : top;
+    this.rest = late ? without(top, column -> column) : top;
+  }
+
+  /// For conditions that are tested above the barrier, and before the locks are taken.
+  static LateLocks below(SecurityBarrier barrier, Leaves leaves) {
+    return new LateLocks(barrier.getInput(), true, leaves);
   }
 
   boolean isEmpty() {
@@ -72,7 +81,7 @@ final class LateLocks {
     }
     List<RelNode> inputs =
         switch (node) {
-          case Join _, Correlate _, Filter _ -> sideBySide(node, shown);
+          case Join _, Correlate _, Filter _, SecurityBarrier _ -> sideBySide(node, shown);
           case Project project when !project.containsOver() ->
               List.of(without(project.getInput(), column -> through(project, column, shown)));
           default -> node.getInputs();

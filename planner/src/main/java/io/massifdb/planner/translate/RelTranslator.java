@@ -34,6 +34,7 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.Recursion;
 import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
+import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import io.massifdb.sqlfrontend.algebra.SharedScan;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -183,6 +184,8 @@ public final class RelTranslator {
       return locks.above(translate(locks.rest(), locks.withKeys(needed), conditions));
     }
     return switch (node) {
+      case SecurityBarrier barrier ->
+          Barriers.translate(barrier, needed, conditions, null, this, leaves);
       case Gate gate -> filtered(gate(gate), conditions);
       case Filter filter -> translate(filter.getInput(), needed, with(filter, conditions));
       case Project project -> project(project, needed, conditions, null);
@@ -236,6 +239,8 @@ public final class RelTranslator {
                   needed,
                   conditions,
                   new FirstRows(keys(sort), first.limit(), first.offset())));
+      case SecurityBarrier barrier ->
+          Barriers.translate(barrier, needed, conditions, first, this, leaves);
       case Filter filter -> first(filter.getInput(), needed, with(filter, conditions), first);
       case Project project when !project.containsOver() ->
           project(project, needed, conditions, first);

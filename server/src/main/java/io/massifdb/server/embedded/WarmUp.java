@@ -58,6 +58,7 @@ final class WarmUp {
                 List.of(),
                 PlannerSettings.DEFAULT,
                 null,
+                null,
                 Variables.NONE);
   }
 

@@ -36,7 +36,20 @@ public final class AccessCheck {
             now.schema(schemaId)
                 .or(() -> catalog.schema(schemaId))
                 .ifPresent(schema -> requireUsage(schema, user));
+        case Access.OnPolicies _ -> {} // the plan holds them
         case Access.OnRelation onRelation -> requireOne(onRelation, catalog, now, user);
+      }
+    }
+  }
+
+  /** Refuses a plan that policies restrict, as {@code row_security = off} asks. */
+  public static void requireAllRows(List<Access> accesses) {
+    for (Access access : accesses) {
+      if (access instanceof Access.OnPolicies it && it.apply()) {
+        throw Authorizer.refusal(
+            "query would be affected by row-level security policy for table \""
+                + it.tableName()
+                + "\"");
       }
     }
   }

@@ -212,6 +212,8 @@ public final class Authorizer {
       case Statement.DefineType define -> new Requires(role -> role.defineType(define.change()));
       case Statement.DefineTrigger define ->
           new Requires(role -> role.defineTrigger(define.change()));
+      case Statement.DefinePolicy define ->
+          new Requires(role -> role.ownRelation(define.change().table()));
       case Statement.DefinePublication define ->
           new Requires(role -> role.publications().check(define.change()));
       case Statement.ConfigureZone zone -> new Requires(role -> role.configureZone(zone));

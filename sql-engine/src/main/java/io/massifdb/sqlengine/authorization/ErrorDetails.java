@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Removes row values from the detail of a constraint error unless the role may read every column
- * that the detail shows. If the columns cannot be determined, the values are removed.
+ * that the detail shows, and every row. If the columns cannot be determined, the values are
+ * removed.
  */
 public final class ErrorDetails {
   private ErrorDetails() {}
@@ -86,7 +88,8 @@ public final class ErrorDetails {
   }
 
   private static boolean mayRead(TableDescriptor table, List<Integer> columnIds, Rights rights) {
-    return columnIds.stream().allMatch(id -> rights.mayOnColumn("select", table, id));
+    return !RowSecurity.restricts(table, rights)
+        && columnIds.stream().allMatch(id -> rights.mayOnColumn("select", table, id));
   }
 
   private static boolean isStillReferenced(SqlException error) {

@@ -347,7 +347,7 @@ final class Requirements {
     SqlIdentifier name = comment.name();
     switch (comment.objectKind()) {
       case "table", "view", "materialized view", "sequence" -> ownRelation(name);
-      case "column", "trigger", "constraint" -> {
+      case "column", "policy", "trigger", "constraint" -> {
         if (!name.isSimple()) {
           ownRelation(name.skipLast(1));
         }

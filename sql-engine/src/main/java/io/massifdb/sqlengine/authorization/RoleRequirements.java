@@ -28,6 +28,9 @@ final class RoleRequirements {
     if (Boolean.TRUE.equals(options.replication())) {
       throw refusal("must be superuser to create replication users");
     }
+    if (Boolean.TRUE.equals(options.bypassRowSecurity())) {
+      throw refusal("must be superuser to create bypassrls users");
+    }
     grantNoSuperuser(options);
   }
 
@@ -47,6 +50,9 @@ final class RoleRequirements {
     alterSettings(alter.name());
     if (alter.options().replication() != null) {
       throw refusal("must be superuser to alter replication roles or change replication attribute");
+    }
+    if (alter.options().bypassRowSecurity() != null) {
+      throw refusal("must be superuser to change bypassrls attribute");
     }
     if (!rights.mayCreateRoles() && !isPasswordOnly(alter.options())) {
       throw refusal("permission denied");

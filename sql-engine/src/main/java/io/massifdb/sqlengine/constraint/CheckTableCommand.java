@@ -186,7 +186,8 @@ public final class CheckTableCommand {
             session.databaseId(),
             session.searchPath().all(),
             List.of(),
-            SETTINGS);
+            SETTINGS,
+            null);
     PlannedStatement planned =
         transaction.hasOwnSchemaChanges()
             ? plan(sql, catalog)
@@ -204,6 +205,7 @@ public final class CheckTableCommand {
             session.searchPath().all(),
             List.of(),
             SETTINGS,
+            null,
             null,
             Variables.NONE);
   }

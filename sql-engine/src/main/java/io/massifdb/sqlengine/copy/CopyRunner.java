@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.copy;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.ddl.Names;
@@ -81,6 +82,13 @@ public final class CopyRunner {
     String text = sql.toString();
     PlannedStatement plan = executor.plans().of(text, types);
     executor.requireRights(plan);
+    if (RowSecurity.restricts(table, session.user().rights())) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "COPY FROM not supported with row-level security",
+          null,
+          "Use INSERT statements instead.");
+    }
     if (!(plan.plan() instanceof PhysicalPlan.Insert insert)) {
       throw new AssertionError("an INSERT is planned as " + plan.plan());
     }

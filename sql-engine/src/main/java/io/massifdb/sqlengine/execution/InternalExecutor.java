@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.execution;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
@@ -65,11 +66,18 @@ public final class InternalExecutor {
 
   public long runUnwatched(String sql, Arguments arguments, CatalogSnapshot catalog) {
     transaction.ensure();
+    return runUnwatched(plans.under(catalog, sql, arguments.types()), arguments);
+  }
+
+  /** Runs a statement that holds a query of the user's, under his policies. */
+  public long runUnwatched(String sql, Arguments arguments, CatalogSnapshot catalog, Rights user) {
+    transaction.ensure();
+    return runUnwatched(plans.under(catalog, sql, arguments.types(), user), arguments);
+  }
+
+  private long runUnwatched(PlannedStatement plan, Arguments arguments) {
     try (ResultCursor cursor =
-        executor.open(
-            plans.under(catalog, sql, arguments.types()),
-            executor.evaluation(arguments.values()),
-            /* guards= */ false)) {
+        executor.open(plan, executor.evaluation(arguments.values()), /* guards= */ false)) {
       cursor.drain();
       return cursor.rowCount();
     }
@@ -108,7 +116,9 @@ public final class InternalExecutor {
   private ResultCursor open(String sql, KeyMatch match, ReferenceEvents events) {
     StoredRows stored = match.stored();
     PlannedStatement plan =
-        stored == null ? plans.of(sql, match.parameterTypes()) : plans.over(stored, sql);
+        stored == null
+            ? plans.withoutPolicies(sql, match.parameterTypes())
+            : plans.over(stored, sql);
     ExecutionContext context =
         executor.beginGuarding(plan, match.parameters()).withReferences(events);
     return stored == null

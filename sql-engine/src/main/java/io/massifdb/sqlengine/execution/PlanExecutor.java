@@ -15,6 +15,7 @@ import io.massifdb.execution.write.PostponedWrites;
 import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -119,6 +120,10 @@ public final class PlanExecutor {
     Rights rights = session.user().rights();
     AccessCheck.requireOwnTemporary(
         accesses, catalog, session.searchPath().temporarySchema(), rights);
+    if (Each.any(accesses, Access.OnPolicies.class::isInstance)
+        && session.settings().get("row_security").equals("off")) {
+      AccessCheck.requireAllRows(accesses);
+    }
     AccessCheck.require(accesses, catalog, now, rights);
   }
 

@@ -11,6 +11,7 @@ import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.metrics.Metrics;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,11 +57,26 @@ public final class PlanCache {
       long databaseId,
       List<String> searchPath,
       List<@Nullable SqlType> parameterTypes,
-      PlannerSettings settings) {
+      PlannerSettings settings,
+      @Nullable Viewer viewer) {
+    /** Where the plans lie that are the same for every role. */
+    Key shared() {
+      return viewer == null || viewer.readsPast()
+          ? this
+          : new Key(sql, databaseId, searchPath, parameterTypes, settings, null);
+    }
+
+    Key of(PlannedStatement plan) {
+      return plan.isPersonal() ? this : shared();
+    }
+
     /** The rest is nearly always the same, and dear to hash. */
     @Override
     public int hashCode() {
-      return sql.hashCode() * 31 + Long.hashCode(databaseId) + searchPath.hashCode();
+      return sql.hashCode() * 31
+          + Long.hashCode(databaseId)
+          + searchPath.hashCode()
+          + Objects.hashCode(viewer);
     }
   }
 
@@ -77,20 +93,29 @@ public final class PlanCache {
 
   public PlannedStatement get(
       Key key, CatalogSnapshot catalog, Supplier<PlannedStatement> planner) {
-    PlannedStatement known = plans.getIfPresent(key);
+    PlannedStatement common = plans.getIfPresent(key.shared());
+    PlannedStatement known = common != null ? common : plans.getIfPresent(key);
     PlannedStatement valid = known == null ? null : known.in(catalog);
     metrics.planCacheLookup(valid != null);
     if (valid == null) {
       valid = planner.get();
     }
     if (known == null || known.catalogVersion() != valid.catalogVersion()) {
-      plans.put(key, valid);
+      if (common != null && valid.isPersonal()) {
+        plans.invalidate(key.shared());
+      }
+      plans.put(key.of(valid), valid);
     }
     return valid;
   }
 
   /** The plan for all statements of the shape; null when there is none yet, or cannot be. */
   @Nullable PlannedStatement ofShape(Key key, CatalogSnapshot catalog) {
+    PlannedStatement common = knownShape(key.shared(), catalog);
+    return common != null ? common : knownShape(key, catalog);
+  }
+
+  private @Nullable PlannedStatement knownShape(Key key, CatalogSnapshot catalog) {
     if (!(shapes.getIfPresent(key) instanceof Shape.Known(PlannedStatement plan))) {
       return null;
     }
@@ -113,7 +138,8 @@ public final class PlanCache {
    * @param planner plans the shape
    */
   void learnShape(
-      Key key, int constants, PlannedStatement planned, Supplier<PlannedStatement> planner) {
+      Key asked, int constants, PlannedStatement planned, Supplier<PlannedStatement> planner) {
+    Key key = asked.of(planned);
     switch (shapes.getIfPresent(key)) {
       case null ->
           shapes.put(key, new Shape.Seen(planned.columns(), planned.catalogVersion(), constants));
@@ -135,6 +161,7 @@ public final class PlanCache {
           shaped.columns().equals(planned.columns())
               && seen.columns().equals(planned.columns())
               && shaped.readOnly() == planned.readOnly()
+              && shaped.isPersonal() == planned.isPersonal()
               && !readsPartialIndex(planned.plan())
               && agree(key.parameterTypes(), shaped.parameterTypes());
       return same ? new Shape.Known(shaped) : new Shape.Unfit();

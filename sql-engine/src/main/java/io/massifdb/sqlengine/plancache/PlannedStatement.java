@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.plancache;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.execution.write.PointWrite;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -66,6 +67,11 @@ public record PlannedStatement(
             accesses,
             plainReads)
         : null;
+  }
+
+  /** Whether it meets row-level security, and so holds only for the role that it was made for. */
+  public boolean isPersonal() {
+    return Each.any(accesses, Access.OnPolicies.class::isInstance);
   }
 
   /** A query does even without columns; a change only with RETURNING. */

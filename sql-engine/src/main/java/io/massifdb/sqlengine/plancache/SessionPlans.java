@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.plancache;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
@@ -81,7 +82,8 @@ public final class SessionPlans {
 
   /** Of a statement of our own that reads the rows; such plans are not kept. */
   public PlannedStatement over(StoredRows rows, String sql) {
-    return planTree(SqlParser.parseOne(sql), key(sql, List.of()), transaction.catalog(), rows);
+    return planTree(
+        SqlParser.parseOne(sql), key(sql, List.of(), Viewer.SERVER), transaction.catalog(), rows);
   }
 
   /** Under a catalog that need not be the transaction's; such plans are not kept. */
@@ -91,7 +93,20 @@ public final class SessionPlans {
 
   public PlannedStatement under(
       CatalogSnapshot catalog, String sql, List<@Nullable SqlType> types) {
-    return plan(key(sql, types), catalog);
+    return plan(key(sql, types, Viewer.SERVER), catalog);
+  }
+
+  /** The same for a statement that holds a user's query, to which his policies apply. */
+  public PlannedStatement under(
+      CatalogSnapshot catalog, String sql, List<@Nullable SqlType> types, Rights user) {
+    return plan(key(sql, types, Viewer.of(user, false)), catalog);
+  }
+
+  /** Of a statement of our own that keeps a constraint, and so must see all rows. */
+  public PlannedStatement withoutPolicies(String sql, List<@Nullable SqlType> types) {
+    CatalogSnapshot catalog = transaction.catalog();
+    PlanCache.Key key = key(sql, types, Viewer.SERVER);
+    return cached(key, catalog, () -> plan(key, catalog));
   }
 
   /** What is planned meanwhile may use these names. Such plans are not shared. */
@@ -134,7 +149,9 @@ public final class SessionPlans {
                 && kept.plan().in(catalog) != null);
     if (!holds
         || !kept.role.equals(session.user().current())
-        || !kept.key.equals(key(kept.key.sql(), kept.key.parameterTypes()))) {
+        || !kept.key
+            .of(kept.plan())
+            .equals(key(kept.key.sql(), kept.key.parameterTypes()).of(kept.plan()))) {
       return false;
     }
     kept.catalog = catalog;
@@ -167,8 +184,22 @@ public final class SessionPlans {
   }
 
   private PlanCache.Key key(String sql, List<@Nullable SqlType> given) {
+    return key(sql, given, Viewer.of(session.user().rights(), transaction.readsPast()));
+  }
+
+  private @Nullable Rights rightsOf(@Nullable Viewer viewer) {
+    if (viewer == null || viewer.equals(Viewer.SERVER)) {
+      return null;
+    }
+    Rights own = session.user().rights();
+    return own.user().equals(viewer.role())
+        ? own
+        : Rights.of(own.catalog(), viewer.role(), viewer.unrestricted());
+  }
+
+  private PlanCache.Key key(String sql, List<@Nullable SqlType> given, Viewer viewer) {
     return new PlanCache.Key(
-        sql, session.databaseId(), session.searchPath().all(), given, limits());
+        sql, session.databaseId(), session.searchPath().all(), given, limits(), viewer);
   }
 
   private PlannerSettings limits() {
@@ -232,6 +263,7 @@ public final class SessionPlans {
                     key.searchPath(),
                     key.parameterTypes(),
                     key.settings(),
+                    rightsOf(key.viewer()),
                     given,
                     variables);
     PlannedStatement plan =

@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.execution.write.PointWrite;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Limits;
@@ -56,6 +57,7 @@ public final class StatementPlanner {
   }
 
   /**
+   * @param user whose policies apply; null for none
    * @param given rows that the caller will hand to the executor
    */
   public PlannedStatement plan(
@@ -65,13 +67,15 @@ public final class StatementPlanner {
       List<String> searchPath,
       List<@Nullable SqlType> parameterTypes,
       PlannerSettings settings,
+      @Nullable Rights user,
       @Nullable StoredRows given,
       Variables variables) {
     CatalogDependencies dependencies = new CatalogDependencies();
     CatalogSnapshot asked = catalog.noting(dependencies);
     BindContext context =
         new BindContext(asked, databaseId, searchPath, systemTables, parameterTypes, given)
-            .withVariables(variables);
+            .withVariables(variables)
+            .withUser(user);
     try (Span _ = Span.child("plan")) {
       return casts(asked, databaseId)
           .during(() -> plan(parsed, context, dependencies, new Planner(settings)));

@@ -4,6 +4,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.DdlStatements;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.Reindexing;
+import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.publication.Publications;
 import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.ddl.zone.ZoneChanges;
@@ -46,6 +47,7 @@ final class DdlDispatcher {
       }
       case Statement.RefreshMaterializedView refresh -> DdlStatements.refresh(refresh, context);
       case Statement.DefineType define -> DdlStatements.defineType(define, context);
+      case Statement.DefinePolicy define -> Policies.define(define.change(), context);
       case Statement.DefinePublication define -> Publications.define(define.change(), context);
       case Statement.CreateIndex create -> DdlStatements.createIndex(create, context);
       case Statement.DefineTrigger define -> Triggers.define(define.change(), context);

@@ -17,6 +17,7 @@ import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.bind.Access;
 import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -77,20 +78,26 @@ final class DdlRows {
     long rows = -1;
     for (TableDescriptor table : transaction.catalog().tablesChangedSince(before)) {
       if (before.table(table.id()).isEmpty()) {
-        rows = insertRows(table, create.querySql(), arguments);
+        rows =
+            insertRows(
+                table, create.querySql(), arguments, contexts.of(transaction.catalog()).rights());
       }
     }
     return rows;
   }
 
   /** Fills a table from a query; the INSERT sees a materialized view as a table. */
-  private long insertRows(TableDescriptor table, String querySql, Arguments arguments) {
+  private long insertRows(
+      TableDescriptor table, String querySql, Arguments arguments, Rights reader) {
     String columns =
         table.visibleColumns().stream()
             .map(column -> Names.quoted(column.name()))
             .collect(Collectors.joining(", ", " (", ") "));
     return ownStatements.runUnwatched(
-        "INSERT INTO " + qualified(table.id()) + columns + querySql, arguments, asTable(table));
+        "INSERT INTO " + qualified(table.id()) + columns + querySql,
+        arguments,
+        asTable(table),
+        reader);
   }
 
   private CatalogSnapshot asTable(TableDescriptor table) {
@@ -109,14 +116,15 @@ final class DdlRows {
     String sql = view.viewSql();
     if (statement.withData() && sql != null) {
       CatalogSnapshot catalog = transaction.catalog();
+      Rights owner = Rights.of(catalog, view.owner(), /* trusted= */ true);
       AccessCheck.require(
-          executor.plans().under(catalog, sql).accesses().stream()
+          executor.plans().under(catalog, sql, List.of(), owner).accesses().stream()
               .filter(Access.OnRelation.class::isInstance)
               .toList(),
           catalog,
           catalog,
-          Rights.of(catalog, view.owner(), /* trusted= */ true));
-      return insertRows(view, sql, arguments);
+          owner);
+      return insertRows(view, sql, arguments, owner);
     }
     return -1;
   }

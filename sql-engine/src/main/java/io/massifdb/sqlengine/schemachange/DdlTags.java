@@ -20,6 +20,7 @@ final class DdlTags {
       case Statement.CreateIndex _ -> "CREATE INDEX";
       case Statement.CreateView _ -> "CREATE VIEW";
       case Statement.DefineType define -> define.change().tag();
+      case Statement.DefinePolicy define -> define.change().tag();
       case Statement.DefinePublication define -> define.change().tag();
       case Statement.DefineTrigger define -> define.change().tag();
       case Statement.CreateSchema _ -> "CREATE SCHEMA";

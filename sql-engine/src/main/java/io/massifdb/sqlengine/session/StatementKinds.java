@@ -27,6 +27,7 @@ public final class StatementKinds {
           Statement.CreateView _,
           Statement.DefineType _,
           Statement.DefineTrigger _,
+          Statement.DefinePolicy _,
           Statement.DefinePublication _,
           Statement.RefreshMaterializedView _,
           Statement.CreateSchema _,

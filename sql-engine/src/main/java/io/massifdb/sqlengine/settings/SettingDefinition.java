@@ -172,7 +172,13 @@ public record SettingDefinition(
         "Longest idle time in a transaction, after which the session ends; 0 = none");
     define("check_function_bodies", Kind.BOOLEAN, "on", false, null, "No effect");
     define("synchronize_seqscans", Kind.BOOLEAN, "on", false, null, "No effect");
-    define("row_security", Kind.BOOLEAN, "on", false, null, "No effect");
+    define(
+        "row_security",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "When off, a statement that policies would restrict fails");
     define("synchronous_commit", Kind.TEXT, "on", false, null, "Commits are always durable");
     define("xmloption", Kind.TEXT, "content", false, null, "No effect");
     define("default_tablespace", Kind.TEXT, "", false, null, "No effect");

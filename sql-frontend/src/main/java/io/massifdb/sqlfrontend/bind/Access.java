@@ -12,6 +12,11 @@ public sealed interface Access {
   record OnRelation(long relationId, String privilege, int columnId, @Nullable String owner)
       implements Access {}
 
+  /// A table has row-level security, so the plan holds only for the role that it was made for.
+  ///
+  /// @param apply whether its policies restrict the statement
+  record OnPolicies(long tableId, String tableName, boolean apply) implements Access {}
+
   /// A schema is named, or searched: that takes USAGE.
   record OnSchema(long schemaId) implements Access {}
 

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.system.SystemTables;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///   pg_catalog comes first unless it is named
 /// @param parameterTypes the types that the client gave for `$1`, `$2` …; null where it left the
 ///   choice to us; may be shorter than the number of parameters
+/// @param user whose policies apply; null where none do, as in a definition
 /// @param stored rows that the caller will hand to the executor
 /// @param variables of the routine in which the statement stands
 public record BindContext(
@@ -25,7 +27,8 @@ public record BindContext(
     SystemTables systemTables,
     List<@Nullable SqlType> parameterTypes,
     @Nullable StoredRows stored,
-    Variables variables) {
+    Variables variables,
+    @Nullable Rights user) {
 
   // Not compact: other modules would not see the nullness of its parameters.
   public BindContext(
@@ -35,13 +38,15 @@ public record BindContext(
       SystemTables systemTables,
       List<@Nullable SqlType> parameterTypes,
       @Nullable StoredRows stored,
-      Variables variables) {
+      Variables variables,
+      @Nullable Rights user) {
     this.catalog = catalog;
     this.databaseId = databaseId;
     this.searchPath = List.copyOf(searchPath);
     this.systemTables = systemTables;
     this.parameterTypes = Collections.unmodifiableList(new ArrayList<>(parameterTypes));
     this.stored = stored;
+    this.user = user;
     this.variables = variables;
   }
 
@@ -53,12 +58,20 @@ public record BindContext(
       SystemTables systemTables,
       List<@Nullable SqlType> parameterTypes,
       @Nullable StoredRows stored) {
-    this(catalog, databaseId, searchPath, systemTables, parameterTypes, stored, Variables.NONE);
+    this(
+        catalog,
+        databaseId,
+        searchPath,
+        systemTables,
+        parameterTypes,
+        stored,
+        Variables.NONE,
+        null);
   }
 
   public BindContext withVariables(Variables names) {
     return new BindContext(
-        catalog, databaseId, searchPath, systemTables, parameterTypes, stored, names);
+        catalog, databaseId, searchPath, systemTables, parameterTypes, stored, names, user);
   }
 
   /// Without parameters.
@@ -72,6 +85,12 @@ public record BindContext(
   }
 
   public BindContext withParameterTypes(List<@Nullable SqlType> types) {
-    return new BindContext(catalog, databaseId, searchPath, systemTables, types, stored, variables);
+    return new BindContext(
+        catalog, databaseId, searchPath, systemTables, types, stored, variables, user);
+  }
+
+  public BindContext withUser(@Nullable Rights other) {
+    return new BindContext(
+        catalog, databaseId, searchPath, systemTables, parameterTypes, stored, variables, other);
   }
 }

@@ -68,8 +68,8 @@ public sealed interface BoundStatement {
   /// The value of a generated column.
   record Generated(ColumnDescriptor column, RowExpressions value) {}
 
-  /// A check constraint, or the condition of a view WITH CHECK OPTION.
-  record Check(String name, boolean ofView, RowExpressions condition) {}
+  /// @param name of the constraint or the view; for a policy the message of the error
+  record Check(String name, CheckKind kind, RowExpressions condition) {}
 
   /// ON CONFLICT.
   ///

@@ -162,6 +162,9 @@ public final class Deparser {
     Printer printer =
         new Printer(
             style, resolutions, layout, objects, new Literals(style, objects, spelling), retyped);
+    if (definition.isOfPolicy()) {
+      printer.entries.belongTo(definition.owner().name());
+    }
     try {
       Printed printed =
           tree instanceof QueryExpr query
@@ -237,6 +240,7 @@ public final class Deparser {
           case GENERATED ->
               binder.expression(tree, Clause.GENERATED, table, table.column(definition.number()));
           case INDEXED -> binder.expression(tree, Clause.INDEX, table, null);
+          case POLICY_USING, POLICY_CHECK -> binder.expression(tree, Clause.POLICY, table, null);
           case CHECK -> binder.expression(tree, Clause.CHECK, table, null);
           case QUERY, TRIGGER, PARAMETER_DEFAULT, ROUTINE, DOMAIN_DEFAULT, DOMAIN_CHECK ->
               throw new AssertionError(definition.kind());

@@ -38,12 +38,19 @@ final class EntryNames {
 
   private final Set<String> taken = new HashSet<>();
   private final Deque<List<String>> levels = new ArrayDeque<>();
+  private String ownRow = "";
   private int unnamed;
 
   EntryNames(boolean stores, Resolutions resolutions, ObjectTexts objects) {
     this.objects = objects;
     this.stores = stores;
     this.resolutions = resolutions;
+  }
+
+  /// The expression belongs to this table, and its sub-queries may read the table's row.
+  void belongTo(String table) {
+    ownRow = stores ? StoredText.OUTER_ROW : table;
+    taken.add(table);
   }
 
   /// A query with this FROM begins.
@@ -115,7 +122,10 @@ final class EntryNames {
   String of(RangeEntry entry) {
     FromItem item = entry.item();
     String name = item == null ? null : names.get(item);
-    return Printer.name(name != null ? name : stores ? StoredText.OWN_ROW : entry.name());
+    return Printer.name(
+        name != null
+            ? name
+            : !stores ? entry.name() : levels.isEmpty() ? StoredText.OWN_ROW : ownRow);
   }
 
   RangeEntry entry(FromItem item) {
@@ -188,7 +198,8 @@ final class EntryNames {
       Heading.Origin origin = column.origin();
       return origin == null
           ? column.name().equals("value") ? "VALUE" : Printer.name(column.name())
-          : stores ? StoredText.column(origin.columnId()) : Printer.name(column.name());
+          : (levels.isEmpty() ? "" : Printer.name(ownRow) + ".")
+              + (stores ? StoredText.column(origin.columnId()) : Printer.name(column.name()));
     }
     String entry = names.get(item);
     if (entry != null) {

@@ -46,6 +46,7 @@ final class AlterParser {
       case "database" -> database();
       case "range" -> new ZoneParser(statements).alterRange();
       case "sequence" -> sequence();
+      case "policy" -> new PolicyParser(statements).alter();
       case "publication" -> new PublicationParser(statements).alter();
       case "role", "user", "group" -> new RoleParser(statements).alter();
       case "trigger" -> new TriggerParser(statements).alter();
@@ -60,14 +61,7 @@ final class AlterParser {
         yield new Statement.AlterLargeObject(oid, new RoleParser(statements).role());
       }
       case "default" -> new UtilityParser(statements).grantByDefault();
-      case "system",
-          "function",
-          "procedure",
-          "extension",
-          "language",
-          "operator",
-          "policy",
-          "subscription" ->
+      case "system", "function", "procedure", "extension", "language", "operator", "subscription" ->
           throw in.unsupported("ALTER " + word.value.toUpperCase(java.util.Locale.ROOT), word);
       default -> throw in.syntaxError(word);
     };
@@ -126,7 +120,10 @@ final class AlterParser {
     }
     List<AlterAction> actions = new ArrayList<>();
     do {
-      actions.add(action());
+      PolicyParser security = new PolicyParser(statements);
+      AlterAction own = security.tableSwitch();
+      own = own != null ? own : security.viewOptions(kind == ObjectKind.VIEW);
+      actions.add(own != null ? own : action());
       // The options of an identity follow each other without commas.
       int first = actions.size() - 1;
       while (actions.getLast() instanceof AlterAction.SetIdentity set
@@ -187,9 +184,6 @@ final class AlterParser {
       }
       case "replica" -> new PublicationParser(statements).replicaIdentity();
       case "reset", "cluster", "enable", "disable" -> {
-        if (first.is("enable") && in.word(1, "row")) {
-          throw in.unsupported("row-level security", first);
-        }
         statements.ignored.tableAction(first);
         yield new AlterAction.Ignored(in.textSince(first));
       }

@@ -90,6 +90,7 @@ final class DdlParser {
       case "collation" -> new CollationParser(statements).create();
       case "trigger", "constraint" -> new TriggerParser(statements).create(orReplace);
       case "extension" -> createExtension();
+      case "policy" -> new PolicyParser(statements).create();
       case "publication" -> new PublicationParser(statements).create();
       case "function",
           "procedure",
@@ -97,7 +98,6 @@ final class DdlParser {
           "aggregate",
           "operator",
           "language",
-          "policy",
           "subscription",
           "server",
           "foreign",
@@ -236,11 +236,6 @@ final class DdlParser {
     Map<String, String> options = in.accept(WITH) ? options() : Map.of();
     in.expect(AS);
     SqlToken first = in.peek(1);
-    for (String promise : List.of("security_invoker", "security_barrier")) {
-      if (!Set.of("false", "off", "0").contains(options.getOrDefault(promise, "off"))) {
-        throw in.unsupported(promise, first);
-      }
-    }
     options.keySet().stream()
         .filter(option -> !VIEW_OPTIONS.contains(option))
         .forEach(
@@ -252,7 +247,14 @@ final class DdlParser {
       query = (Query) SqlParser.parseOne(text).statement();
     }
     return new Statement.CreateView(
-        name, temporary, orReplace, columns, query, text, checkOption(options));
+        name,
+        temporary,
+        orReplace,
+        columns,
+        query,
+        text,
+        checkOption(options),
+        PolicyParser.securityOf(options));
   }
 
   /// What a recursive view is short for.
@@ -332,6 +334,9 @@ final class DdlParser {
     if (word.is("type") || word.is("domain")) {
       return new TypeParser(statements).drop(word.is("domain"));
     }
+    if (word.is("policy")) {
+      return new PolicyParser(statements).drop();
+    }
     if (word.is("publication")) {
       return new PublicationParser(statements).drop();
     }
@@ -363,7 +368,7 @@ final class DdlParser {
           case "routine" -> ObjectKind.ROUTINE;
           case "aggregate" -> ObjectKind.AGGREGATE;
           case "extension" -> ObjectKind.EXTENSION;
-          case "rule", "owned", "language", "policy" ->
+          case "rule", "owned", "language" ->
               throw in.unsupported("DROP " + word.value.toUpperCase(java.util.Locale.ROOT), word);
           default -> throw in.syntaxError(word);
         };

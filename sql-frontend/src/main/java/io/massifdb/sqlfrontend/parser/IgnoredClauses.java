@@ -20,7 +20,15 @@ import org.jspecify.annotations.Nullable;
 /// Reads the clauses that have no effect, and collects the notices of one statement.
 final class IgnoredClauses {
   private static final Set<String> STORED_COMMENTS =
-      Set.of("table", "view", "materialized view", "column", "index", "trigger", "constraint");
+      Set.of(
+          "policy",
+          "table",
+          "view",
+          "materialized view",
+          "column",
+          "index",
+          "trigger",
+          "constraint");
 
   private final StatementParser statements;
   private final QueryParser in;
@@ -118,10 +126,6 @@ final class IgnoredClauses {
   }
 
   private void enableOrDisable(SqlToken verb) throws ParseException {
-    if (in.accept("row", "level")) {
-      in.expect("security");
-      return; // only DISABLE comes here, and it holds
-    }
     if (!in.accept("replica")) {
       in.accept("always");
     }

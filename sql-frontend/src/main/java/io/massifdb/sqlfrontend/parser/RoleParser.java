@@ -3,7 +3,6 @@ package io.massifdb.sqlfrontend.parser;
 import static io.massifdb.sqlfrontend.parser.StatementParser.agreed;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
-import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -87,9 +86,6 @@ final class RoleParser {
       login = true;
     }
 
-    if (Boolean.TRUE.equals(bypassRowSecurity)) {
-      statements.ignored.add(Ignored.ROW_SECURITY.of("BYPASSRLS"));
-    }
     return new RoleOptions(
         login,
         superuser,
@@ -97,6 +93,7 @@ final class RoleParser {
         createRole,
         inherit,
         replication,
+        bypassRowSecurity,
         connectionLimit,
         validUntil,
         passwordGiven,

@@ -45,6 +45,8 @@ import io.massifdb.sqlfrontend.system.pgcatalog.PgLargeobjectMetadata;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgMatviews;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgNamespace;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgOperator;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgPolicies;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgPolicy;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgPreparedStatements;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgProc;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgRewrite;
@@ -118,6 +120,8 @@ final class StandardTables {
         new PgTables(),
         new PgViews(),
         new PgMatviews(),
+        new PgPolicy(),
+        new PgPolicies(),
         new PgIndexes(),
         new PgStatActivity(),
         new PgStatSsl(),
@@ -197,8 +201,6 @@ final class StandardTables {
           "pg_largeobject",
           "pg_parameter_acl",
           "pg_partitioned_table",
-          "pg_policies",
-          "pg_policy",
           "pg_prepared_xacts",
           "pg_replication_origin",
           "pg_rules",

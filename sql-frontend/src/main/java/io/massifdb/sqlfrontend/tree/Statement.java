@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.tree;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.descriptor.Trigger;
@@ -278,7 +279,8 @@ public sealed interface Statement {
       List<SqlIdentifier> columns,
       Query query,
       String querySql,
-      TableProperties.CheckOption checkOption)
+      TableProperties.CheckOption checkOption,
+      Set<RowSecurity.Option> security)
       implements Statement {}
 
   /// CREATE, ALTER and DROP of types and domains.
@@ -286,6 +288,9 @@ public sealed interface Statement {
 
   /// CREATE, ALTER or DROP TRIGGER.
   record DefineTrigger(TriggerChange change) implements Statement {}
+
+  /// CREATE, ALTER or DROP POLICY.
+  record DefinePolicy(PolicyStatement change) implements Statement {}
 
   /// CREATE, ALTER or DROP PUBLICATION.
   record DefinePublication(PublicationChange change) implements Statement {}
@@ -357,6 +362,7 @@ public sealed interface Statement {
       @Nullable Boolean createRole,
       @Nullable Boolean inherit,
       @Nullable Boolean replication,
+      @Nullable Boolean bypassRowSecurity,
       @Nullable Integer connectionLimit,
       @Nullable String validUntil,
       boolean passwordGiven,
@@ -457,6 +463,15 @@ public sealed interface Statement {
     /// @param name null for USER and ALL
     /// @param foreignKeys ALL, which includes them
     record SetTriggerMode(Trigger.Mode mode, @Nullable String name, boolean foreignKeys)
+        implements AlterAction {}
+
+    /// ENABLE, DISABLE, FORCE or NO FORCE ROW LEVEL SECURITY.
+    record SetRowSecurity(RowSecurity.Option option, boolean on) implements AlterAction {}
+
+    /// @param checkOption null if it stays
+    record SetViewOptions(
+        Map<RowSecurity.Option, Boolean> switches,
+        TableProperties.@Nullable CheckOption checkOption)
         implements AlterAction {}
 
     /// @param index empty unless the identity is an index

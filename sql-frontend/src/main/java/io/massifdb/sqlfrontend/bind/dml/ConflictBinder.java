@@ -4,12 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.policy.TablePolicies;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Namespace;
@@ -55,6 +57,9 @@ final class ConflictBinder {
     SqlIdentifier constraint = conflict.constraint();
     IndexDescriptor arbiter =
         constraint != null ? named(constraint) : conflict.target().isEmpty() ? null : inferred();
+    if (arbiter != null) {
+      target.policies().noteRead();
+    }
     List<Statement.Assignment> update = conflict.update();
     return new BoundStatement.ConflictClause(arbiter, update == null ? null : update(update));
   }
@@ -155,11 +160,24 @@ final class ConflictBinder {
     Assignments assignments = new Assignments(written, target, both, UnaryOperator.identity());
     List<RexNode> values = new ArrayList<>(assignments.values());
     Expr where = conflict.where();
-    if (where != null) {
-      values.add(new ExpressionBinder(both.in(Clause.WHERE)).condition(where, "WHERE"));
+    boolean conditional = where != null || target.policies().apply();
+    if (conditional) {
+      RexNode condition =
+          where == null
+              ? scope.binding().rex().makeLiteral(true)
+              : new ExpressionBinder(both.in(Clause.WHERE)).condition(where, "WHERE");
+      // The policies come first, so that WHERE cannot probe a hidden row.
+      values.add(
+          target
+              .policies()
+              .guarded(
+                  condition,
+                  Policy.Command.UPDATE,
+                  TablePolicies.Test.CONFLICTING_ROW,
+                  existing.rows().columns()));
     }
     Rows row = Returning.input(existing.rows().columns(), excluded.rows().columns(), scope);
     return new BoundStatement.ConflictUpdate(
-        assignments.columnIds(), TableExpressions.of(row, values), where != null);
+        assignments.columnIds(), TableExpressions.of(row, values), conditional);
   }
 }

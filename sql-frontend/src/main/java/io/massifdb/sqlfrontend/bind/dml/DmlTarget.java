@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -11,8 +12,11 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.algebra.InputRow;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
 import io.massifdb.sqlfrontend.algebra.Scans;
+import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
+import io.massifdb.sqlfrontend.bind.CheckKind;
 import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.policy.TablePolicies;
 import io.massifdb.sqlfrontend.bind.query.RelationLookup;
 import io.massifdb.sqlfrontend.bind.query.Source;
 import io.massifdb.sqlfrontend.bind.scope.AccessLog;
@@ -48,6 +52,7 @@ final class DmlTarget {
 
   private final TableDescriptor named;
   private final String namedSchema;
+  private final WritePolicies policies;
   private TableDescriptor table;
   private String schema;
   private AccessLog access;
@@ -79,6 +84,8 @@ final class DmlTarget {
       table = below;
       schema = found.schema();
     }
+    access = access.apart();
+    this.policies = new WritePolicies(table, schema, access, scope);
   }
 
   private static TableDescriptor changeable(RelationLookup.Found found, SqlIdentifier name) {
@@ -140,12 +147,19 @@ final class DmlTarget {
     return new Row(rows, entry.named(name), scopes);
   }
 
-  /// The row with the conditions of the views.
-  Source visible(Row row) {
-    Rows rows = row.rows();
+  WritePolicies policies() {
+    return policies;
+  }
+
+  /// The row with the conditions of the command's policies, and of the views.
+  Source visible(Row row, Policy.Command command) {
+    Rows rows = policies.visible(row.rows(), command);
     for (int i = 0; i < views.size(); i++) {
       RexNode condition = views.get(i).condition(row.views().get(i));
       rows = condition == null ? rows : rows.filter(condition);
+      if (TablePolicies.isBarrier(views.get(i).descriptor(), binding)) {
+        rows = rows.over(new SecurityBarrier(rows.node()));
+      }
     }
     return Source.of(rows, row.entry(), scope);
   }
@@ -213,8 +227,18 @@ final class DmlTarget {
     }
   }
 
-  /// With the conditions of the views WITH CHECK OPTION behind the table's own.
-  BoundStatement.NewRow newRow() {
+  /// With the command's policies, and the conditions of the views WITH CHECK OPTION.
+  BoundStatement.NewRow newRow(Policy.Command command, boolean updatesOnConflict) {
+    List<BoundStatement.Check> checks = new ArrayList<>(policies.checks(command, CheckKind.POLICY));
+    if (updatesOnConflict) {
+      checks.addAll(policies.checks(Policy.Command.UPDATE, CheckKind.POLICY_AFTER_CONFLICT));
+    }
+    BoundStatement.NewRow own = newRow();
+    checks.addAll(own.checks());
+    return new BoundStatement.NewRow(own.generated(), checks);
+  }
+
+  private BoundStatement.NewRow newRow() {
     BoundStatement.NewRow own = TableExpressions.newRow(table, binding);
     if (views.stream().noneMatch(SimpleView::checked)) {
       return own;
@@ -229,7 +253,9 @@ final class DmlTarget {
         RexNode holds = binding.test(SqlStdOperatorTable.IS_TRUE, condition);
         checks.add(
             new BoundStatement.Check(
-                view.descriptor().name(), true, TableExpressions.of(row.rows(), List.of(holds))));
+                view.descriptor().name(),
+                CheckKind.VIEW,
+                TableExpressions.of(row.rows(), List.of(holds))));
       }
     }
     return new BoundStatement.NewRow(own.generated(), checks);

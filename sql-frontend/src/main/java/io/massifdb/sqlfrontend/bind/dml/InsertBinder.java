@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
@@ -50,7 +51,7 @@ final class InsertBinder {
                 target.table(),
                 source,
                 written.stream().map(ColumnDescriptor::id).toList(),
-                target.newRow(),
+                target.newRow(Policy.Command.INSERT, clause != null && clause.update() != null),
                 clause,
                 returning));
   }

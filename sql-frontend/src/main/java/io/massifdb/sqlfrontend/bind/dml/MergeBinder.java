@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
@@ -9,6 +10,7 @@ import io.massifdb.sqlfrontend.bind.BoundQuery;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
 import io.massifdb.sqlfrontend.bind.Heading;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.policy.TablePolicies;
 import io.massifdb.sqlfrontend.bind.query.FromBinder;
 import io.massifdb.sqlfrontend.bind.query.Joins;
 import io.massifdb.sqlfrontend.bind.query.Source;
@@ -59,6 +61,7 @@ final class MergeBinder {
   private final Column action;
   private final Map<Column, RexNode> queried = new LinkedHashMap<>();
   private final List<Action> actions = new ArrayList<>();
+  private List<Column> oldRow = List.of();
 
   MergeBinder(Statement.Merge merge, Scope scope) {
     this.merge = merge;
@@ -76,7 +79,8 @@ final class MergeBinder {
   }
 
   BoundStatement bind() {
-    Source old = target.visible(target.scan());
+    Source old = target.visible(target.scan(), Policy.Command.SELECT);
+    oldRow = old.rows().columns();
     Source source = new FromBinder(scope).bind(null, List.of(merge.source()));
     Namespace both = source.names().plus(old.names());
     Joins joins = new Joins(scope, Namespace.EMPTY);
@@ -146,7 +150,7 @@ final class MergeBinder {
               new ExpressionBinder(inside.in(Clause.MERGE_WHEN)).condition(condition, "WHEN"));
         }
         int number = add(clause.action(), matched ? i + 1 : -i - 1, inside);
-        alternatives.add(binding.integer(number, SqlType.INT4));
+        alternatives.add(permitted(clause.action(), binding.integer(number, SqlType.INT4)));
         if (condition == null) {
           return choose(alternatives);
         }
@@ -154,6 +158,20 @@ final class MergeBinder {
     }
     alternatives.add(binding.integer(0, SqlType.INT4));
     return choose(alternatives);
+  }
+
+  /// A row that MERGE sees but may not change is an error.
+  private RexNode permitted(Statement.MergeAction kind, RexNode number) {
+    boolean updates = kind instanceof Statement.MergeAction.Update;
+    return updates || kind instanceof Statement.MergeAction.Delete
+        ? target
+            .policies()
+            .guarded(
+                number,
+                updates ? Policy.Command.UPDATE : Policy.Command.DELETE,
+                TablePolicies.Test.MERGED_ROW,
+                oldRow)
+        : number;
   }
 
   /// The number that rows of the clause get.
@@ -203,7 +221,7 @@ final class MergeBinder {
                     table,
                     UpdateBinder.query(rows, own),
                     each.columnIds(),
-                    target.newRow(),
+                    target.newRow(Policy.Command.INSERT, false),
                     null,
                     null);
             case Statement.MergeAction.Update _ ->
@@ -211,7 +229,7 @@ final class MergeBinder {
                     table,
                     UpdateBinder.query(rows, Stream.concat(old.stream(), own.stream()).toList()),
                     each.columnIds(),
-                    target.newRow(),
+                    target.newRow(Policy.Command.UPDATE, false),
                     null);
             default -> new BoundStatement.Delete(table, UpdateBinder.query(rows, old), null);
           });

@@ -12,6 +12,7 @@ import io.massifdb.sqlfrontend.algebra.InputRow;
 import io.massifdb.sqlfrontend.algebra.Scans;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
+import io.massifdb.sqlfrontend.bind.CheckKind;
 import io.massifdb.sqlfrontend.bind.Heading;
 import io.massifdb.sqlfrontend.bind.expression.Coercion;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
@@ -55,6 +56,7 @@ public final class TableExpressions {
     RexNode value =
         switch (clause) {
           case CHECK -> expressions.condition(expression, "CHECK");
+          case POLICY -> expressions.condition(expression, "POLICY");
           case INDEX_PREDICATE -> expressions.condition(expression, "WHERE");
           default ->
               column == null
@@ -118,7 +120,9 @@ public final class TableExpressions {
       Expr condition = parse(check.expressionSql());
       checks.add(
           new BoundStatement.Check(
-              check.name(), false, bind(condition, Clause.CHECK, table, null, scope)));
+              check.name(),
+              CheckKind.CONSTRAINT,
+              bind(condition, Clause.CHECK, table, null, scope)));
     }
     return new BoundStatement.NewRow(generated, checks);
   }

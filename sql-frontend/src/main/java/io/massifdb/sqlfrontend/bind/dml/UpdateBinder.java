@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
+import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
@@ -36,7 +37,15 @@ final class UpdateBinder {
       Scope own) {
     this.target = new DmlTarget(change.table(), change.alias(), verb, own);
     DmlTarget.Row row = target.scan();
-    Source from = new FromBinder(own).bind(target.visible(row), others);
+    Source from =
+        new FromBinder(own)
+            .bind(
+                target.visible(
+                    row,
+                    change instanceof Statement.Update
+                        ? Policy.Command.UPDATE
+                        : Policy.Command.DELETE),
+                others);
     this.old = row.rows().columns();
     this.scope = own.seeing(from.names());
     this.rows =
@@ -57,7 +66,11 @@ final class UpdateBinder {
     BoundQuery query = binder.query(queried, assignments.values());
     return binder.returning.around(returning ->
         new BoundStatement.Update(
-            target.table(), query, assignments.columnIds(), target.newRow(), returning));
+            target.table(),
+            query,
+            assignments.columnIds(),
+            target.newRow(Policy.Command.UPDATE, false),
+            returning));
   }
 
   static BoundStatement bind(Statement.Delete delete, Scope scope) {
@@ -70,6 +83,7 @@ final class UpdateBinder {
   }
 
   private BoundQuery query(Map<Column, RexNode> queried, List<RexNode> assigned) {
+    target.policies().complete();
     List<RexNode> values = new ArrayList<>();
     old.forEach(column -> values.add(column.read()));
     values.addAll(assigned);

@@ -259,6 +259,9 @@ public final class ColumnNames {
   }
 
   private boolean answers(RangeEntry entry, List<String> name) {
+    if (name.getLast().equals(StoredText.OUTER_ROW)) {
+      return entry.item() == null;
+    }
     if (name.getLast().equals(StoredText.OWN_ROW)) {
       return entry.relation() != null;
     }

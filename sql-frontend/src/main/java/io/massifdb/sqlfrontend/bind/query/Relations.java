@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -9,10 +10,12 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
 import io.massifdb.sqlfrontend.algebra.Scans;
+import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.bind.Access;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
 import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.policy.TablePolicies;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.NamedQuery;
@@ -78,9 +81,27 @@ public final class Relations {
       scope.access().note(table, "update", Access.ANY_COLUMN);
     }
     Rows rows = scope.rows(table.isView() ? view(table, lock) : scan(table, found.schema(), lock));
+    rows = visible(table, found.schema(), rows, lock != null);
     RangeEntry.Stored source =
         new RangeEntry.Stored(table.id(), found.schema(), table, scope.access());
     return Source.of(rows, RangeEntry.of(name, item, rows.columns(), source).namedBy(item), scope);
+  }
+
+  /// Without the rows that policies or a view with `security_barrier` keep from the reader.
+  private Rows visible(TableDescriptor table, String schema, Rows rows, boolean locked) {
+    if (table.isView()) {
+      return TablePolicies.isBarrier(table, binding)
+          ? rows.over(new SecurityBarrier(rows.node()))
+          : rows;
+    }
+    TablePolicies policies = TablePolicies.of(table, schema, scope.access(), scope);
+    List<Policy.Command> commands =
+        locked
+            ? List.of(Policy.Command.SELECT, Policy.Command.UPDATE)
+            : List.of(Policy.Command.SELECT);
+    return policies == null
+        ? rows
+        : rows.over(new SecurityBarrier(policies.visible(rows, commands).node()));
   }
 
   /// The rows that a step of the statement left.
@@ -132,7 +153,7 @@ public final class Relations {
   }
 
   private RelNode view(TableDescriptor view, @Nullable RowLock lock) {
-    Scope inside = Scope.root(binding, scope.access().through(view));
+    Scope inside = Scope.root(binding, scope.access().through(TablePolicies.today(view, binding)));
     RowLocks locks = new RowLocks(lock, List.of(), false);
     Supplier<BoundQuery> query =
         () -> QueryBinder.bind(definition(view), inside, locks, Ctes.Steps.NONE).finish();

@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.sqlfrontend.bind.Access;
 import java.util.Set;
@@ -13,15 +14,37 @@ public final class AccessLog {
 
   private final @Nullable Set<Access> log;
   private final @Nullable String owner;
+  private boolean hasRead;
 
   AccessLog(@Nullable Set<Access> log, @Nullable String owner) {
     this.log = log;
     this.owner = owner;
   }
 
-  /// A view reads and writes in its owner's name.
+  /// A view reads and writes in its owner's name, or else in that of whoever runs the statement.
   public AccessLog through(TableDescriptor view) {
-    return new AccessLog(log, view.owner());
+    boolean invoker = view.properties().security().has(RowSecurity.Option.SECURITY_INVOKER);
+    return new AccessLog(log, invoker ? null : view.owner());
+  }
+
+  /// The same log, which knows by itself whether it [#hasRead].
+  public AccessLog apart() {
+    return new AccessLog(log, owner);
+  }
+
+  /// Null for whoever runs the statement.
+  public @Nullable String owner() {
+    return owner;
+  }
+
+  public boolean hasRead() {
+    return hasRead;
+  }
+
+  public void note(Access.OnPolicies access) {
+    if (log != null) {
+      log.add(access);
+    }
   }
 
   /// @param columnId as in [Access.OnRelation]
@@ -32,6 +55,7 @@ public final class AccessLog {
   }
 
   public void reads(Relation relation, int columnId) {
+    hasRead |= log != null;
     note(relation, "select", columnId);
   }
 

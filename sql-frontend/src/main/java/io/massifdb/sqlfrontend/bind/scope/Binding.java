@@ -8,6 +8,7 @@ import io.massifdb.sqlfrontend.bind.Access;
 import io.massifdb.sqlfrontend.bind.BindContext;
 import java.math.BigDecimal;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ public final class Binding {
   private final Parameters parameters;
   private final Set<Access> accesses = new LinkedHashSet<>();
   private final Map<Long, NamedQuery> views = new HashMap<>();
+  private final Set<Long> openPolicies = new HashSet<>();
   private boolean callsWritingFunction;
   private boolean lenient;
   private @Nullable QueryLevel statement;
@@ -110,6 +112,11 @@ public final class Binding {
   /// The views that the statement has read so far, by id.
   public Map<Long, NamedQuery> views() {
     return views;
+  }
+
+  /// The ids of the policies whose conditions are being bound.
+  public Set<Long> openPolicies() {
+    return openPolicies;
   }
 
   /// A name that no other step of the statement has.

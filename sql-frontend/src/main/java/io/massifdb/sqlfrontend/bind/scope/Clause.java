@@ -24,6 +24,7 @@ public enum Clause {
   RETURNING("RETURNING"),
   MERGE_WHEN("MERGE WHEN conditions"),
   TRIGGER_WHEN("trigger WHEN conditions"),
+  POLICY("policy expressions"),
   DEFAULT("DEFAULT expressions"),
   CHECK("check constraints"),
   GENERATED("column generation expressions"),

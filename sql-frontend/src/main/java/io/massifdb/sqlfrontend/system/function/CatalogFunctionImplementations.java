@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.catalog.publication.ReplicaIdentity;
@@ -177,7 +178,12 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
               .map(it -> (long) it.number())
               .orElse(-1L);
       case "getdatabaseencoding" -> TextEncoding.UTF8.name();
-      case "pg_is_in_recovery", "pg_is_other_temp_schema", "row_security_active" -> false;
+      case "pg_is_in_recovery", "pg_is_other_temp_schema" -> false;
+      case "row_security_active" ->
+          database
+              .table(oid(arguments, 0))
+              .filter(it -> RowSecurity.restricts(it, database.context().rights()))
+              .isPresent();
       case "pg_my_temp_schema" ->
           database
               .schema(CatalogNames.schema("pg_temp", database.searchPath()))

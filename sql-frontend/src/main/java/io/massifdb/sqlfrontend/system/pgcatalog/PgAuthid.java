@@ -38,7 +38,7 @@ public final class PgAuthid extends ListedTable {
           .set("rolcreatedb", role.createDatabase())
           .set("rolcanlogin", role.login())
           .set("rolreplication", role.showsReplication())
-          .set("rolbypassrls", role.isBootstrap())
+          .set("rolbypassrls", role.showsBypassRowSecurity())
           .set("rolconnlimit", role.connectionLimit())
           .set("rolvaliduntil", role.validUntil())
           .set("rolpassword", role.scramVerifier());

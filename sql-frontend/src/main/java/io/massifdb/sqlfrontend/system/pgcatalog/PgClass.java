@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
 import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
@@ -14,6 +15,7 @@ import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RelationView.Kind;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -65,11 +67,10 @@ public final class PgClass extends ListedTable {
       row.set("relacl", acl(relation, database));
       TableDescriptor table = relation.table();
       if (table != null) {
-        TableProperties.CheckOption option = table.properties().checkOption();
-        if (option != TableProperties.CheckOption.NONE) {
-          String text = "check_option=" + option.name().toLowerCase(Locale.ROOT);
-          row.set("reloptions", ArrayValue.of(SqlType.TEXT, List.of(text)));
-        }
+        RowSecurity security = table.properties().security();
+        row.set("reloptions", options(table))
+            .set("relrowsecurity", security.has(RowSecurity.Option.ENABLED))
+            .set("relforcerowsecurity", security.has(RowSecurity.Option.FORCED));
         if (!table.isView()) {
           row.set(
               "relreplident", String.valueOf(table.properties().replication().identity().letter()));
@@ -79,6 +80,20 @@ public final class PgClass extends ListedTable {
             .set("relhastriggers", takesPartInForeignKey(table, database));
       }
     }
+  }
+
+  private static @Nullable ArrayValue options(TableDescriptor table) {
+    List<String> options = new ArrayList<>();
+    if (table.isView()) {
+      table.properties().security().options().stream()
+          .sorted()
+          .forEach(it -> options.add(it.name().toLowerCase(Locale.ROOT) + "=true"));
+    }
+    TableProperties.CheckOption check = table.properties().checkOption();
+    if (check != TableProperties.CheckOption.NONE) {
+      options.add("check_option=" + check.name().toLowerCase(Locale.ROOT));
+    }
+    return options.isEmpty() ? null : ArrayValue.of(SqlType.TEXT, List.copyOf(options));
   }
 
   private static @Nullable ArrayValue acl(RelationView relation, DatabaseView database) {

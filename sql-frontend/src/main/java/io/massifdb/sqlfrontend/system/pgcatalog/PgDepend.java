@@ -97,6 +97,10 @@ public final class PgDepend extends ListedTable {
               rows, PgConstraint.OID, SyntheticOids.of(owner, number), definition, database);
       case TRIGGER -> addReferences(rows, 2620, definition.trigger().oid(), definition, database);
       case PARAMETER_DEFAULT, ROUTINE -> {}
+      case POLICY_USING, POLICY_CHECK -> {
+        add(rows, PgPolicy.OID, definition.policy().id(), PgClass.OID, owner, 0, "a");
+        addReferences(rows, PgPolicy.OID, definition.policy().id(), definition, database);
+      }
       case DOMAIN_DEFAULT -> addReferences(rows, TYPE_CATALOG, owner, definition, database);
       case INDEXED ->
           ((TableDescriptor) definition.owner())

@@ -55,6 +55,12 @@ public final class PgDescription extends ListedTable {
               .map(ColumnDescriptor::id)
               .map(table::columnNumber)
               .map(number -> new Description(table.id(), PgClass.OID, number, comment.text()));
+      case "policy" ->
+          table
+              .properties()
+              .security()
+              .policy(comment.name())
+              .map(policy -> new Description(policy.id(), PgPolicy.OID, 0, comment.text()));
       case "index" ->
           table
               .index(comment.name())

@@ -27,7 +27,7 @@ public final class PgRoles extends ListedTable {
           .set("rolvaliduntil", role.validUntil())
           .set("rolpassword", "********")
           .set("rolconfig", PgDbRoleSetting.everywhere(role))
-          .set("rolbypassrls", role.isBootstrap())
+          .set("rolbypassrls", role.showsBypassRowSecurity())
           .set("oid", role.id());
     }
   }

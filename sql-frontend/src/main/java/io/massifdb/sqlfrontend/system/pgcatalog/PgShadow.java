@@ -25,7 +25,7 @@ public final class PgShadow extends ListedTable {
             .set("usesuper", role.superuser())
             .set("useconfig", PgDbRoleSetting.everywhere(role))
             .set("userepl", role.showsReplication())
-            .set("usebypassrls", role.isBootstrap())
+            .set("usebypassrls", role.showsBypassRowSecurity())
             .set("passwd", role.scramVerifier());
       }
     }

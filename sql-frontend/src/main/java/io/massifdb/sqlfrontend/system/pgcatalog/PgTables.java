@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
@@ -27,7 +28,9 @@ public final class PgTables extends ListedTable {
           .set("hasindexes", table != null && !DatabaseView.indexes(table).isEmpty())
           .set("hasrules", false)
           .set("hastriggers", table != null && PgClass.takesPartInForeignKey(table, database))
-          .set("rowsecurity", false);
+          .set(
+              "rowsecurity",
+              table != null && table.properties().security().has(RowSecurity.Option.ENABLED));
     }
   }
 }

@@ -24,7 +24,7 @@ public final class PgUser extends ListedTable {
             .set("usesuper", role.superuser())
             .set("useconfig", PgDbRoleSetting.everywhere(role))
             .set("userepl", role.showsReplication())
-            .set("usebypassrls", role.isBootstrap())
+            .set("usebypassrls", role.showsBypassRowSecurity())
             .set("passwd", "********");
       }
     }

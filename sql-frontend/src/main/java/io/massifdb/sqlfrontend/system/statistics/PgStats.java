@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.statistics;
 
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -29,7 +30,9 @@ final class PgStats extends ListedTable {
     EvaluationContext session = database.state().values();
     for (TableDescriptor table : database.tables()) {
       long tableRows = database.state().estimatedRows(table.id());
-      if (tableRows <= 0 || !rights.mayOnAnyColumn("select", table)) {
+      if (tableRows <= 0
+          || RowSecurity.restricts(table, rights)
+          || !rights.mayOnAnyColumn("select", table)) {
         continue;
       }
       for (ColumnSummary summary : database.state().statistics().columns(table)) {

@@ -1,0 +1,212 @@
+package io.massifdb.ddl.policy;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.Policy;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RowSecurity;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.table.TableAlterations;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.PolicyStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import java.util.Map;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/// Creates, changes and drops policies. They are kept in their table's descriptor.
+public final class Policies {
+  /// How [TableProperties#comment] knows a policy.
+  public static final String COMMENT_KIND = "policy";
+
+  private final DdlContext context;
+  private final TableDescriptor table;
+  private final RowSecurity security;
+
+  private Policies(TableDescriptor table, DdlContext context) {
+    this.context = context;
+    this.table = table;
+    this.security = table.properties().security();
+  }
+
+  public static SchemaChange define(PolicyStatement statement, DdlContext context) {
+    if (statement instanceof PolicyStatement.Drop drop
+        && drop.ifExists()
+        && context.findRelation(drop.table()).isEmpty()) {
+      return skipped("relation \"" + drop.table() + "\"", context);
+    }
+    Policies policies = new Policies(table(context.existing(statement.table())), context);
+    return switch (statement) {
+      case PolicyStatement.Create create -> policies.create(create);
+      case PolicyStatement.Alter alter -> policies.alter(alter);
+      case PolicyStatement.Rename rename -> policies.rename(rename);
+      case PolicyStatement.Drop drop -> policies.drop(drop);
+    };
+  }
+
+  public static SchemaChange set(
+      TableDescriptor table, Statement.AlterAction.SetRowSecurity set, DdlContext context) {
+    return TableAlterations.store(
+        table(table).properties().security().with(set.option(), set.on()).on(table), context);
+  }
+
+  public static SchemaChange set(
+      TableDescriptor view, Statement.AlterAction.SetViewOptions set, DdlContext context) {
+    if (!view.isView()) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE, "\"" + view.name() + "\" has no options of a view");
+    }
+    TableProperties properties = view.properties();
+    for (Map.Entry<RowSecurity.Option, Boolean> each : set.switches().entrySet()) {
+      properties =
+          properties.withSecurity(properties.security().with(each.getKey(), each.getValue()));
+    }
+    TableProperties.CheckOption check = set.checkOption();
+    return TableAlterations.store(
+        view.withProperties(check == null ? properties : properties.withCheckOption(check)),
+        context);
+  }
+
+  /// The table without the policy and its comment.
+  public static TableDescriptor without(Policy policy, TableDescriptor table) {
+    TableProperties old = table.properties();
+    return table.withProperties(
+        old.withSecurity(old.security().without(policy))
+            .withComment(COMMENT_KIND, policy.name(), null));
+  }
+
+  /// DROP OWNED: no policy of the database names the role any more.
+  public static CatalogSnapshot withoutRole(long roleId, long databaseId, CatalogSnapshot catalog) {
+    CatalogSnapshot result = catalog;
+    for (TableDescriptor table : catalog.tables(databaseId)) {
+      RowSecurity security = table.properties().security();
+      if (security.mentions(roleId)) {
+        result =
+            result.with(
+                security
+                    .keepingRoles(id -> id != roleId)
+                    .on(table)
+                    .withVersion(table.version() + 1));
+      }
+    }
+    return result;
+  }
+
+  /// @throws SqlException 42704 when the table has none of this name
+  public static Policy existing(String name, TableDescriptor table) {
+    return table
+        .properties()
+        .security()
+        .policy(name)
+        .orElseThrow(() ->
+            new SqlException(
+                SqlState.UNDEFINED_OBJECT,
+                "policy \"%s\" for table \"%s\" does not exist".formatted(name, table.name())));
+  }
+
+  private static TableDescriptor table(Relation relation) {
+    if (relation instanceof TableDescriptor table && table.kind() == TableDescriptor.Kind.TABLE) {
+      return table;
+    }
+    throw new SqlException(
+        SqlState.WRONG_OBJECT_TYPE, "\"" + relation.name() + "\" is not a table");
+  }
+
+  private static SchemaChange skipped(String what, DdlContext context) {
+    return SchemaChange.nothing(context.catalog(), "00000", what + " does not exist, skipping");
+  }
+
+  private SchemaChange create(PolicyStatement.Create create) {
+    requireFitting(
+        create.command(), create.clauses(), "WITH CHECK cannot be applied to SELECT or DELETE");
+    requireFree(create.name());
+    Policy blank =
+        new Policy(
+            context.newId().getAsLong(),
+            create.name(),
+            create.command(),
+            create.permissive(),
+            List.of(Privilege.PUBLIC),
+            null,
+            null);
+    return store(blank, create.clauses());
+  }
+
+  private SchemaChange alter(PolicyStatement.Alter alter) {
+    Policy policy = existing(alter.name(), table);
+    requireFitting(
+        policy.command(), alter.clauses(), "only USING expression allowed for SELECT, DELETE");
+    return store(policy, alter.clauses());
+  }
+
+  private SchemaChange rename(PolicyStatement.Rename rename) {
+    requireFree(rename.newName());
+    Policy renamed = existing(rename.name(), table).withName(rename.newName());
+    TableProperties old = table.properties();
+    return TableAlterations.store(
+        table.withProperties(
+            old.withSecurity(security.with(renamed))
+                .withComment(COMMENT_KIND, rename.name(), null)
+                .withComment(
+                    COMMENT_KIND,
+                    rename.newName(),
+                    old.comment(COMMENT_KIND, rename.name()).orElse(null))),
+        context);
+  }
+
+  private SchemaChange drop(PolicyStatement.Drop drop) {
+    return drop.ifExists() && security.policy(drop.name()).isEmpty()
+        ? skipped("policy \"%s\" for relation \"%s\"".formatted(drop.name(), drop.table()), context)
+        : TableAlterations.store(without(existing(drop.name(), table), table), context);
+  }
+
+  private void requireFree(String name) {
+    if (security.policy(name).isPresent()) {
+      throw new SqlException(
+          SqlState.DUPLICATE_OBJECT,
+          "policy \"%s\" for table \"%s\" already exists".formatted(name, table.name()));
+    }
+  }
+
+  private static void requireFitting(
+      Policy.Command command, PolicyStatement.Clauses clauses, String withoutNewRows) {
+    if (clauses.checkSql() != null
+        && (command == Policy.Command.SELECT || command == Policy.Command.DELETE)) {
+      throw new SqlException(SqlState.SYNTAX_ERROR, withoutNewRows);
+    }
+    if (clauses.usingSql() != null && command == Policy.Command.INSERT) {
+      throw new SqlException(
+          SqlState.SYNTAX_ERROR, "only WITH CHECK expression allowed for INSERT");
+    }
+  }
+
+  private SchemaChange store(Policy old, PolicyStatement.Clauses clauses) {
+    Policy policy = clauses.roles().isEmpty() ? old : old.withRoles(roleIds(clauses.roles()));
+    String using = clauses.usingSql();
+    String check = clauses.checkSql();
+    policy = using == null ? policy : policy.withUsing(stored(using));
+    policy = check == null ? policy : policy.withCheck(stored(check));
+    SchemaChange change = TableAlterations.store(security.with(policy).on(table), context);
+    return clauses.roles().size() > 1 && policy.roleIds().contains(Privilege.PUBLIC)
+        ? change.with(
+            new SchemaChange.Notice("01000", "ignoring specified roles other than PUBLIC"))
+        : change;
+  }
+
+  private String stored(String condition) {
+    return context
+        .deparser()
+        .stored(new Definition(table, Definition.Kind.POLICY_USING, 0, condition));
+  }
+
+  private List<Long> roleIds(List<SqlIdentifier> names) {
+    return names.stream().anyMatch(it -> it.getSimple().equals("public"))
+        ? List.of(Privilege.PUBLIC)
+        : names.stream().map(it -> context.role(context.roleName(it)).id()).distinct().toList();
+  }
+}

@@ -1,0 +1,58 @@
+package io.massifdb.planner.dml;
+
+import com.google.common.collect.ImmutableSet;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.QueryPlanner;
+import io.massifdb.planner.plan.RowCheck;
+import io.massifdb.planner.translate.RelTranslator;
+import io.massifdb.sqlfrontend.algebra.Scans;
+import io.massifdb.sqlfrontend.bind.BoundQuery;
+import io.massifdb.sqlfrontend.bind.BoundStatement;
+import io.massifdb.sqlfrontend.bind.Heading;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+
+/// Plans what a new row must satisfy.
+final class RowChecks {
+  private RowChecks() {}
+
+  /// @param places from a public column of the table to its place in the executor's row
+  static RowCheck of(BoundStatement.Check check, IntUnaryOperator places, QueryPlanner queries) {
+    Project values = check.condition().values();
+    if (!RexUtil.SubQueryFinder.containsSubQuery(values)) {
+      return new RowCheck(
+          check.name(),
+          queries.translate(check.condition(), places).getFirst(),
+          check.kind(),
+          null);
+    }
+    RelNode stored =
+        Scans.of(values.getCluster(), RowCheck.Query.ROWS, values.getInput().getRowType());
+    RexNode fails =
+        values
+            .getCluster()
+            .getRexBuilder()
+            .makeCall(SqlStdOperatorTable.IS_FALSE, values.getProjects().getFirst());
+    RelNode failing =
+        LogicalFilter.create(stored, fails, ImmutableSet.copyOf(values.getVariablesSet()));
+    List<Expression> row = new ArrayList<>();
+    List<Heading> columns = new ArrayList<>();
+    for (SqlType type : RelTranslator.types(stored)) {
+      columns.add(new Heading(stored.getRowType().getFieldNames().get(row.size()), type, null));
+      row.add(new Expression.Column(places.applyAsInt(row.size()), type));
+    }
+    return new RowCheck(
+        check.name(),
+        new Expression.Constant(false, SqlType.BOOLEAN),
+        check.kind(),
+        new RowCheck.Query(row, queries.plan(new BoundQuery(failing, columns))));
+  }
+}

@@ -1,0 +1,96 @@
+package io.massifdb.sqlfrontend.bind.dml;
+
+import io.massifdb.catalog.descriptor.Policy.Command;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.sqlfrontend.algebra.InputRow;
+import io.massifdb.sqlfrontend.algebra.Scans;
+import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
+import io.massifdb.sqlfrontend.bind.BoundStatement;
+import io.massifdb.sqlfrontend.bind.CheckKind;
+import io.massifdb.sqlfrontend.bind.policy.TablePolicies;
+import io.massifdb.sqlfrontend.bind.policy.TablePolicies.Test;
+import io.massifdb.sqlfrontend.bind.scope.AccessLog;
+import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.Rows;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/// What the policies of a statement's target mean for it. Those for SELECT hold too if the
+/// statement reads a column of the target, which is known only when all its clauses are bound.
+final class WritePolicies {
+  private final @Nullable TablePolicies policies;
+  private final TableDescriptor table;
+  private final AccessLog access;
+  private final Scope scope;
+  private boolean reads;
+  private Runnable completion = () -> {};
+
+  /// @param access through which the statement reads the target's columns, and nothing else
+  WritePolicies(TableDescriptor table, String schema, AccessLog access, Scope scope) {
+    this.policies = TablePolicies.of(table, schema, access.apart(), scope);
+    this.table = table;
+    this.access = access;
+    this.scope = scope;
+  }
+
+  /// The rows that the command may change. They are none until [#complete] is called.
+  Rows visible(Rows all, Command command) {
+    TablePolicies known = policies;
+    if (known == null) {
+      return all;
+    }
+    if (command == Command.SELECT) {
+      return all.over(new SecurityBarrier(known.visible(all, List.of(command)).node()));
+    }
+    SecurityBarrier barrier =
+        new SecurityBarrier(all.filter(scope.binding().rex().makeLiteral(false)).node());
+    completion = () -> barrier.replaceInput(0, known.visible(all, withReading(command)).node());
+    return all.over(barrier);
+  }
+
+  /// All clauses of the statement are bound.
+  void complete() {
+    completion.run();
+  }
+
+  private List<Command> withReading(Command command) {
+    return reads || access.hasRead() ? List.of(command, Command.SELECT) : List.of(command);
+  }
+
+  /// The value, or an error if the command may not touch this row, which the statement has found.
+  RexNode guarded(RexNode value, Command command, Test test, List<Column> row) {
+    return policies == null ? value : policies.guarded(value, withReading(command), test, row);
+  }
+
+  /// The statement learns of existing rows without naming a column.
+  void noteRead() {
+    reads = true;
+  }
+
+  boolean apply() {
+    return policies != null;
+  }
+
+  /// What the rows that the command writes must satisfy.
+  List<BoundStatement.Check> checks(Command command, CheckKind kind) {
+    List<BoundStatement.Check> checks = new ArrayList<>();
+    if (policies != null) {
+      Rows row =
+          scope.rows(
+              new InputRow(
+                  scope.binding().cluster(), Scans.rowType(scope.binding().cluster(), table)));
+      for (Command each : withReading(command)) {
+        Test test = each == Command.SELECT ? Test.RETURNED_ROW : Test.NEW_ROW;
+        for (TablePolicies.Requirement it : policies.requirements(each, test, row.columns())) {
+          checks.add(
+              new BoundStatement.Check(
+                  it.message(), kind, TableExpressions.of(row, List.of(it.condition()))));
+        }
+      }
+    }
+    return checks;
+  }
+}

@@ -1,0 +1,46 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.Policy;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.sqlfrontend.deparse.Style;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+import java.util.List;
+
+/// `pg_catalog.pg_policies`: the policies with names and texts.
+public final class PgPolicies extends ListedTable {
+  public PgPolicies() {
+    super("pg_policies");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    for (TableDescriptor table : database.tables()) {
+      for (Policy policy : table.properties().security().policies()) {
+        List<String> roles =
+            policy.roleIds().stream()
+                .map(id -> database.catalog().role(id).map(RoleDescriptor::name).orElse("public"))
+                .sorted()
+                .toList();
+        RowSet.Row row =
+            rows.add()
+                .set("schemaname", database.schemaName(table.schemaId()))
+                .set("tablename", table.name())
+                .set("policyname", policy.name())
+                .set("permissive", policy.permissive() ? "PERMISSIVE" : "RESTRICTIVE")
+                .set("roles", ArrayValue.of(SqlType.NAME, List.copyOf(roles)))
+                .set("cmd", policy.command().name());
+        for (Definition it : Definition.of(table, policy)) {
+          row.set(
+              it.kind() == Definition.Kind.POLICY_USING ? "qual" : "with_check",
+              database.deparser().shown(it, Style.PLAIN));
+        }
+      }
+    }
+  }
+}

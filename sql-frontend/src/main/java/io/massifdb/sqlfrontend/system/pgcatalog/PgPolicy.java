@@ -1,0 +1,42 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.Policy;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.NodeTrees;
+import io.massifdb.sqlfrontend.system.RowSet;
+import java.util.List;
+
+/// `pg_catalog.pg_policy`: the row-level security policies.
+public final class PgPolicy extends ListedTable {
+  public static final long OID = 3256;
+
+  public PgPolicy() {
+    super("pg_policy");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    for (TableDescriptor table : database.tables()) {
+      for (Policy policy : table.properties().security().policies()) {
+        RowSet.Row row =
+            rows.add()
+                .set("oid", policy.id())
+                .set("polname", policy.name())
+                .set("polrelid", table.id())
+                .set("polcmd", String.valueOf(policy.command().letter()))
+                .set("polpermissive", policy.permissive())
+                .set("polroles", ArrayValue.of(SqlType.OID, List.copyOf(policy.roleIds())));
+        for (Definition it : Definition.of(table, policy)) {
+          row.set(
+              it.kind() == Definition.Kind.POLICY_USING ? "polqual" : "polwithcheck",
+              NodeTrees.of(it));
+        }
+      }
+    }
+  }
+}
