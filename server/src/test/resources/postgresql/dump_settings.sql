@@ -16,3 +16,11 @@ SELECT length('a\\b');
 INSERT INTO paths DEFAULT VALUES RETURNING path;
 INSERT INTO paths VALUES ('a\b');
 SELECT length(tab) FROM tabs;
+-- Other spellings of drivers.
+SET DateStyle = 'PostgreSQL';
+SHOW DateStyle;
+BEGIN;
+SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ;
+SET LOCAL TRANSACTION READ ONLY;
+SELECT current_setting('transaction_isolation'), current_setting('transaction_read_only');
+COMMIT;

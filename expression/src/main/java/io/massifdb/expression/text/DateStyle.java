@@ -38,6 +38,7 @@ public record DateStyle(Form form, Order order) {
     for (String word : words.toUpperCase(Locale.ROOT).split(",", -1)) {
       switch (word.strip()) {
         case "ISO", "SQL", "POSTGRES" -> newForm = Form.valueOf(word.strip());
+        case "POSTGRESQL" -> newForm = Form.POSTGRES;
         case "GERMAN" -> {
           newForm = Form.GERMAN;
           implied = Order.DMY;

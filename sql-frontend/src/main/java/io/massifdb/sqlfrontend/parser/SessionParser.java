@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.DOT;
 
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.Quoting;
@@ -232,6 +233,9 @@ final class SessionParser {
         && in.peek(2).kind != EQ
         && in.peek(2).kind != TO) {
       in.next();
+    }
+    if (in.peek(2).kind != DOT && in.accept("transaction")) {
+      return transactionModes(false);
     }
     if (in.accept("time", "zone")) {
       return timeZone(local);
