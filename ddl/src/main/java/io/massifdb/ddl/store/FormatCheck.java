@@ -4,7 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.Descriptor;
-import io.massifdb.catalog.descriptor.DescriptorFormat;
+import io.massifdb.catalog.descriptor.DescriptorFormatCodec;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.expression.function.Function;
@@ -20,13 +20,14 @@ final class FormatCheck {
   private FormatCheck() {}
 
   static void require(CatalogSnapshot before, CatalogSnapshot after, ClusterVersion version) {
-    if (version.confirmActive(DescriptorFormat.NEWEST)) {
+    if (version.confirmActive(DescriptorFormatCodec.NEWEST)) {
       return;
     }
     for (DescriptorChange change : after.changesSince(before)) {
       Descriptor changed = change.after();
-      if (changed != null && (DescriptorFormat.needsNewest(changed) || namesNew(changed))) {
-        version.require(DescriptorFormat.NEWEST, "this definition of \"" + changed.name() + "\"");
+      if (changed != null && (DescriptorFormatCodec.needsNewest(changed) || namesNew(changed))) {
+        version.require(
+            DescriptorFormatCodec.NEWEST, "this definition of \"" + changed.name() + "\"");
       }
     }
   }
@@ -58,6 +59,7 @@ final class FormatCheck {
 
   private static boolean isNewType(String name) {
     return Arrays.stream(TypeKind.values())
-        .anyMatch(it -> it.since() >= DescriptorFormat.NEWEST && it.catalogName().equals(name));
+        .anyMatch(
+            it -> it.since() >= DescriptorFormatCodec.NEWEST && it.catalogName().equals(name));
   }
 }
