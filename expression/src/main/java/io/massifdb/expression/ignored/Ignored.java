@@ -28,7 +28,7 @@ public enum Ignored {
   TABLESPACE(true, "MassifDB has no tablespaces."),
   ACCESS_METHOD(true, "MassifDB stores all tables in the same way."),
   UNKNOWN_OPTION(true, "MassifDB does not know this option."),
-  DEFERRAL(true, "Only foreign keys can be deferred."),
+  DEFERRAL(true, "Only keys and foreign keys can be deferred."),
   GRANTOR(true, "The statement acts in the name of the current user."),
   IDENTITY_OPTION(true, "An identity sequence begins at START and belongs to its column."),
   NODE_SETTING(true, "This is a setting of the node, not of a session."),

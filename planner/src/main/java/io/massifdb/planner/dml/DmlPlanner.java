@@ -57,7 +57,8 @@ public final class DmlPlanner {
               : new Column(place, input.columns().get(place).type()));
     }
     Returning returning =
-        returning(statement.returning(), publicToLayout(statement.table(), table, 0));
+        returning(
+            statement.returning(), returnedToLayout(statement.table(), table, replacedKey(table)));
     ConflictUpdate update = statement.onConflict() == null ? null : statement.onConflict().update();
     WriteDuties duties =
         Duties.of(
@@ -132,6 +133,12 @@ public final class DmlPlanner {
         References.referenced(statement.table(), table, queries.catalog(), null),
         returning.expressions(),
         Duties.of(statement.table(), table, Set.of(Trigger.Event.DELETE), List.of(), queries));
+  }
+
+  /// ON CONFLICT shows RETURNING the row that it replaced behind the new one, for `xmax`.
+  private static int replacedKey(TableLayout table) {
+    List<Integer> key = table.primary().keyOrdinals();
+    return table.columns().size() + (key.isEmpty() ? 0 : key.getFirst());
   }
 
   // ---- old rows

@@ -58,6 +58,9 @@ final class Duties {
 
   /// UPDATE OF a generated column fires when a column that it reads is set.
   private static boolean watches(Trigger trigger, TableDescriptor table, List<Integer> assigned) {
+    if (leavesVectorAlone(trigger.action(), table, assigned)) {
+      return false;
+    }
     for (int id : trigger.columnIds()) {
       String value = table.column(id).isGenerated() ? table.column(id).defaultSql() : null;
       if (assigned.contains(id)
@@ -66,6 +69,17 @@ final class Duties {
       }
     }
     return trigger.columnIds().isEmpty();
+  }
+
+  /// A built-in trigger computes a `tsvector` again only when a column of its text is set.
+  private static boolean leavesVectorAlone(
+      Trigger.Action action, TableDescriptor table, List<Integer> assigned) {
+    return action.builtIn() != null
+        && action.builtIn() != Trigger.BuiltIn.SUPPRESS_REDUNDANT_UPDATES_TRIGGER
+        && action.arguments().stream()
+            .skip(2)
+            .map(table::column)
+            .allMatch(it -> it.isPresent() && !assigned.contains(it.get().id()));
   }
 
   private static @Nullable Expression condition(

@@ -39,6 +39,7 @@ import io.massifdb.sqlengine.trigger.SessionTriggers;
 import io.massifdb.sqlfrontend.bind.Access;
 import io.massifdb.txnlayer.Transaction;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -260,6 +261,14 @@ public final class PlanExecutor {
         sink.accept(batch);
       }
       consequences(cursor.references());
+    }
+  }
+
+  /** The one value of a query that reads no table, computed within the running statement. */
+  public @Nullable Object compute(PlannedStatement plan, List<@Nullable Object> parameters) {
+    try (ResultCursor cursor =
+        Executor.execute(plan.plan(), context(evaluation(parameters), null, false))) {
+      return Objects.requireNonNull(cursor.next()).get(0, 0);
     }
   }
 

@@ -114,6 +114,9 @@ public final class SessionSettings {
     if (definition == null && !name.contains(".")) {
       throw unknown(name);
     }
+    if (!get("is_superuser").equals("on")) {
+      PostgresSetting.requireNoReplicaRole(name, value);
+    }
     if (value != null && definition != null && !maySet(name)) {
       var _ = definition.normalise(value);
       return;

@@ -7,8 +7,8 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.RowCodec;
 import io.massifdb.expression.codec.RowColumn;
 import io.massifdb.expression.codec.RowLayout;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.sqlengine.execution.PlanExecutor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,12 +16,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The trigger functions that need no definition. */
 final class BuiltInTriggers {
-  private static final SqlState PROTOCOL_VIOLATED = new SqlState("39P01");
+  static final SqlState PROTOCOL_VIOLATED = new SqlState("39P01");
 
   private BuiltInTriggers() {}
 
-  static @Nullable RecordValue call(TriggerCall call, EvaluationContext context) {
-    return suppressRedundantUpdate(call);
+  static @Nullable RecordValue call(
+      Trigger.BuiltIn function, TriggerCall call, PlanExecutor executor) {
+    return switch (function) {
+      case SUPPRESS_REDUNDANT_UPDATES_TRIGGER -> suppressRedundantUpdate(call);
+      case TSVECTOR_UPDATE_TRIGGER -> new TsVectorUpdate(call, executor).run(false);
+      case TSVECTOR_UPDATE_TRIGGER_COLUMN -> new TsVectorUpdate(call, executor).run(true);
+    };
   }
 
   private static @Nullable RecordValue suppressRedundantUpdate(TriggerCall call) {

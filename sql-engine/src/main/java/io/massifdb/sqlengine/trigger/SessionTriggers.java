@@ -14,6 +14,7 @@ import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +59,8 @@ public final class SessionTriggers implements TriggerSession {
     int depth = session.statement().triggerDepth();
     session.statement().setTriggerDepth(depth + 1);
     try {
-      return BuiltInTriggers.call(call, executor.evaluation(List.of()));
+      return BuiltInTriggers.call(
+          Objects.requireNonNull(call.trigger().action().builtIn()), call, executor);
     } finally {
       session.statement().setTriggerDepth(depth);
     }

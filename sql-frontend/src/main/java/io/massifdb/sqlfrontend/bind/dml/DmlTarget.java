@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -18,6 +19,7 @@ import io.massifdb.sqlfrontend.bind.CheckKind;
 import io.massifdb.sqlfrontend.bind.Heading;
 import io.massifdb.sqlfrontend.bind.policy.TablePolicies;
 import io.massifdb.sqlfrontend.bind.query.RelationLookup;
+import io.massifdb.sqlfrontend.bind.query.Relations;
 import io.massifdb.sqlfrontend.bind.query.Source;
 import io.massifdb.sqlfrontend.bind.scope.AccessLog;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
@@ -35,7 +37,8 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
-/// What a statement changes: a table, perhaps through simple views.
+/// What a statement changes: a table, perhaps through simple views. A view whose INSTEAD OF trigger
+/// does the work stands for the table.
 final class DmlTarget {
   /// One row of the table as the statement sees it.
   ///
@@ -69,7 +72,7 @@ final class DmlTarget {
     this.schema = namedSchema;
     this.alias = alias == null ? named.name() : alias.getSimple();
     boolean cascaded = false;
-    while (table.isView()) {
+    while (table.isView() && !isReplacedByTrigger(verb)) {
       TableProperties.CheckOption option = table.properties().checkOption();
       SimpleView view =
           SimpleView.of(
@@ -86,6 +89,17 @@ final class DmlTarget {
     }
     access = access.apart();
     this.policies = new WritePolicies(table, schema, access, scope);
+  }
+
+  private boolean isReplacedByTrigger(String verb) {
+    return table
+        .triggers()
+        .replaces(
+            switch (verb) {
+              case "update" -> Trigger.Event.UPDATE;
+              case "delete from" -> Trigger.Event.DELETE;
+              default -> Trigger.Event.INSERT;
+            });
   }
 
   private static TableDescriptor changeable(RelationLookup.Found found, SqlIdentifier name) {
@@ -117,6 +131,9 @@ final class DmlTarget {
 
   /// The rows that are there, each locked as it is read.
   Row scan() {
+    if (table.isView()) {
+      return row(Relations.rowsOf(table, Scope.root(binding, access)), alias, scope);
+    }
     TableScan scan = Scans.of(binding.cluster(), schema, table);
     return row(new LockingScan(scan, RowLock.OF_CHANGE), alias, scope);
   }
@@ -219,7 +236,7 @@ final class DmlTarget {
   }
 
   private void requireIdentity(String privilege) {
-    if (!privilege.equals("insert")) {
+    if (!privilege.equals("insert") && !table.isView()) {
       ReplicaIdentity.require(
           privilege.equals("update") ? Publication.Action.UPDATE : Publication.Action.DELETE,
           table,

@@ -45,7 +45,12 @@ final class InsertBinder {
     Statement.OnConflict conflict = insert.onConflict();
     BoundStatement.ConflictClause clause =
         conflict == null ? null : new ConflictBinder(conflict, target, outer.child()).bind();
-    return new Returning(insert.returning(), target, null, outer.child())
+    return new Returning(
+            insert.returning(),
+            target,
+            null,
+            conflict == null ? ReturnedXmax.ZERO : ReturnedXmax.ZERO_IF_INSERTED,
+            outer.child())
         .around(returning ->
             new BoundStatement.Insert(
                 target.table(),

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.bind.dml;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
@@ -236,7 +237,9 @@ final class MergeBinder {
     }
     if (changes.isEmpty()) {
       Rows none = stored.filter(binding.rex().makeLiteral(false));
-      changes.add(new BoundStatement.Delete(table, UpdateBinder.query(none, old), null));
+      changes.add(
+          new BoundStatement.Delete(
+              table.withTriggers(TableTriggers.NONE), UpdateBinder.query(none, old), null));
     }
     return changes;
   }

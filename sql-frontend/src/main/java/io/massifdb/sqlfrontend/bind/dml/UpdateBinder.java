@@ -53,7 +53,13 @@ final class UpdateBinder {
             ? from.rows()
             : from.rows()
                 .filter(new ExpressionBinder(scope.in(Clause.WHERE)).condition(where, "WHERE"));
-    this.returning = new Returning(change.returning(), target, from, own);
+    this.returning =
+        new Returning(
+            change.returning(),
+            target,
+            from,
+            change instanceof Statement.Delete ? ReturnedXmax.OF_TRANSACTION : ReturnedXmax.ZERO,
+            own);
   }
 
   static BoundStatement bind(Statement.Update update, Scope scope) {

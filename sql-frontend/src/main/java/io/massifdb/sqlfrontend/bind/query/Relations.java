@@ -152,6 +152,11 @@ public final class Relations {
     return lock == null ? scan : new LockingScan(scan, lock);
   }
 
+  /// The rows of a view, for a reader in this scope.
+  public static RelNode rowsOf(TableDescriptor view, Scope scope) {
+    return new Relations(scope).view(view, null);
+  }
+
   private RelNode view(TableDescriptor view, @Nullable RowLock lock) {
     Scope inside = Scope.root(binding, scope.access().through(TablePolicies.today(view, binding)));
     RowLocks locks = new RowLocks(lock, List.of(), false);
