@@ -97,7 +97,6 @@ ALTER TABLE t ALTER COLUMN a SET STORAGE PLAIN;
 ALTER TABLE t OWNER TO CURRENT_USER;
 ALTER TABLE t CLUSTER ON t_a;
 ALTER TABLE t SET LOGGED;
--- differs: refused, since nothing would enforce it
 ALTER TABLE t ENABLE ROW LEVEL SECURITY;
 -- section: transactional
 BEGIN;

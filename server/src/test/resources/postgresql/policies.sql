@@ -41,7 +41,7 @@ EXECUTE listed;
 SELECT id FROM docs WHERE id = 1;
 SELECT id FROM docs WHERE id = 3;
 SELECT id FROM docs WHERE id = 2;
-SELECT row_security_active('docs'), row_security_active('members'::regclass);
+SELECT row_security_active('docs'::regclass), row_security_active('members'::regclass);
 SET ROLE policies_bob;
 EXECUTE listed;
 SET ROLE policies_auditor;
@@ -62,7 +62,7 @@ MERGE INTO docs USING (VALUES (1)) AS s (id) ON docs.id = s.id WHEN MATCHED THEN
 RESET ROLE;
 REVOKE policies_staff FROM policies_bob;
 SET ROLE policies_bob;
-EXECUTE listed;
+SELECT id FROM docs ORDER BY id;
 -- No condition meets a hidden row.
 SET ROLE policies_ann;
 SELECT id FROM docs WHERE 10 / level > 0 ORDER BY id;

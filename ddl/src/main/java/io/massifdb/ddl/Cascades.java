@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -86,6 +87,11 @@ public final class Cascades {
     for (Trigger trigger : before.triggers().list()) {
       if (!after.triggers().has(trigger.oid())) {
         gone.add("trigger " + trigger.name() + " on " + before.kindName() + " " + name(before));
+      }
+    }
+    for (Policy policy : before.properties().security().policies()) {
+      if (after.properties().security().policy(policy.name()).isEmpty()) {
+        gone.add("policy " + policy.name() + " on table " + name(before));
       }
     }
     for (CheckConstraint check : before.checks()) {

@@ -28,6 +28,7 @@ import io.massifdb.sqlfrontend.system.TableIndex;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgClass;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgDescription;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgPolicy;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgSequences;
 import io.massifdb.sqlfrontend.system.replication.PublicationCatalog;
 import io.massifdb.sqlfrontend.system.statistics.StatisticsFunctions;
@@ -203,7 +204,10 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
         .filter(it -> it.object() == object && it.column() == column)
         .filter(it ->
             catalog.isEmpty()
-                || catalog.equals(it.catalog() == PgClass.OID ? "pg_class" : "pg_constraint"))
+                || catalog.equals(
+                    it.catalog() == PgClass.OID
+                        ? "pg_class"
+                        : it.catalog() == PgPolicy.OID ? "pg_policy" : "pg_constraint"))
         .map(PgDescription.Description::text)
         .findFirst()
         .orElse(null);
