@@ -60,12 +60,7 @@ public final class Drops {
       case SCHEMA -> dropSchema(statement, name, context);
       case DATABASE -> dropDatabase(statement, name, context);
       case ROLE -> dropRole(statement, name, context);
-      case FUNCTION, PROCEDURE, ROUTINE, AGGREGATE ->
-          missing(
-              statement,
-              context,
-              SqlState.UNDEFINED_FUNCTION,
-              word(statement.kind()) + " " + String.join(".", name.names) + "()");
+
       case EXTENSION -> {
         if (last(name).equals("massif")) {
           throw new SqlException(
@@ -139,8 +134,8 @@ public final class Drops {
             case MATERIALIZED_VIEW -> ObjectKind.MATERIALIZED_VIEW;
           };
       case SequenceDescriptor _ -> ObjectKind.SEQUENCE;
-      case RoutineDescriptor _ -> ObjectKind.FUNCTION;
-      case TypeDescriptor _ -> throw new AssertionError("types are no relations of statements");
+      case TypeDescriptor _, RoutineDescriptor _ ->
+          throw new AssertionError("has statements of its own: " + relation.name());
     };
   }
 
@@ -189,11 +184,7 @@ public final class Drops {
       throw new SqlException(
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
           "cannot drop schema " + schema.name() + " because other objects depend on it",
-          (members.getFirst() instanceof TypeDescriptor ? "type" : word(kindOf(members.getFirst())))
-              + " "
-              + members.getFirst().name()
-              + " depends on schema "
-              + schema.name(),
+          Dependencies.describe(members.getFirst()) + " depends on schema " + schema.name(),
           "Use DROP ... CASCADE to drop the dependent objects too.");
     }
     for (Relation member : members) {

@@ -78,6 +78,7 @@ public record SqlState(String code) {
   public static final SqlState UNDEFINED_OBJECT = new SqlState("42704");
   public static final SqlState DUPLICATE_OBJECT = new SqlState("42710");
   public static final SqlState DUPLICATE_ALIAS = new SqlState("42712");
+  public static final SqlState INVALID_FUNCTION_DEFINITION = new SqlState("42P13");
   public static final SqlState DUPLICATE_FUNCTION = new SqlState("42723");
   public static final SqlState AMBIGUOUS_FUNCTION = new SqlState("42725");
   public static final SqlState GROUPING_ERROR = new SqlState("42803");

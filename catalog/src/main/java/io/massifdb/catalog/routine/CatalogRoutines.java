@@ -8,10 +8,14 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Looks up the routines that users defined.
 public final class CatalogRoutines {
@@ -64,6 +68,43 @@ public final class CatalogRoutines {
       case TypeDescriptor defined -> defined.type();
       case TableDescriptor table -> SqlType.row(CatalogTypes.rowType(table));
       case null, default -> type;
+    };
+  }
+
+  /// Its name, with the schema unless the search path leads to it.
+  public static String visibleName(
+      RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
+    String name = Quoting.identifier(routine.name());
+    return isVisible(routine, catalog, searchPath)
+        ? name
+        : Quoting.identifier(catalog.schema(routine.schemaId()).orElseThrow().name()) + "." + name;
+  }
+
+  public static boolean isVisible(
+      RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
+    return visible(List.of(routine.name()), catalog, routine.databaseId(), searchPath).stream()
+        .filter(it -> areSame(it.inputTypes(), routine.inputTypes()))
+        .findFirst()
+        .filter(it -> it.id() == routine.id())
+        .isPresent();
+  }
+
+  /// Whether a call of this name may give another value each time, built-in or not.
+  public static boolean mayBeVolatile(
+      List<String> name, CatalogSnapshot catalog, long databaseId, List<String> searchPath) {
+    return FunctionLibrary.isVolatile(name.getLast())
+        || Each.any(
+            visible(name, catalog, databaseId, searchPath),
+            it -> it.options().volatility() == RoutineOptions.Volatility.VOLATILE);
+  }
+
+  /// The type of each argument for a VARIADIC parameter; null if no such parameter can have the
+  /// type.
+  public static @Nullable SqlType variadicElement(SqlType type) {
+    return switch (type.kind()) {
+      case ANYARRAY -> SqlType.of(TypeKind.ANYELEMENT);
+      case ANYCOMPATIBLEARRAY -> SqlType.of(TypeKind.ANYCOMPATIBLE);
+      default -> type.isArray() ? type.elementWithDomain() : null;
     };
   }
 

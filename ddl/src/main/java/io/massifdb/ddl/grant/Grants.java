@@ -5,6 +5,7 @@ import static io.massifdb.ddl.DdlContext.last;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -28,7 +29,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 
 /**
  * GRANT and REVOKE on objects. What an owner or a superuser grants counts as granted by the owner,
- * whoever that is then. {@link UnenforcedGrants} handles functions, types and the like.
+ * whoever that is then. {@link UnenforcedGrants} handles built-in functions, types and the like.
  */
 public final class Grants {
   private static final List<String> OF_TABLES =
@@ -90,6 +91,22 @@ public final class Grants {
         .privileges();
   }
 
+  /**
+   * @param routine null for a built-in function of that name
+   */
+  public static SchemaChange onRoutine(
+      Statement.Grant statement,
+      SqlIdentifier name,
+      @org.jspecify.annotations.Nullable RoutineDescriptor routine,
+      DdlContext context,
+      GrantAuthority authority) {
+    Grants grants = new Grants(statement, context, authority);
+    grants.requireRecognized();
+    return routine == null
+        ? UnenforcedGrants.apply(statement, name, context)
+        : grants.routine(routine, context.catalog());
+  }
+
   private SchemaChange run() {
     requireRecognized();
     SchemaChange change = SchemaChange.of(context.catalog());
@@ -129,6 +146,7 @@ public final class Grants {
                           SqlState.INVALID_CATALOG_NAME,
                           "database \"" + last(name) + "\" does not exist")),
               catalog);
+      case "all functions", "all procedures", "all routines" -> routines(name, catalog);
       case "all tables", "all sequences" -> everything(name, catalog);
       default -> UnenforcedGrants.apply(statement, name, context.with(catalog));
     };
@@ -146,6 +164,27 @@ public final class Grants {
       }
     }
     return change;
+  }
+
+  private SchemaChange routines(SqlIdentifier schemaName, CatalogSnapshot catalog) {
+    SchemaChange change = UnenforcedGrants.apply(statement, schemaName, context.with(catalog));
+    long schemaId =
+        catalog.schema(context.databaseId(), last(schemaName)).map(SchemaDescriptor::id).orElse(0L);
+    for (RoutineDescriptor routine : catalog.routinesIn(schemaId)) {
+      boolean procedure = routine.kind() == RoutineDescriptor.Kind.PROCEDURE;
+      if (!statement.objectKind().equals(procedure ? "all functions" : "all procedures")) {
+        change = change.then(routine(routine, change.catalog()));
+      }
+    }
+    return change;
+  }
+
+  private SchemaChange routine(RoutineDescriptor routine, CatalogSnapshot catalog) {
+    Held held =
+        held(
+            new Held(routine.kindName(), routine.name(), routine.owner(), routine.privileges()),
+            wanted(List.of("execute"), null));
+    return held.change(catalog.with(routine.withPrivileges(held.privileges())));
   }
 
   private SchemaChange relation(Relation relation, CatalogSnapshot catalog) {

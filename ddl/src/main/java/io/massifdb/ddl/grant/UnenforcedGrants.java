@@ -13,8 +13,8 @@ import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /**
- * GRANT and REVOKE on objects that have no privileges here: functions, types, languages and
- * tablespaces. Every role may use them. Revoking a built-in function from PUBLIC is refused,
+ * GRANT and REVOKE on objects that have no privileges here: built-in functions, types, languages
+ * and tablespaces. Every role may use them. Revoking a built-in function from PUBLIC is refused,
  * because the function would stay callable. The rest guards no data and gives a warning, so that
  * dumps can be restored.
  */
@@ -31,7 +31,7 @@ final class UnenforcedGrants {
         if (SystemSchemas.isSystem(last(name))) {
           yield builtInFunctions(statement, context);
         }
-        // No other schema holds functions, so there is nothing to change.
+        // The routines of users are left to the caller.
         var _ = context.schemaNamed(last(name));
         yield SchemaChange.of(context.catalog());
       }

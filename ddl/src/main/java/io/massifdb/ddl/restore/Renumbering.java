@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
 import io.massifdb.expression.type.RowType;
@@ -132,7 +133,9 @@ final class Renumbering {
       case Expression.Column it -> new Expression.Column(it.index(), type);
       case Expression.Bound it -> new Expression.Bound(it.index(), type);
       case Expression.Constant it -> new Expression.Constant(value(it.value(), it.type()), type);
-      case Expression.Call it -> new Expression.Call(it.function(), it.arguments(), type);
+      case Expression.Call it ->
+          new Expression.Call(
+              RoutineFunctions.renumbered(it.function(), ids), it.arguments(), type);
       // A stored '12'::regclass is not folded, since that conversion may ask the catalog.
       case Expression.Cast(Expression.Constant(String oid, SqlType text), var _, boolean explicit)
           when TypeParts.isId(type) && oid.matches("[0-9]{1,10}") ->

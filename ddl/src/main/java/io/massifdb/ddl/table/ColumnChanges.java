@@ -108,7 +108,7 @@ public final class ColumnChanges {
           new SchemaChange.NewDefault(
               table.id(), column.name(), name + " IS DISTINCT FROM (" + sql + ")"));
     }
-    if (ConstantDefaults.isOneValue(SqlParser.parseExpression(sql).node())) {
+    if (ConstantDefaults.isOneValue(SqlParser.parseExpression(sql).node(), context)) {
       String missing = context.values().text(sql, column.type());
       TableDescriptor changed = change.catalog().table(table.id()).orElseThrow();
       return SchemaChange.of(

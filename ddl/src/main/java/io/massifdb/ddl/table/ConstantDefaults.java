@@ -1,6 +1,7 @@
 package io.massifdb.ddl.table;
 
-import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.ddl.DdlContext;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Trees;
 
@@ -10,9 +11,12 @@ import io.massifdb.sqlfrontend.tree.Trees;
 final class ConstantDefaults {
   private ConstantDefaults() {}
 
-  static boolean isOneValue(Expr expression) {
+  static boolean isOneValue(Expr expression, DdlContext context) {
     return !Trees.any(
         expression,
-        node -> node instanceof Expr.Call call && FunctionLibrary.isVolatile(call.simpleName()));
+        node ->
+            node instanceof Expr.Call call
+                && CatalogRoutines.mayBeVolatile(
+                    call.name(), context.catalog(), context.databaseId(), context.searchPath()));
   }
 }

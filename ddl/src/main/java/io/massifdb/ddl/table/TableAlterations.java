@@ -82,7 +82,7 @@ public final class TableAlterations {
         yield Roles.rename(last(name), last(newName), context);
       }
       case DATABASE -> Databases.alter(name, action, context);
-      case FUNCTION, PROCEDURE, ROUTINE, AGGREGATE, EXTENSION ->
+      case EXTENSION ->
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED,
               "ALTER " + statement.kind() + " is not supported yet");

@@ -2,6 +2,7 @@ package io.massifdb.execution.operator;
 
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.function.ClosableRows;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan.FunctionScan;
@@ -27,6 +28,7 @@ public final class FunctionScanOperator implements Operator {
     for (int i = 0; i < values.length; i++) {
       values[i] = Evaluator.evaluateConstant(plan.arguments().get(i), context);
     }
+    ClosableRows.release(rows);
     rows = FunctionRows.call(plan.function(), plan.arguments(), plan.type(), values, context);
     number = 0;
   }
@@ -60,6 +62,7 @@ public final class FunctionScanOperator implements Operator {
 
   @Override
   public void close() {
+    ClosableRows.release(rows);
     rows = Collections.emptyIterator();
   }
 }

@@ -2,6 +2,7 @@ package io.massifdb.execution.operator;
 
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.ClosableRows;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.PhysicalPlan.ProjectSet;
@@ -97,6 +98,7 @@ public final class ProjectSetOperator implements Operator {
 
   @Override
   public void close() {
+    rows.forEach(ClosableRows::release);
     input.close();
     batch = null;
     rows = List.of();

@@ -1,6 +1,7 @@
 package io.massifdb.execution.operator;
 
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.RoutinePort;
 import io.massifdb.expression.function.system.AdvisoryLocks;
 import io.massifdb.expression.function.system.Backends;
 import io.massifdb.expression.function.system.CatalogFunctionPort;
@@ -173,6 +174,11 @@ public class ScopedEvaluation implements EvaluationContext {
   public Notifications notifications() {
     beforeVolatileCall();
     return session.notifications();
+  }
+
+  @Override
+  public RoutinePort routines() {
+    return session.routines();
   }
 
   @Override

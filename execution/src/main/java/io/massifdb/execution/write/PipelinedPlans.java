@@ -9,6 +9,7 @@ import io.massifdb.execution.operator.ValuesOperator;
 import io.massifdb.execution.operator.scan.SpanEncoder;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.LockStrength;
@@ -195,7 +196,7 @@ public final class PipelinedPlans {
             expression,
             node ->
                 node instanceof Expression.Call call
-                    && call.function().isVolatile()
+                    && (call.function().isVolatile() || RoutineFunctions.idOf(call.function()) != 0)
                     && !WITHOUT_EFFECT.contains(call.function().name()));
   }
 }

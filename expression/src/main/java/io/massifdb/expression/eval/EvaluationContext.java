@@ -2,6 +2,7 @@ package io.massifdb.expression.eval;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.function.RoutinePort;
 import io.massifdb.expression.function.system.AdvisoryLocks;
 import io.massifdb.expression.function.system.Backends;
 import io.massifdb.expression.function.system.CatalogFunctionPort;
@@ -153,6 +154,10 @@ public interface EvaluationContext {
 
   default Notifications notifications() {
     throw gatewayOnly("pg_notify");
+  }
+
+  default RoutinePort routines() {
+    throw gatewayOnly("a routine");
   }
 
   default SlotAccess slots() {

@@ -78,7 +78,7 @@ final class DerivedFunctions {
     return derived;
   }
 
-  private static Function asArray(Function function, SetReturning rows) {
+  static Function asArray(Function function, SetReturning rows) {
     SqlType result =
         function.result().kind() == TypeKind.ANYELEMENT
             ? SqlType.of(TypeKind.ANYARRAY)

@@ -194,6 +194,9 @@ public final class FunctionLibrary {
   public static Function bySignature(String signature) {
     Function function = BY_SIGNATURE.get(signature);
     if (function == null) {
+      function = RoutineFunctions.bySignature(signature);
+    }
+    if (function == null) {
       throw new SqlException(
           SqlState.UNDEFINED_FUNCTION, "function " + signature + " does not exist on this node");
     }

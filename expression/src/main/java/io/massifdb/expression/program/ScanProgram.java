@@ -8,6 +8,7 @@ import io.massifdb.expression.codec.ExpressionCodec;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.RowColumn;
 import io.massifdb.expression.codec.RowLayout;
+import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -197,7 +198,9 @@ public record ScanProgram(
                   && !call.function().isStable();
           case Expression.Quantified quantified -> !quantified.operator().isGatewayOnly();
           case Expression.Cast cast ->
-              isSessionFree(cast.operand().type()) && isSessionFree(cast.type());
+              isSessionFree(cast.operand().type())
+                  && isSessionFree(cast.type())
+                  && !RoutineFunctions.areCalledBy(cast.type());
           case Expression.Parameter _, Expression.Correlation _ -> false;
           default -> true;
         };

@@ -1,7 +1,5 @@
 package io.massifdb.planner.algebra;
 
-import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.planner.translate.Leaves;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.TableFunctionScan;
@@ -50,7 +48,7 @@ public final class Volatility {
   private static boolean isVolatileNode(RelNode node) {
     if (node instanceof TableFunctionScan scan
         && scan.getCall() instanceof RexCall call
-        && FunctionLibrary.isVolatile(Leaves.functionName(call))) {
+        && !call.getOperator().isDeterministic()) {
       return true;
     }
     return node instanceof Once once

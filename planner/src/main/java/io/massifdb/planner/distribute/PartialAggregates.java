@@ -63,6 +63,7 @@ public final class PartialAggregates {
 
   private @Nullable Aggregate shuffled(Aggregate plan) {
     if (plan.groups().isEmpty()
+        || Each.any(plan.calls(), it -> it.function().isGatewayOnly())
         || !plan.groupSets().equals(List.of(places(plan)))
         || !RowOrderEffects.areHidden(plan)) {
       return null;

@@ -4,6 +4,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.plan.ExpressionTree;
 
@@ -16,13 +17,20 @@ final class Immutability {
   /// @param column generated, or the hidden one of an index
   /// @throws SqlException 42P17
   static void require(Expression value, ColumnDescriptor column) {
-    if (ExpressionTree.any(value, node -> readsSession(node) && ExpressionTree.hasColumns(node))) {
+    if (ExpressionTree.any(value, node -> readsSession(node) && ExpressionTree.hasColumns(node))
+        || ExpressionTree.any(value, Immutability::isMutableRoutine)) {
       throw new SqlException(
           SqlState.INVALID_OBJECT_DEFINITION,
           column.hidden()
               ? "functions in index expression must be marked IMMUTABLE"
               : "generation expression is not immutable");
     }
+  }
+
+  private static boolean isMutableRoutine(Expression node) {
+    return node instanceof Expression.Call call
+        && RoutineFunctions.idOf(call.function()) != 0
+        && (call.function().isVolatile() || call.function().isStable());
   }
 
   private static boolean readsSession(Expression node) {

@@ -2,6 +2,7 @@ package io.massifdb.planner.explain;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.program.ScanAggregation;
 import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.planner.explain.ExplainNode.Property;
@@ -89,7 +90,7 @@ final class ExplainTree {
               + lookup.entries().tableName();
       case PhysicalPlan.LockRows lock -> "Lock Rows on " + lock.tableName();
       case SystemTableScan scan -> "System Scan on " + scan.table();
-      case FunctionScan scan -> "Function Scan on " + scan.function().name();
+      case FunctionScan scan -> "Function Scan on " + RoutineFunctions.shownName(scan.function());
       case Values values -> values.rows().isEmpty() ? "Empty Result" : "Values Scan";
       case Compute compute -> compute.projections() == null ? "Filter" : "Project";
       case ProjectSet _ -> "ProjectSet";

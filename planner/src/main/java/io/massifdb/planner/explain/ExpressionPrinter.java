@@ -21,6 +21,7 @@ import io.massifdb.expression.Expression.Quantified;
 import io.massifdb.expression.Expression.RowConstructor;
 import io.massifdb.expression.Expression.When;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
@@ -96,7 +97,7 @@ final class ExpressionPrinter {
   }
 
   private String call(Call call) {
-    String name = call.function().name();
+    String name = RoutineFunctions.shownName(call.function());
     if (!call.function().isOperator()) {
       return name + "(" + join(call.arguments(), ", ") + ")";
     }

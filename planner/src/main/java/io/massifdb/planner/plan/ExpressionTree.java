@@ -20,6 +20,7 @@ import io.massifdb.expression.Expression.Parameter;
 import io.massifdb.expression.Expression.Quantified;
 import io.massifdb.expression.Expression.RowConstructor;
 import io.massifdb.expression.Expression.When;
+import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -206,7 +207,9 @@ public final class ExpressionTree {
   private static boolean isSessionFree(Expression node) {
     return switch (node) {
       case Call call -> !call.function().isStable() && !call.function().isGatewayOnly();
-      case Cast cast -> isSessionFree(cast.operand().type(), cast.type());
+      case Cast cast ->
+          isSessionFree(cast.operand().type(), cast.type())
+              && !RoutineFunctions.areCalledBy(cast.type());
       case Quantified quantified ->
           !quantified.operator().isStable() && !quantified.operator().isGatewayOnly();
       default -> true;

@@ -19,6 +19,7 @@ import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.SortKey;
+import io.massifdb.sqlfrontend.algebra.AggregateOperator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -248,7 +249,9 @@ public final class AggregateTranslator {
         result = SqlType.INT4;
         wanted = given;
       } else {
-        ResolvedFunction resolved = Calls.resolve(name(call, given), given);
+        ResolvedFunction routine = AggregateOperator.routineOf(call.getAggregation());
+        ResolvedFunction resolved =
+            routine != null ? routine : Calls.resolve(name(call, given), given);
         function = resolved.function();
         result = resolved.result();
         wanted = resolved.arguments();

@@ -17,6 +17,7 @@ import io.massifdb.planner.plan.PhysicalPlan.Window;
 import io.massifdb.planner.plan.SortKey;
 import io.massifdb.planner.plan.WindowCall;
 import io.massifdb.planner.plan.WindowFrame;
+import io.massifdb.sqlfrontend.algebra.AggregateOperator;
 import io.massifdb.sqlfrontend.algebra.FrameEnd;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import java.util.ArrayList;
@@ -197,7 +198,7 @@ final class WindowTranslator {
     ResolvedFunction resolved =
         Each.any(FunctionLibrary.functions(name), WindowTranslator::isAggregate)
             ? Calls.resolve(name, types)
-            : null;
+            : AggregateOperator.routineOf(over.getOperator());
     if (resolved == null) {
       convertShifted(name, arguments, type);
       return new WindowCall(name, null, Each.map(arguments, this::column), null, type);

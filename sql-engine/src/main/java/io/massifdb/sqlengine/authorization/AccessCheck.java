@@ -37,6 +37,7 @@ public final class AccessCheck {
                 .or(() -> catalog.schema(schemaId))
                 .ifPresent(schema -> requireUsage(schema, user));
         case Access.OnPolicies _ -> {} // the plan holds them
+        case Access.LargeObjectWrite _ -> {}
         case Access.OnRelation onRelation -> requireOne(onRelation, catalog, now, user);
       }
     }

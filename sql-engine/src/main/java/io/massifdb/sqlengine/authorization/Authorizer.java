@@ -154,6 +154,7 @@ public final class Authorizer {
           Statement.Merge _,
           Statement.Copy _,
           Statement.Explain _,
+          Statement.Call _,
           Statement.Execute _,
           Statement.DeclareCursor _ ->
           Fixed.PRIVILEGES_OF_PLAN;
@@ -214,6 +215,7 @@ public final class Authorizer {
           new Requires(role -> role.defineTrigger(define.change()));
       case Statement.DefinePolicy define ->
           new Requires(role -> role.ownRelation(define.change().table()));
+      case Statement.DefineRoutine _ -> Fixed.ITEM_BY_ITEM; // ddl.routine asks for each routine
       case Statement.DefinePublication define ->
           new Requires(role -> role.publications().check(define.change()));
       case Statement.ConfigureZone zone -> new Requires(role -> role.configureZone(zone));

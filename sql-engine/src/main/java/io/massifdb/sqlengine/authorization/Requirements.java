@@ -210,8 +210,7 @@ final class Requirements {
               };
           case DATABASE -> () -> alterDatabase(name, alter.actions());
           case ROLE -> () -> roles().manage("rename role", name);
-          case FUNCTION, PROCEDURE, ROUTINE, AGGREGATE, EXTENSION ->
-              () -> superuser("alter a built-in object");
+          case EXTENSION -> () -> superuser("alter a built-in object");
         };
     check.run();
   }
@@ -287,7 +286,7 @@ final class Requirements {
             case DATABASE -> () -> ownDatabase(name);
             case ROLE -> () -> roles().manage("drop role", name);
             // Users cannot create these, and DROP finds none.
-            case FUNCTION, PROCEDURE, ROUTINE, AGGREGATE, EXTENSION -> () -> {};
+            case EXTENSION -> () -> {};
           };
       check.run();
     }

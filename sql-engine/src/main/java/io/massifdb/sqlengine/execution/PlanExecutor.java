@@ -9,6 +9,7 @@ import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.profile.PlanProfile;
+import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.trigger.StatementTriggers;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.execution.write.PostponedWrites;
@@ -28,6 +29,7 @@ import io.massifdb.sqlengine.copy.BulkLoads;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.plancache.SessionPlans;
 import io.massifdb.sqlengine.prepared.Arguments;
+import io.massifdb.sqlengine.routine.SessionRoutines;
 import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SessionEvaluation;
@@ -94,6 +96,14 @@ public final class PlanExecutor {
     return triggers;
   }
 
+  public SessionRoutines routines() {
+    return resources.routines();
+  }
+
+  public RowSpool spool(List<SqlType> types) {
+    return new RowSpool(types, context(evaluation(List.of()), null, false));
+  }
+
   public BulkLoads bulk() {
     return bulk;
   }
@@ -129,7 +139,10 @@ public final class PlanExecutor {
   }
 
   void requireWritable(PlannedStatement plan) {
-    if (!plan.readOnly() && transaction.isReadOnly()) {
+    // What a routine writes is refused when it does.
+    if (!plan.readOnly()
+        && transaction.isReadOnly()
+        && (!plan.plan().isReadOnly() || plan.accesses().contains(new Access.LargeObjectWrite()))) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
           plan.plan().isReadOnly()

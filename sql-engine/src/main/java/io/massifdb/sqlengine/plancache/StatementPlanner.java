@@ -112,7 +112,7 @@ public final class StatementPlanner {
         readOnly,
         context.catalog().version(),
         dependencies,
-        PointWrite.of(plan),
+        bound.callsWritingFunction() ? null : PointWrite.of(plan),
         Each.map(columns, Column::type),
         dependencies.tables(),
         bound.accesses(),

@@ -9,6 +9,7 @@ import io.massifdb.sqlengine.cursor.Portals;
 import io.massifdb.sqlengine.execution.ResultEncoder;
 import io.massifdb.sqlengine.explain.Explainer;
 import io.massifdb.sqlengine.plancache.SessionPlans;
+import io.massifdb.sqlengine.routine.CallCommand;
 import io.massifdb.sqlengine.schemachange.ShowJobsCommand;
 import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.settings.ClusterSettingCommands;
@@ -16,6 +17,7 @@ import io.massifdb.sqlengine.settings.SettingCommands;
 import io.massifdb.sqlengine.transaction.TransactionOpener;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,6 +60,11 @@ public final class StatementDescriber {
     ParsedStatement parsed = statement.parsed();
     if (parsed == null) {
       return List.of();
+    }
+    if (parsed.statement() instanceof Statement.Call call) {
+      ParsedStatement query = CallCommand.query(call, parsed);
+      opener.begin(query);
+      return CallCommand.columns(plans.of(query, new ArrayList<>(statement.parameterTypes())));
     }
     if (!StatementKinds.isPlanned(parsed.statement())) {
       return columnsOfCommand(parsed.statement());

@@ -9,6 +9,7 @@ import io.massifdb.sqlengine.backup.JobArguments;
 import io.massifdb.sqlengine.explain.ExplainText;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.plancache.SessionPlans;
+import io.massifdb.sqlengine.routine.CallCommand;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.session.StatementLifecycle;
@@ -82,6 +83,10 @@ public final class StatementPreparer {
   }
 
   public PreparedStatement prepare(ParsedStatement parsed, List<@Nullable SqlType> given) {
+    if (parsed.statement() instanceof Statement.Call call) {
+      List<SqlType> types = prepare(CallCommand.query(call, parsed), given).parameterTypes();
+      return new PreparedStatement(parsed.sql(), parsed, given, types);
+    }
     if (!StatementKinds.isPlanned(parsed.statement())) {
       return new PreparedStatement(parsed.sql(), parsed, given, parametersOfCommand(parsed, given));
     }

@@ -6,6 +6,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.Reindexing;
 import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.publication.Publications;
+import io.massifdb.ddl.routine.Routines;
 import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.ddl.zone.ZoneChanges;
 import io.massifdb.expression.SqlException;
@@ -46,6 +47,12 @@ final class DdlDispatcher {
         yield DdlStatements.createTableAs(create, names(query), query.types(), context);
       }
       case Statement.RefreshMaterializedView refresh -> DdlStatements.refresh(refresh, context);
+      case Statement.DefineRoutine define ->
+          Routines.define(
+              define.change(),
+              context,
+              Authorizer.grantAuthority(context.rights()),
+              executor.routines()::setting);
       case Statement.DefineType define -> DdlStatements.defineType(define, context);
       case Statement.DefinePolicy define -> Policies.define(define.change(), context);
       case Statement.DefinePublication define -> Publications.define(define.change(), context);

@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
@@ -24,6 +25,7 @@ import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,7 +139,9 @@ public final class DdlRunner {
     RowRewrite.requireAlone(change);
     change = IndexIds.madeUnique(before, change, context.newId());
     Set<Long> knownEmpty = new TreeSet<>();
-    Set<Long> own = fences.ownTables(before, change, knownEmpty, isAlone(statement));
+    // A job has no session in which to call routines.
+    boolean inJob = isAlone(statement) && !indexesByRoutine(change);
+    Set<Long> own = fences.ownTables(before, change, knownEmpty, inJob);
     CatalogSnapshot after = IndexStates.publicWhereOwn(change, own);
     List<SchemaWork> work = new ArrayList<>(work(change, own, sql));
     List<SchemaWork.RetireIndex> dropped = new ArrayList<>();
@@ -151,6 +155,9 @@ public final class DdlRunner {
       dropped.forEach(it -> fences.fence(Set.of(it.index().tableId())));
     }
     transaction.change(after, work);
+    if (statement instanceof Statement.DefineRoutine(RoutineChange.Create _)) {
+      transaction.change(executor.routines().validated(before, after), List.of());
+    }
     planGeneratedColumns(before, after);
     rows.adapt(change, before, own, knownEmpty);
     rowsWritten = rows.fillFromQuery(statement, arguments, before);
@@ -196,6 +203,16 @@ public final class DdlRunner {
         && !(statement instanceof Statement.Alter alter
             && (alter.actions().size() > 1
                 || alter.actions().getFirst() instanceof Statement.AlterAction.AddColumn));
+  }
+
+  private static boolean indexesByRoutine(SchemaChange change) {
+    CatalogSnapshot catalog = change.catalog();
+    return change.newIndexes().stream()
+        .flatMap(index -> catalog.table(index.tableId()).stream())
+        .flatMap(table -> Definition.of(table).stream())
+        .filter(it -> it.kind() == Definition.Kind.INDEXED)
+        .flatMap(it -> it.references().stream())
+        .anyMatch(it -> catalog.routine(it.objectId()).isPresent());
   }
 
   /** What is left for after the commit; a table that nobody else uses needs nothing more. */

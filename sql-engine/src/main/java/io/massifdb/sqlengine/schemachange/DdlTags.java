@@ -19,6 +19,7 @@ final class DdlTags {
       case Statement.RefreshMaterializedView _ -> "REFRESH MATERIALIZED VIEW";
       case Statement.CreateIndex _ -> "CREATE INDEX";
       case Statement.CreateView _ -> "CREATE VIEW";
+      case Statement.DefineRoutine define -> define.change().tag();
       case Statement.DefineType define -> define.change().tag();
       case Statement.DefinePolicy define -> define.change().tag();
       case Statement.DefinePublication define -> define.change().tag();

@@ -10,6 +10,7 @@ import io.massifdb.sqlengine.explain.ExplainCommand;
 import io.massifdb.sqlengine.notification.NotificationRequests;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.prepared.PreparedCommands;
+import io.massifdb.sqlengine.routine.CallCommand;
 import io.massifdb.sqlengine.schemachange.DdlContexts;
 import io.massifdb.sqlengine.schemachange.ShowJobsCommand;
 import io.massifdb.sqlengine.settings.ClusterSettingCommands;
@@ -39,6 +40,7 @@ final class CommandRunner {
   private final ClusterSettingCommands clusterSettings;
   private final ShowJobsCommand showJobs;
   private final JobCommands jobs;
+  private final CallCommand calls;
   private final CopyRunner copyRunner;
 
   CommandRunner(
@@ -56,6 +58,7 @@ final class CommandRunner {
       ClusterSettingCommands clusterSettings,
       ShowJobsCommand showJobs,
       JobCommands jobs,
+      CallCommand calls,
       CopyRunner copyRunner) {
     this.writer = writer;
     this.transaction = transaction;
@@ -71,6 +74,7 @@ final class CommandRunner {
     this.clusterSettings = clusterSettings;
     this.showJobs = showJobs;
     this.jobs = jobs;
+    this.calls = calls;
     this.copyRunner = copyRunner;
   }
 
@@ -117,6 +121,7 @@ final class CommandRunner {
       case Statement.Analyze analyze -> maintenance.analyze(analyze, parsed);
       case Statement.CheckTable check -> maintenance.checkTable(check, describeRows);
       case Statement.JobStatement job -> jobs.run(job, parsed, arguments, describeRows);
+      case Statement.Call call -> calls.run(call, parsed, arguments, describeRows);
       case Statement.Upkeep upkeep -> maintenance.upkeep(upkeep);
       case Statement.AlterLargeObject(long oid, SqlIdentifier owner) -> {
         transaction.ensure();

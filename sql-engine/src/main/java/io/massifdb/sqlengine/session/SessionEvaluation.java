@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogNames;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.RoutinePort;
 import io.massifdb.expression.function.system.CatalogFunctionPort;
 import io.massifdb.expression.function.system.SequenceAccess;
 import io.massifdb.expression.function.system.SlotAccess;
@@ -98,6 +99,11 @@ public final class SessionEvaluation implements EvaluationContext {
   @Override
   public io.massifdb.expression.function.system.Backends backends() {
     return resources.signals();
+  }
+
+  @Override
+  public RoutinePort routines() {
+    return resources.routines();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.massifdb.sqlengine.locks.SessionMonitor;
 import io.massifdb.sqlengine.notification.SessionNotifications;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.replication.SessionReplication;
+import io.massifdb.sqlengine.routine.SessionRoutines;
 import io.massifdb.sqlengine.sequence.SessionSequences;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.transaction.RetryUndo;
@@ -32,6 +33,7 @@ public final class SessionResources {
   private final SessionSequences sequences;
   private final SessionLocks locks;
   private final SessionRandom random;
+  private final SessionRoutines routines;
   private final SessionLargeObjects largeObjects;
   private final SessionNotifications notifications;
   private final SessionSignals signals;
@@ -57,6 +59,7 @@ public final class SessionResources {
     SessionSettings settings = session.settings();
     SessionUser user = session.user();
     long databaseId = session.databaseId();
+    this.routines = new SessionRoutines(session, transaction);
     this.random = new SessionRandom(services.random());
     this.tokens = new TransactionTokens(settings, transaction, writer::parameterStatus);
     this.sequences =
@@ -99,6 +102,10 @@ public final class SessionResources {
 
   SessionSequences sequences() {
     return sequences;
+  }
+
+  public SessionRoutines routines() {
+    return routines;
   }
 
   SessionRandom random() {

@@ -28,6 +28,7 @@ public final class SessionUser {
   private final Supplier<CatalogSnapshot> catalog;
   // Each statement asks several times who the user is.
   private String current = "";
+  private @Nullable String definer;
   private long currentVersion = -1;
 
   private @Nullable Rights rights;
@@ -48,12 +49,34 @@ public final class SessionUser {
 
   /** {@code current_user}. */
   public String current() {
+    if (definer != null) {
+      return definer;
+    }
     if (currentVersion != settings.version()) {
       currentVersion = settings.version();
       String role = settings.get(ROLE);
       current = role.equals(NONE) ? session() : role;
     }
     return current;
+  }
+
+  /** Runs a SECURITY DEFINER routine in the name of its owner. */
+  public <T extends @Nullable Object> T as(String owner, Supplier<T> work) {
+    String before = definer;
+    definer = owner;
+    try {
+      return work.get();
+    } finally {
+      definer = before;
+    }
+  }
+
+  private void requireNoDefiner(String setting) {
+    if (definer != null) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "cannot set parameter \"" + setting + "\" within security-definer function");
+    }
   }
 
   /** Whether this user may do everything though there is no role of his name. */
@@ -100,6 +123,7 @@ public final class SessionUser {
 
   /** SET ROLE; null for its default. */
   void setRole(@Nullable String value, boolean local) {
+    requireNoDefiner(ROLE);
     String role = value == null ? NONE : value;
     if (!role.equals(NONE) && !role.equals(session())) {
       Authorizer.checkSetRole(rightsOf(session()), existing(role));
@@ -110,6 +134,7 @@ public final class SessionUser {
 
   /** SET SESSION AUTHORIZATION; null for who logged in. */
   void setSession(@Nullable String value, boolean local) {
+    requireNoDefiner(SESSION);
     String user = value == null ? login : value;
     if (!user.equals(login)) {
       var _ = existing(user);

@@ -16,6 +16,7 @@ import io.massifdb.sqlengine.prepared.PreparedCommands;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.prepared.StatementDescriber;
 import io.massifdb.sqlengine.prepared.StatementPreparer;
+import io.massifdb.sqlengine.routine.CallCommand;
 import io.massifdb.sqlengine.schemachange.DdlCommit;
 import io.massifdb.sqlengine.schemachange.DdlContexts;
 import io.massifdb.sqlengine.schemachange.DdlRunner;
@@ -101,6 +102,7 @@ final class SessionWiring {
 
     // Queries and DML.
     var executor = new PlanExecutor(session, services, transaction, resources);
+    resources.routines().spoolBy(executor::spool);
     var opener = new TransactionOpener(transaction, executor);
     var portalRunner =
         new PortalRunner(
@@ -184,6 +186,7 @@ final class SessionWiring {
             new ClusterSettingCommands(services, writer, rows, transaction),
             new ShowJobsCommand(services, writer, rows, session.user()),
             new JobCommands(session, services, writer, transaction, executor),
+            new CallCommand(writer, transaction, executor, resources),
             copyRunner);
 
     // The protocol.

@@ -26,6 +26,7 @@ public final class StatementKinds {
           Statement.CreateIndex _,
           Statement.CreateView _,
           Statement.DefineType _,
+          Statement.DefineRoutine _,
           Statement.DefineTrigger _,
           Statement.DefinePolicy _,
           Statement.DefinePublication _,

@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.settings;
 
+import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.PostgresSetting;
@@ -8,6 +9,7 @@ import io.massifdb.expression.text.IntervalStyle;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.TextStyle;
 import io.massifdb.sqlengine.session.SessionUser;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,6 +143,59 @@ public final class SessionSettings {
       onCommit.remove(key);
     }
     change(key, after);
+  }
+
+  /**
+   * The SET clause of a routine, under the setting's own name.
+   *
+   * @param given none for the present value
+   */
+  public DefaultSetting checked(String name, List<String> given) {
+    SettingDefinition definition = definition(name);
+    if (definition == null && !name.contains(".")) {
+      throw unknown(name);
+    }
+    if (!maySet(name)) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to set parameter \"" + name + "\"");
+    }
+    String value = given.isEmpty() ? get(name) : joined(name, given);
+    if (definition != null) {
+      var _ = definition.normalise(value);
+    }
+    return new DefaultSetting(0, definition == null ? name : definition.name(), value);
+  }
+
+  /** Runs a routine under its SET clauses. Only a SET without LOCAL outlasts them. */
+  public <T extends @Nullable Object> T during(List<DefaultSetting> clauses, Supplier<T> work) {
+    List<Runnable> restorers = new ArrayList<>();
+    try {
+      for (DefaultSetting clause : clauses) {
+        String key = key(clause.name());
+        SettingDefinition definition = definition(key);
+        String before = values.get(key);
+        String value =
+            definition == null ? clause.value() : definition.normalise(clause.value(), get(key));
+        boolean undone = onRollback.containsKey(key);
+        boolean local = onCommit.containsKey(key);
+        change(key, value);
+        restorers.addFirst(() -> {
+          boolean setLocally = onCommit.containsKey(key);
+          if (!undone && onRollback.containsKey(key)) {
+            onRollback.put(key, before);
+          }
+          if (!local) {
+            onCommit.remove(key);
+          }
+          if (setLocally || value.equals(values.get(key))) {
+            change(key, before == null && definition == null ? "" : before);
+          }
+        });
+      }
+      return work.get();
+    } finally {
+      restorers.forEach(Runnable::run);
+    }
   }
 
   /** If not, {@link #set} only checks the value, and its caller warns. */

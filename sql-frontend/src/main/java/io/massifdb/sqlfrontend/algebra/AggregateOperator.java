@@ -13,12 +13,24 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperatorBinding;
 import org.apache.calcite.sql.type.OperandTypes;
 import org.apache.calcite.util.Optionality;
+import org.jspecify.annotations.Nullable;
 
 /// An aggregate of the library by its name. The entry follows from the types of its operands, which
 /// have the types that it takes: `FunctionLibrary.resolve(name, types)` gives it again. `count` is
 /// Calcite's own operator, since Calcite's rules know it.
 public final class AggregateOperator extends SqlAggFunction {
+  private final @Nullable ResolvedFunction routine;
+
   public AggregateOperator(String name) {
+    this(name, null);
+  }
+
+  /// Of a user's aggregate, which the library does not have.
+  public AggregateOperator(ResolvedFunction routine) {
+    this(routine.function().name(), routine);
+  }
+
+  private AggregateOperator(String name, @Nullable ResolvedFunction routine) {
     super(
         name,
         null,
@@ -30,6 +42,12 @@ public final class AggregateOperator extends SqlAggFunction {
         false,
         false,
         Optionality.OPTIONAL);
+    this.routine = routine;
+  }
+
+  /// Null unless the operator is that of a user's aggregate.
+  public static @Nullable ResolvedFunction routineOf(org.apache.calcite.sql.SqlOperator operator) {
+    return operator instanceof AggregateOperator aggregate ? aggregate.routine : null;
   }
 
   private static SqlKind kind(String name) {
@@ -45,8 +63,11 @@ public final class AggregateOperator extends SqlAggFunction {
     for (int i = 0; i < binding.getOperandCount(); i++) {
       types.add(TypeFactory.sqlType(binding.getOperandType(i)));
     }
+    ResolvedFunction routine = routineOf(binding.getOperator());
     ResolvedFunction resolved =
-        FunctionLibrary.resolveOrThrow(binding.getOperator().getName(), types);
+        routine != null
+            ? routine
+            : FunctionLibrary.resolveOrThrow(binding.getOperator().getName(), types);
     return ((TypeFactory) binding.getTypeFactory()).type(resolved.result(), true);
   }
 }

@@ -20,5 +20,8 @@ public sealed interface Access {
   /// A schema is named, or searched: that takes USAGE.
   record OnSchema(long schemaId) implements Access {}
 
+  /// That takes a transaction that may write.
+  record LargeObjectWrite() implements Access {}
+
   int ANY_COLUMN = -1;
 }

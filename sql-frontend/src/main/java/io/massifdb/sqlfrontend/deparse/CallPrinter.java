@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.deparse;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.deparse.Printed.Shape;
@@ -64,9 +65,13 @@ final class CallPrinter {
     if (special != null) {
       return new Printed(special, Shape.CALL);
     }
-    boolean keyword = KEYWORDS.contains(name);
+    RoutineDescriptor routine = printer.resolutions.routine(call);
+    boolean keyword = routine == null && KEYWORDS.contains(name);
     StringBuilder text =
-        new StringBuilder(keyword ? name.toUpperCase(Locale.ROOT) : Printer.name(name));
+        new StringBuilder(
+            routine != null
+                ? printer.objects.ofRoutine(routine)
+                : keyword ? name.toUpperCase(Locale.ROOT) : Printer.name(name));
     text.append('(').append(arguments(call));
     if (!call.order().isEmpty()) {
       text.append(

@@ -5,6 +5,8 @@ import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.Quoting;
@@ -112,6 +114,12 @@ final class ObjectTexts {
     }
     String schema = context.catalog().schema(relation.schemaId()).orElseThrow().name();
     return Quoting.identifier(schema) + "." + name;
+  }
+
+  String ofRoutine(RoutineDescriptor routine) {
+    return stores
+        ? StoredText.relation(routine.id())
+        : CatalogRoutines.visibleName(routine, context.catalog(), context.searchPath());
   }
 
   String ofSystemTable(String schema, String name) {

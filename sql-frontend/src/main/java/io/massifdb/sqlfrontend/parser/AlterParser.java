@@ -9,6 +9,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.Statement.ObjectKind;
@@ -47,6 +48,9 @@ final class AlterParser {
       case "range" -> new ZoneParser(statements).alterRange();
       case "sequence" -> sequence();
       case "policy" -> new PolicyParser(statements).alter();
+      case "function", "procedure", "aggregate", "routine" ->
+          new RoutineParser(statements)
+              .alter(RoutineChange.Word.valueOf(word.value.toUpperCase(java.util.Locale.ROOT)));
       case "publication" -> new PublicationParser(statements).alter();
       case "role", "user", "group" -> new RoleParser(statements).alter();
       case "trigger" -> new TriggerParser(statements).alter();
@@ -61,7 +65,7 @@ final class AlterParser {
         yield new Statement.AlterLargeObject(oid, new RoleParser(statements).role());
       }
       case "default" -> new UtilityParser(statements).grantByDefault();
-      case "system", "function", "procedure", "extension", "language", "operator", "subscription" ->
+      case "system", "extension", "language", "operator", "subscription" ->
           throw in.unsupported("ALTER " + word.value.toUpperCase(java.util.Locale.ROOT), word);
       default -> throw in.syntaxError(word);
     };

@@ -11,6 +11,7 @@ import io.massifdb.expression.text.Quoting;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.IndexElement;
 import io.massifdb.sqlfrontend.tree.Statement.ObjectKind;
@@ -91,11 +92,9 @@ final class DdlParser {
       case "trigger", "constraint" -> new TriggerParser(statements).create(orReplace);
       case "extension" -> createExtension();
       case "policy" -> new PolicyParser(statements).create();
+      case "function", "procedure", "aggregate" -> new RoutineParser(statements).create(orReplace);
       case "publication" -> new PublicationParser(statements).create();
-      case "function",
-          "procedure",
-          "rule",
-          "aggregate",
+      case "rule",
           "operator",
           "language",
           "subscription",
@@ -337,6 +336,10 @@ final class DdlParser {
     if (word.is("policy")) {
       return new PolicyParser(statements).drop();
     }
+    RoutineChange.Word routines = SignatureParser.word(word);
+    if (routines != null) {
+      return new RoutineParser(statements).drop(routines);
+    }
     if (word.is("publication")) {
       return new PublicationParser(statements).drop();
     }
@@ -363,10 +366,6 @@ final class DdlParser {
           case "database" -> ObjectKind.DATABASE;
           case "role", "user", "group" -> ObjectKind.ROLE;
 
-          case "function" -> ObjectKind.FUNCTION;
-          case "procedure" -> ObjectKind.PROCEDURE;
-          case "routine" -> ObjectKind.ROUTINE;
-          case "aggregate" -> ObjectKind.AGGREGATE;
           case "extension" -> ObjectKind.EXTENSION;
           case "rule", "owned", "language" ->
               throw in.unsupported("DROP " + word.value.toUpperCase(java.util.Locale.ROOT), word);
@@ -379,9 +378,7 @@ final class DdlParser {
     List<SqlIdentifier> names = new ArrayList<>();
     do {
       names.add(kind == ObjectKind.ROLE ? new RoleParser(statements).role() : statements.name());
-      if (kind.hasArguments()) {
-        argumentTypes();
-      }
+
     } while (in.accept(COMMA));
     if (kind == ObjectKind.EXTENSION) {
       for (SqlIdentifier name : List.copyOf(names)) {
@@ -407,19 +404,5 @@ final class DdlParser {
     } while (in.accept(COMMA));
     in.expect(RPAREN);
     return true;
-  }
-
-  /// The argument types behind the name of a function, which nothing here depends on.
-  private void argumentTypes() throws ParseException {
-    if (!in.accept(LPAREN)) {
-      return;
-    }
-    for (int open = 1; open > 0; ) {
-      SqlToken token = in.next();
-      if (token.kind == EOF) {
-        throw in.syntaxError(token);
-      }
-      open += token.kind == LPAREN ? 1 : token.kind == RPAREN ? -1 : 0;
-    }
   }
 }

@@ -29,6 +29,7 @@ public final class SqlParser {
       List<SqlToken> tokens = past.tokens();
       int from = 0;
       for (int i = 0; i <= tokens.size(); i++) {
+        i = RoutineParser.pastBody(tokens, from, i);
         if (i == tokens.size() || tokens.get(i).kind == MassifGrammarConstants.SEMICOLON) {
           if (i > from) {
             AsOfClause.Found asOf = past.clauses().get(from);

@@ -122,13 +122,14 @@ final class StatementParser {
       case "pause", "resume", "cancel" -> new BackupParser(this).controlJob();
       case "check" -> new RepairParser(this).checkTable();
       case "reindex" -> new RepairParser(this).reindex();
+      case "call" -> new RoutineParser(this).call();
       case "refresh" -> refresh();
       case "merge" -> new MergeParser(this).merge(null);
       case "reassign" -> {
         in.next();
         yield new UtilityParser(this).owned(true);
       }
-      case "call", "do", "import", "security", "load" ->
+      case "do", "import", "security", "load" ->
           throw new SqlException(
                   SqlState.FEATURE_NOT_SUPPORTED,
                   first.image.toUpperCase(java.util.Locale.ROOT) + " is not supported")

@@ -5,6 +5,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.GrantedPrivilege;
 import java.util.ArrayList;
@@ -156,6 +157,11 @@ final class UtilityParser {
 
   private Statement comment() throws ParseException {
     in.expect(ON);
+    RoutineChange.Word routine = SignatureParser.word(in.peek(1));
+    if (routine != null) {
+      in.next();
+      return new RoutineParser(statements).comment(routine);
+    }
     StringBuilder kind = new StringBuilder(in.next().value);
     while (in.peek(2).kind == IDENT && in.peek(1).kind == IDENT && !in.peek(1).quoted) {
       kind.append(' ').append(in.next().value);
@@ -216,16 +222,22 @@ final class UtilityParser {
     } while (in.accept(COMMA));
     String kind = null;
     List<SqlIdentifier> objects = List.of();
+    List<RoutineChange.Name> routines = List.of();
     if (byDefault) {
       in.expect(ON);
       kind = futureKind();
     } else if (in.accept(ON)) {
+      RoutineChange.Word word = SignatureParser.word(in.peek(1));
       kind = objectKind();
       if (kind.startsWith("all ")) {
         in.expect(IN);
         in.expect("schema");
       }
-      objects = objects(kind);
+      if (word != null && kind.equals("function")) {
+        routines = new SignatureParser(statements).names(word);
+      } else {
+        objects = statements.names();
+      }
     }
     in.expect(revoke ? FROM : TO);
     List<SqlIdentifier> grantees = roles();
@@ -244,10 +256,15 @@ final class UtilityParser {
       statements.ignored.add(Ignored.GRANTOR.of("GRANTED BY"));
     }
     boolean cascade = statements.cascade();
-    return kind == null
-        ? new Statement.GrantRole(revoke, adminOnly, roles, grantees, withOption)
-        : new Statement.Grant(
+    if (kind == null) {
+      return new Statement.GrantRole(revoke, adminOnly, roles, grantees, withOption);
+    }
+    var grant =
+        new Statement.Grant(
             revoke, grantOnly, privileges, kind, objects, grantees, withOption, cascade);
+    return routines.isEmpty()
+        ? grant
+        : new Statement.DefineRoutine(new RoutineChange.Grant(grant, routines));
   }
 
   private List<SqlIdentifier> roles() throws ParseException {
@@ -257,23 +274,6 @@ final class UtilityParser {
       roles.add(new RoleParser(statements).role());
     } while (in.accept(COMMA));
     return roles;
-  }
-
-  /// The names of objects, those of functions with their arguments.
-  private List<SqlIdentifier> objects(String kind) throws ParseException {
-    List<SqlIdentifier> objects = new ArrayList<>();
-    do {
-      objects.add(statements.name());
-      if (kind.equals("function") && in.accept(LPAREN)) {
-        while (!in.accept(RPAREN)) {
-          if (in.at(EOF)) {
-            throw in.syntaxError(in.peek(1));
-          }
-          in.next();
-        }
-      }
-    } while (in.accept(COMMA));
-    return objects;
   }
 
   /// REASSIGN OWNED, or DROP OWNED, whose first word is read.

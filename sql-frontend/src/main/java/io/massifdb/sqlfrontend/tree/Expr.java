@@ -145,6 +145,10 @@ public sealed interface Expr extends Node {
       /// The last argument is an array of arguments.
       VARIADIC,
       WITHIN_GROUP,
+      /// It means a procedure.
+      PROCEDURE,
+      /// It means a procedure, which is not called: see [Statement.Call#argumentsQuery].
+      ARGUMENTS,
       /// It has a syntax of its own: `CURRENT_DATE`, `EXTRACT(… FROM …)`, `AT TIME ZONE`.
       SQL_SYNTAX
     }

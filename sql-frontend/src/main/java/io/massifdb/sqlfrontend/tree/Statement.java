@@ -292,6 +292,21 @@ public sealed interface Statement {
   /// CREATE, ALTER or DROP POLICY.
   record DefinePolicy(PolicyStatement change) implements Statement {}
 
+  record DefineRoutine(RoutineChange change) implements Statement {}
+
+  /// CALL of a procedure.
+  record Call(Expr.Call procedure) implements Statement {
+    /// A query that runs it. Its one row has the outputs, or a value of type void.
+    public Query asQuery() {
+      return ProcedureQueries.of(procedure, Expr.Call.Flag.PROCEDURE);
+    }
+
+    /// A query whose one row has the procedure's id, a NULL of its result's type, and its inputs.
+    public Query argumentsQuery() {
+      return ProcedureQueries.of(procedure, Expr.Call.Flag.ARGUMENTS);
+    }
+  }
+
   /// CREATE, ALTER or DROP PUBLICATION.
   record DefinePublication(PublicationChange change) implements Statement {}
 
@@ -387,15 +402,8 @@ public sealed interface Statement {
     SCHEMA,
     DATABASE,
     ROLE,
-    FUNCTION,
-    PROCEDURE,
-    ROUTINE,
-    AGGREGATE,
-    EXTENSION;
 
-    public boolean hasArguments() {
-      return this == FUNCTION || this == PROCEDURE || this == ROUTINE || this == AGGREGATE;
-    }
+    EXTENSION
   }
 
   /// ALTER TABLE, and ALTER INDEX, VIEW, SCHEMA, DATABASE as far as they rename or change the

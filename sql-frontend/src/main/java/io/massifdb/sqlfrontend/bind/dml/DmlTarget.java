@@ -76,7 +76,11 @@ final class DmlTarget {
       TableProperties.CheckOption option = table.properties().checkOption();
       SimpleView view =
           SimpleView.of(
-              table, verb, access, cascaded || option != TableProperties.CheckOption.NONE);
+              table,
+              verb,
+              access,
+              cascaded || option != TableProperties.CheckOption.NONE,
+              scope.binding().context().catalog());
       cascaded |= option == TableProperties.CheckOption.CASCADED;
       views.addFirst(view);
       access = access.through(table);

@@ -2,7 +2,10 @@ package io.massifdb.sqlfrontend.bind.dml;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -42,13 +45,18 @@ record SimpleView(
     boolean checked) {
 
   /// @param verb as an error names it: `insert into`
-  static SimpleView of(TableDescriptor view, String verb, AccessLog access, boolean checked) {
+  static SimpleView of(
+      TableDescriptor view,
+      String verb,
+      AccessLog access,
+      boolean checked,
+      CatalogSnapshot catalog) {
     QueryExpr query = Relations.definition(view);
     if (query.with() == null
         && query.limit() == null
         && query.offset() == null
         && query.body() instanceof QueryBody.Select select
-        && isPlain(select)
+        && isPlain(select, catalog)
         && select.from().size() == 1
         && select.from().getFirst() instanceof FromItem.Table base) {
       return new SimpleView(view, select, base, access, checked);
@@ -64,7 +72,7 @@ record SimpleView(
         null);
   }
 
-  private static boolean isPlain(QueryBody.Select select) {
+  private static boolean isPlain(QueryBody.Select select, CatalogSnapshot catalog) {
     return !select.distinct()
         && select.distinctOn().isEmpty()
         && select.groupBy().isEmpty()
@@ -72,7 +80,19 @@ record SimpleView(
         && select.targets().stream()
             .map(Target::value)
             .noneMatch(it ->
-                it instanceof Expr.AllFields || Calls.anyIn(it, call -> !Calls.isScalar(call)));
+                it instanceof Expr.AllFields
+                    || Calls.anyIn(
+                        it, call -> !Calls.isScalar(call) || !isScalarRoutine(call, catalog)));
+  }
+
+  /// True also for a call of no routine.
+  private static boolean isScalarRoutine(Expr.Call call, CatalogSnapshot catalog) {
+    long id = StoredText.objectId(call.simpleName());
+    return id == 0
+        || catalog
+            .routine(id)
+            .filter(it -> it.returnsSet() || it.kind() == RoutineDescriptor.Kind.AGGREGATE)
+            .isEmpty();
   }
 
   /// Where the view's own expressions stand.

@@ -76,6 +76,19 @@ final class AggregateCalls {
     return of(all, keys);
   }
 
+  RexNode ofRoutine(ResolvedFunction routine, List<RexNode> operands) {
+    if (call.has(Expr.Call.Flag.WITHIN_GROUP)) {
+      throw error(
+          SqlState.WRONG_OBJECT_TYPE,
+          name + " is not an ordered-set aggregate, so it cannot have WITHIN GROUP");
+    }
+    return of(
+        new AggregateOperator(routine),
+        operands,
+        keys(),
+        binding.types().type(routine.result(), true));
+  }
+
   private List<Value> keys() {
     return expressions.bind(Each.map(call.order(), SortItem::key));
   }
@@ -114,6 +127,12 @@ final class AggregateCalls {
     for (int i = 0; i < arguments.size(); i++) {
       operands.add(coercion.settled(Value.of(coercion.implicit(arguments.get(i), types.get(i)))));
     }
+    return of(function, operands, keys, result);
+  }
+
+  private RexNode of(
+      SqlAggFunction function, List<RexNode> operands, List<Value> keys, RelDataType result) {
+    Coercion coercion = expressions.coercion();
     if (call.over() != null) {
       return new WindowCalls(expressions, call).aggregate(function, operands, filter(), result);
     }

@@ -6,6 +6,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.RoutineUses;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
@@ -73,6 +74,11 @@ public final class ExpressionBinder {
   }
 
   private Value meaning(Expr expression) {
+    RoutineUses.Inlined body = binding().routines().inlined();
+    if (body != null
+        && (expression instanceof Expr.Parameter || expression instanceof Expr.ColumnRef)) {
+      return Inlining.argument(expression, body, binding());
+    }
     return switch (expression) {
       case Expr.Literal it -> Constants.literal(it, binding());
       case Expr.Parameter it -> Constants.parameter(it, binding());

@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
@@ -46,7 +47,13 @@ final class FunctionCalls {
   }
 
   RexNode bind(Expr.Call call) {
-    List<Value> arguments = expressions.bind(NamedArguments.positional(call));
+    RexNode routine = new RoutineCalls(expressions, call).bind(values -> builtIn(call, values));
+    return routine != null
+        ? routine
+        : builtIn(call, expressions.bind(NamedArguments.positional(call)));
+  }
+
+  private RexNode builtIn(Expr.Call call, List<Value> arguments) {
     // JDBC's `{? = call f(?)}` has a parameter of type void for the result.
     arguments.removeIf(
         it -> it.source() instanceof Expr.Parameter && it.type().equals(SqlType.VOID));
@@ -86,7 +93,7 @@ final class FunctionCalls {
     return !functions.isEmpty() && functions.getFirst().kind() == Function.Kind.AGGREGATE;
   }
 
-  /// All functions are in the system's schemas.
+  /// All built-in functions are in the system's schemas.
   private String name(Expr.Call call, List<Value> arguments) {
     List<String> parts = call.name();
     if (parts.size() > 1 && !SystemSchemas.isSystem(parts.get(parts.size() - 2))) {
@@ -118,7 +125,7 @@ final class FunctionCalls {
     return expressions.coercion().explicit(value, type, call.position());
   }
 
-  private static void requirePlain(Expr.Call call) {
+  static void requirePlain(Expr.Call call) {
     String name = call.simpleName();
     String clause = null;
     if (call.has(Expr.Call.Flag.STAR)) {
@@ -144,7 +151,7 @@ final class FunctionCalls {
     }
   }
 
-  private RexNode set(ResolvedFunction function, List<RexNode> arguments, int position) {
+  RexNode set(ResolvedFunction function, List<RexNode> arguments, int position) {
     Scope scope = expressions.scope();
     scope.clause().require(Column.Kind.SET, position);
     Map<QueryLevel.SetUse, Column> sets = scope.level().sets();
@@ -161,7 +168,9 @@ final class FunctionCalls {
             new QueryLevel.SetUse(function, arguments, type, nesting),
             _ ->
                 scope.column(
-                    Column.Kind.SET, function.function().name(), binding.types().type(type, true)))
+                    Column.Kind.SET,
+                    RoutineFunctions.shownName(function.function()),
+                    binding.types().type(type, true)))
         .read(position);
   }
 }

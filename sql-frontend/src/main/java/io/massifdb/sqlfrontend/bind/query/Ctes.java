@@ -1,7 +1,8 @@
 package io.massifdb.sqlfrontend.bind.query;
 
+import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
 import io.massifdb.sqlfrontend.bind.Heading;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
@@ -141,7 +142,10 @@ public final class Ctes {
     if (!recursive && (cte.search() != null || cte.cycle() != null)) {
       throw Errors.at(cte.position(), SqlState.SYNTAX_ERROR, "WITH query is not recursive");
     }
-    boolean isVolatile = parts.stream().anyMatch(tree -> Trees.any(tree, Ctes::isVolatileCall));
+    boolean isVolatile =
+        parts.stream()
+            .anyMatch(
+                tree -> Trees.any(tree, node -> isVolatileCall(node, scope.binding().context())));
     if (recursive && !(cte.statement() instanceof Statement.Query)) {
       throw Errors.at(
           cte.position(),
@@ -164,8 +168,10 @@ public final class Ctes {
         scope.binding());
   }
 
-  private static boolean isVolatileCall(Node node) {
-    return node instanceof Expr.Call call && FunctionLibrary.isVolatile(call.simpleName());
+  private static boolean isVolatileCall(Node node, BindContext context) {
+    return node instanceof Expr.Call call
+        && CatalogRoutines.mayBeVolatile(
+            call.name(), context.catalog(), context.databaseId(), context.searchPath());
   }
 
   /// With the first columns called as the CTE says.

@@ -1,10 +1,13 @@
 package io.massifdb.sqlfrontend.bind.query;
 
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
+import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.Heading;
 import io.massifdb.sqlfrontend.bind.expression.ArrayValues;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
@@ -34,7 +37,9 @@ final class FromFunctions {
   /// One function.
   ///
   /// @param set null when it returns none, and `value` is its result
-  private record Called(String name, Value value, QueryLevel.@Nullable SetUse set) {}
+  /// @param column the name that the function gives its one column, if any
+  private record Called(
+      String name, @Nullable String column, Value value, QueryLevel.@Nullable SetUse set) {}
 
   private final Scope scope;
   private final Binding binding;
@@ -75,8 +80,7 @@ final class FromFunctions {
     if (alias == null
         || alias.types().isEmpty()
         || !(function instanceof Expr.Call call)
-        || !call.simpleName().contains("_to_record")
-        || call.arguments().size() != 1) {
+        || !takesDefinition(call)) {
       var _ = FromBinder.withoutTypes(item);
       return function;
     }
@@ -84,6 +88,10 @@ final class FromFunctions {
     alias
         .columns()
         .forEach(it -> fields.add(new RowType.Field(it, alias.types().get(fields.size()))));
+    if (isRoutine(call)) {
+      binding.routines().noteDefinition(call, RowType.of(fields));
+      return call;
+    }
     Expr none = new Expr.Literal(Expr.Literal.Kind.NULL, "null", 0);
     return Expr.Call.of(
         call.simpleName().replace("_to_record", "_populate_record"),
@@ -91,6 +99,18 @@ final class FromFunctions {
             new Expr.Cast(none, SqlType.row(RowType.of(fields)), item.position()),
             call.arguments().getFirst()),
         call.position());
+  }
+
+  private boolean takesDefinition(Expr.Call call) {
+    return isRoutine(call)
+        || (call.simpleName().contains("_to_record") && call.arguments().size() == 1);
+  }
+
+  private boolean isRoutine(Expr.Call call) {
+    BindContext context = binding.context();
+    return !CatalogRoutines.visible(
+            call.name(), context.catalog(), context.databaseId(), context.searchPath())
+        .isEmpty();
   }
 
   /// `unnest(a, b)` is `ROWS FROM (unnest(a), unnest(b))`.
@@ -122,7 +142,13 @@ final class FromFunctions {
           SqlState.SYNTAX_ERROR,
           "a column definition list is required for functions returning \"record\"");
     }
-    return new Called(TargetNames.of(call), value, set);
+    RoutineDescriptor routine = binding.routines().called(call);
+    if (routine == null) {
+      return new Called(
+          TargetNames.of(call), ResultColumns.single(TargetNames.of(call)), value, set);
+    }
+    String output = routine.outputs().isEmpty() ? "" : routine.outputs().getFirst().name();
+    return new Called(routine.name(), output.isEmpty() ? null : output, value, set);
   }
 
   private void addColumns(Called call, String name, List<Column> columns) {
@@ -131,9 +157,7 @@ final class FromFunctions {
     List<RowType.Field> fields =
         row != null
             ? row.fields()
-            : List.of(
-                new RowType.Field(
-                    Objects.requireNonNullElse(ResultColumns.single(call.name()), name), type));
+            : List.of(new RowType.Field(Objects.requireNonNullElse(call.column(), name), type));
     fields.forEach(
         it -> columns.add(scope.column(it.name(), binding.types().type(it.type(), true))));
   }

@@ -2,8 +2,10 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.algebra.TableFunctionOperator;
@@ -60,15 +62,16 @@ final class SetExpansion {
     if (name.equals("unnest") && set.arguments().size() == 1) {
       return set.arguments().getFirst();
     }
-    ResolvedFunction rows =
-        FunctionLibrary.resolveOrThrow(FunctionLibrary.asArray(name), set.function().arguments());
+    Function function = set.function().function();
+    Function rows =
+        RoutineFunctions.idOf(function) != 0
+            ? RoutineFunctions.asArray(function)
+            : FunctionLibrary.resolveOrThrow(
+                    FunctionLibrary.asArray(name), set.function().arguments())
+                .function();
     return scope
         .binding()
-        .call(
-            SqlType.array(set.type()),
-            true,
-            new ResolvedOperator(rows.function()),
-            set.arguments());
+        .call(SqlType.array(set.type()), true, new ResolvedOperator(rows), set.arguments());
   }
 
   /// `unnest` of several arrays.

@@ -29,6 +29,7 @@ public final class Binding {
   private final Set<Access> accesses = new LinkedHashSet<>();
   private final Map<Long, NamedQuery> views = new HashMap<>();
   private final Set<Long> openPolicies = new HashSet<>();
+  private final RoutineUses routines = new RoutineUses();
   private boolean callsWritingFunction;
   private boolean lenient;
   private @Nullable QueryLevel statement;
@@ -101,7 +102,17 @@ public final class Binding {
     return List.copyOf(accesses);
   }
 
+  public RoutineUses routines() {
+    return routines;
+  }
+
+  /// Whatever a routine is declared to be, it may call one that writes.
+  public void noteRoutine() {
+    callsWritingFunction = true;
+  }
+
   public void noteWritingFunction() {
+    accesses.add(new Access.LargeObjectWrite());
     callsWritingFunction = true;
   }
 

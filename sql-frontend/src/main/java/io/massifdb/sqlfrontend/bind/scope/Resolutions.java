@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
@@ -27,6 +28,7 @@ public final class Resolutions {
   private final IdentityHashMap<FromItem, RangeEntry> entries = new IdentityHashMap<>();
   private final IdentityHashMap<FromItem, List<Merged>> merged = new IdentityHashMap<>();
 
+  private final IdentityHashMap<Expr, RoutineDescriptor> routines = new IdentityHashMap<>();
   private final Set<Long> groupedKeys = new LinkedHashSet<>();
 
   public Resolutions() {
@@ -106,6 +108,15 @@ public final class Resolutions {
 
   public void noteResult(Expr key, int place) {
     put(results, key, place);
+  }
+
+  /// The user's routine that a call means.
+  public @Nullable RoutineDescriptor routine(Expr call) {
+    return routines.get(call);
+  }
+
+  public void noteRoutine(Expr call, RoutineDescriptor routine) {
+    put(routines, call, routine);
   }
 
   /// The oids of the primary keys that let a grouped query read other columns of their tables.

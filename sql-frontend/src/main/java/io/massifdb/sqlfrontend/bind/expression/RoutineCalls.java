@@ -1,0 +1,264 @@
+package io.massifdb.sqlfrontend.bind.expression;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.routine.RoutineOptions.Volatility;
+import io.massifdb.catalog.routine.RoutineParameter;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.Function.Flag;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.function.RoutineFunctions;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.scope.AccessLog;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.bind.scope.Value;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Expr;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/// One call that may mean a user's routine.
+final class RoutineCalls {
+  private final ExpressionBinder expressions;
+  private final Binding binding;
+  private final BindContext context;
+  private final Expr.Call call;
+
+  RoutineCalls(ExpressionBinder expressions, Expr.Call call) {
+    this.expressions = expressions;
+    this.binding = expressions.binding();
+    this.context = binding.context();
+    this.call = call;
+  }
+
+  /// Null if the call means no routine. The arguments are bound once, whatever it means: nested
+  /// calls would else take exponential time.
+  ///
+  /// @param builtIn binds the call as one of the library's, with these positional arguments
+  @Nullable RexNode bind(java.util.function.Function<List<Value>, RexNode> builtIn) {
+    List<RoutineDescriptor> routines =
+        call.has(Expr.Call.Flag.SQL_SYNTAX)
+            ? List.of()
+            : CatalogRoutines.visible(
+                call.name(), context.catalog(), context.databaseId(), context.searchPath());
+    boolean procedure = Overloads.isOfProcedure(call);
+    if (routines.isEmpty() && !procedure) {
+      return null;
+    }
+    List<String> names = new ArrayList<>();
+    List<Value> arguments = arguments(names);
+    boolean named = Each.any(names, it -> !it.isEmpty());
+    boolean mayBeBuiltIn = call.name().size() == 1 && !StoredText.isReference(call.simpleName());
+    List<Function> library =
+        mayBeBuiltIn ? FunctionLibrary.functions(call.simpleName()) : List.of();
+    Overloads overloads = new Overloads(call, names, Value.types(arguments));
+    Overloads.Match match =
+        overloads.choose(routines, named || procedure ? List.of() : library, this::isBefore);
+    if (match == null) {
+      if (procedure || !mayBeBuiltIn || (named && library.isEmpty())) {
+        throw overloads.undefined();
+      }
+      return named ? null : builtIn.apply(arguments);
+    }
+    RoutineDescriptor routine = match.routine();
+    if (procedure != (routine.kind() == RoutineDescriptor.Kind.PROCEDURE)) {
+      throw Errors.at(
+          call.position(),
+          new SqlException(
+              SqlState.WRONG_OBJECT_TYPE,
+              overloads.text() + (procedure ? " is not a procedure" : " is a procedure"),
+              null,
+              procedure ? "To call a function, use SELECT." : "To call a procedure, use CALL."));
+    }
+    binding.routines().noteCall(call, routine);
+    binding.resolutions().noteRoutine(call, routine);
+    // Also in a view it is the reader who must be allowed to call it.
+    binding.user().note(routine, "execute", 0);
+    if (call.name().size() > 1) {
+      expressions.scope().access().uses(routine.schemaId());
+    }
+    return bind(routine, inputs(match, arguments));
+  }
+
+  private List<Value> arguments(List<String> names) {
+    List<Value> values = new ArrayList<>();
+    for (Expr argument : call.arguments()) {
+      String name = argument instanceof Expr.NamedArgument named ? named.name() : "";
+      if (name.isEmpty() ? Each.any(names, it -> !it.isEmpty()) : names.contains(name)) {
+        throw Errors.at(
+            argument.position(),
+            SqlState.SYNTAX_ERROR,
+            name.isEmpty()
+                ? "positional argument cannot follow named argument"
+                : "argument name \"" + name + "\" used more than once");
+      }
+      Value value =
+          expressions.bind(argument instanceof Expr.NamedArgument named ? named.value() : argument);
+      // JDBC has a parameter of type void in the place of each output.
+      if (!(value.source() instanceof Expr.Parameter) || !value.type().equals(SqlType.VOID)) {
+        names.add(name);
+        values.add(value);
+      } else if (Overloads.isOfProcedure(call)) {
+        names.add(name);
+        values.add(Value.of(binding.nullOf(SqlType.UNKNOWN)));
+      }
+    }
+    return values;
+  }
+
+  private boolean isBefore(RoutineDescriptor routine) {
+    List<String> path = CatalogNames.withImplicit(context.searchPath());
+    String schema = context.catalog().schema(routine.schemaId()).orElseThrow().name();
+    return path.indexOf(schema) < path.indexOf(SystemSchemas.PG_CATALOG);
+  }
+
+  /// A value of the right type for each input of the routine.
+  private List<Value> inputs(Overloads.Match match, List<Value> arguments) {
+    List<Value> values = new ArrayList<>(arguments);
+    List<SqlType> declared = new ArrayList<>(match.types());
+    List<Integer> places = new ArrayList<>(match.places());
+    for (int place = 0; place < match.parameters().size(); place++) {
+      RoutineParameter parameter = match.parameters().get(place);
+      if (!places.contains(place)) {
+        Expr fallback = SqlParser.parseExpression(requireNonNull(parameter.defaultSql())).node();
+        values.add(new ExpressionBinder(Scope.root(binding, AccessLog.NONE)).bind(fallback));
+        declared.add(parameter.type());
+        places.add(place);
+      }
+    }
+    List<SqlType> actual = Value.types(values);
+    requireKnown(declared, actual);
+    List<Value> inputs = new ArrayList<>();
+    for (int place = 0; place < match.parameters().size(); place++) {
+      List<Value> given = new ArrayList<>();
+      for (int i = 0; i < values.size(); i++) {
+        if (places.get(i) == place) {
+          given.add(
+              converted(
+                  values.get(i), RoutineFunctions.instantiated(declared.get(i), declared, actual)));
+        }
+      }
+      boolean array = match.spreads() && place == match.parameters().size() - 1;
+      if (match.parameters().get(place).mode().isInput()) {
+        inputs.add(array ? Value.of(ArrayValues.of(given, binding)) : given.getFirst());
+      }
+    }
+    return inputs;
+  }
+
+  private void requireKnown(List<SqlType> declared, List<SqlType> actual) {
+    List<Integer> exact =
+        IntStream.range(0, declared.size())
+            .filter(i ->
+                declared.get(i).kind().isPolymorphic()
+                    && !declared.get(i).sqlName().startsWith("anycompatible"))
+            .boxed()
+            .toList();
+    if (!exact.isEmpty() && Each.all(exact, i -> actual.get(i).kind() == TypeKind.UNKNOWN)) {
+      throw new SqlException(
+          SqlState.DATATYPE_MISMATCH,
+          "could not determine polymorphic type because input has type unknown");
+    }
+  }
+
+  private Value converted(Value value, SqlType type) {
+    Coercion coercion = expressions.coercion();
+    if (type.equals(SqlType.RECORD)) {
+      return Value.of(value.rex());
+    }
+    return Value.of(
+        type.user() != null ? coercion.assign(value, type) : coercion.implicit(value, type));
+  }
+
+  private RexNode bind(RoutineDescriptor routine, List<Value> inputs) {
+    List<SqlType> types = Value.types(inputs);
+    List<RexNode> operands = Each.map(inputs, Value::rex);
+    SqlType result = result(routine, types);
+    if (routine.kind() == RoutineDescriptor.Kind.AGGREGATE) {
+      return new AggregateCalls(expressions, call)
+          .ofRoutine(new ResolvedFunction(function(routine, result), types, result), operands);
+    }
+    FunctionCalls.requirePlain(call);
+    if (call.has(Expr.Call.Flag.ARGUMENTS)) {
+      return packed(routine, inputs, result);
+    }
+    RexNode inlined = new Inlining(binding, routine).of(inputs, result);
+    if (inlined != null) {
+      return inlined;
+    }
+    binding.noteRoutine();
+    Function function = function(routine, result);
+    return routine.returnsSet()
+        ? new FunctionCalls(expressions)
+            .set(new ResolvedFunction(function, types, result), operands, call.position())
+        : binding.call(result, true, new ResolvedOperator(function), operands);
+  }
+
+  /// See [Statement.Call#argumentsQuery].
+  private RexNode packed(RoutineDescriptor routine, List<Value> inputs, SqlType result) {
+    List<Value> values = new ArrayList<>(inputs);
+    values.addFirst(Value.of(binding.nullOf(result)));
+    values.addFirst(Value.of(binding.integer(routine.id(), SqlType.INT8)));
+    return new RowValues(binding).anonymous(values).rex();
+  }
+
+  private SqlType result(RoutineDescriptor routine, List<SqlType> types) {
+    SqlType result = RoutineFunctions.instantiated(routine.result(), routine.inputTypes(), types);
+    if (result.kind() == TypeKind.TRIGGER) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "trigger functions can only be called as triggers");
+    }
+    RowType definition = binding.routines().definition(call);
+    if (definition == null) {
+      return result;
+    }
+    if (!result.equals(SqlType.RECORD)) {
+      throw Errors.at(
+          call.position(),
+          SqlState.SYNTAX_ERROR,
+          result.row() == null
+              ? "a column definition list is only allowed for functions returning \"record\""
+              : "a column definition list is redundant for a function "
+                  + (routine.outputs().isEmpty()
+                      ? "returning a named composite type"
+                      : "with OUT parameters"));
+    }
+    return binding.resolve(SqlType.row(definition), call.position());
+  }
+
+  private static Function function(RoutineDescriptor routine, SqlType result) {
+    Set<Flag> flags = new HashSet<>();
+    Volatility volatility = routine.options().volatility();
+    if (volatility != Volatility.IMMUTABLE) {
+      flags.add(volatility == Volatility.STABLE ? Flag.STABLE : Flag.VOLATILE);
+    }
+    if (routine.options().strict()) {
+      flags.add(Flag.STRICT);
+    }
+    Function.Kind kind =
+        routine.kind() == RoutineDescriptor.Kind.AGGREGATE
+            ? Function.Kind.AGGREGATE
+            : routine.returnsSet() ? Function.Kind.SET_RETURNING : Function.Kind.SCALAR;
+    return RoutineFunctions.of(routine.id(), routine.name(), kind, result, flags);
+  }
+}

@@ -1,0 +1,64 @@
+package io.massifdb.sqlfrontend.bind.scope;
+
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.sqlfrontend.tree.Expr;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// What one pass of the binder keeps about the calls of users' routines.
+public final class RoutineUses {
+  private final IdentityHashMap<Expr, RoutineDescriptor> called = new IdentityHashMap<>();
+  private final IdentityHashMap<Expr, RowType> definitions = new IdentityHashMap<>();
+  private final List<Inlined> inlined = new ArrayList<>();
+  private int expansions;
+
+  /// A body that is being bound in the place of its call.
+  public record Inlined(RoutineDescriptor routine, List<Value> arguments) {}
+
+  /// Null unless the expression was bound as a call of a routine.
+  public @Nullable RoutineDescriptor called(Expr call) {
+    return called.get(call);
+  }
+
+  public void noteCall(Expr call, RoutineDescriptor routine) {
+    called.put(call, routine);
+  }
+
+  /// The column definition list that stands behind a call in FROM.
+  public @Nullable RowType definition(Expr call) {
+    return definitions.get(call);
+  }
+
+  public void noteDefinition(Expr call, RowType columns) {
+    definitions.put(call, columns);
+  }
+
+  /// The innermost one; null outside any.
+  public @Nullable Inlined inlined() {
+    return inlined.isEmpty() ? null : inlined.getLast();
+  }
+
+  public boolean isInlining(long routineId) {
+    return Each.any(inlined, it -> it.routine().id() == routineId);
+  }
+
+  /// How many bodies were bound so far.
+  public int expansions() {
+    return expansions;
+  }
+
+  public <T> T inlining(Inlined body, Supplier<T> work) {
+    expansions++;
+    inlined.add(body);
+    try {
+      return work.get();
+    } finally {
+      inlined.removeLast();
+    }
+  }
+}

@@ -1,0 +1,271 @@
+package io.massifdb.sqlfrontend.parser;
+
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.routine.RoutineBody;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
+import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.RoutineChange;
+import io.massifdb.sqlfrontend.tree.RoutineChange.Name;
+import io.massifdb.sqlfrontend.tree.RoutineChange.Options;
+import io.massifdb.sqlfrontend.tree.RoutineChange.Parameter;
+import io.massifdb.sqlfrontend.tree.RoutineChange.Setting;
+import io.massifdb.sqlfrontend.tree.RoutineChange.TypeName;
+import io.massifdb.sqlfrontend.tree.RoutineChange.Word;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/// CREATE, ALTER, DROP and COMMENT ON of functions, procedures and aggregates, and CALL.
+final class RoutineParser {
+  private final StatementParser statements;
+  private final QueryParser in;
+  private final SignatureParser signatures;
+  private final Map<String, String> values = new LinkedHashMap<>();
+  private final List<Setting> settings = new ArrayList<>();
+
+  RoutineParser(StatementParser statements) {
+    this.statements = statements;
+    this.in = statements.in;
+    this.signatures = new SignatureParser(statements);
+  }
+
+  /// The END of a BEGIN ATOMIC that stands at a token, whose semicolons end no statement; else that
+  /// token.
+  static int pastBody(List<SqlToken> tokens, int first, int at) {
+    if (at + 1 >= tokens.size()
+        || !tokens.get(at).is("begin")
+        || !tokens.get(at + 1).is("atomic")
+        || !tokens.get(first).is("create")) {
+      return at;
+    }
+    int depth = 1;
+    for (int i = at + 2; i < tokens.size(); i++) {
+      depth += tokens.get(i).is("case") ? 1 : tokens.get(i).is("end") ? -1 : 0;
+      if (depth == 0) {
+        return i;
+      }
+    }
+    return at;
+  }
+
+  Statement call() throws ParseException {
+    in.next();
+    SqlToken first = in.peek(1);
+    if (!(in.Expression() instanceof Expr.Call call)) {
+      throw in.syntaxError(first);
+    }
+    return new Statement.Call(call);
+  }
+
+  Statement create(boolean orReplace) throws ParseException {
+    Word word = requireNonNull(SignatureParser.word(in.next()));
+    SqlIdentifier name = statements.name();
+    if (word == Word.AGGREGATE) {
+      return new Statement.DefineRoutine(aggregate(orReplace, name));
+    }
+    List<Parameter> parameters = signatures.parameters();
+    TypeName result = null;
+    boolean set = false;
+    if (word == Word.FUNCTION && !in.word(2, "null") && in.accept("returns")) {
+      set = in.word(1, "table") || in.word(1, "setof");
+      if (in.accept("table")) {
+        parameters.addAll(signatures.columns());
+      } else {
+        in.accept("setof");
+        result = signatures.type();
+      }
+    }
+    while (!in.at(EOF) && !in.word(1, "return") && !in.word(1, "begin")) {
+      option(true);
+    }
+    RoutineBody body = body();
+    return new Statement.DefineRoutine(
+        new RoutineChange.Create(word, orReplace, name, parameters, result, set, body, options()));
+  }
+
+  private RoutineBody body() {
+    String language = values.remove("language");
+    String source = values.remove("as");
+    if (in.at(EOF)) {
+      if (language == null || source == null) {
+        throw invalid(language == null ? "no language specified" : "no function body specified");
+      }
+      return RoutineBody.of(language, source);
+    }
+    if (source != null) {
+      throw invalid("duplicate function body specified");
+    }
+    if (language != null && !language.equals(RoutineBody.SQL)) {
+      throw invalid("inline SQL function body only valid for language SQL");
+    }
+    boolean atomic = in.next().is("begin");
+    if (atomic) {
+      in.expect("atomic");
+    }
+    SqlToken first = in.peek(1);
+    boolean empty = true;
+    while (in.peek(atomic ? 2 : 1).kind != EOF) {
+      in.next();
+      empty = false;
+    }
+    String text = empty ? "" : in.textSince(first);
+    if (atomic) {
+      in.expect("end");
+    }
+    RoutineBody.Form form = atomic ? RoutineBody.Form.ATOMIC : RoutineBody.Form.RETURN;
+    return new RoutineBody(RoutineBody.SQL, text, form, List.of(), List.of(), null);
+  }
+
+  private static SqlException invalid(String message) {
+    return new SqlException(SqlState.INVALID_FUNCTION_DEFINITION, message);
+  }
+
+  private Options options() {
+    return new Options(Map.copyOf(values), List.copyOf(settings));
+  }
+
+  private void option(boolean creating) throws ParseException {
+    if (in.word(1, "set") || in.word(1, "reset")) {
+      settings.add(setting());
+      return;
+    }
+    in.accept("external");
+    SqlToken word = in.next();
+    switch (word.value) {
+      case "immutable", "stable", "volatile" -> put("volatility", word.value, word);
+      case "strict" -> put("strict", "true", word);
+      case "called", "returns" -> {
+        if (word.is("returns")) {
+          in.expect("null");
+        }
+        List.of("on", "null", "input").forEach(in::expect);
+        put("strict", Boolean.toString(word.is("returns")), word);
+      }
+      case "security" -> {
+        boolean definer = in.accept("definer");
+        if (!definer) {
+          in.expect("invoker");
+        }
+        put("security", Boolean.toString(definer), word);
+      }
+      case "leakproof" -> put("leakproof", "true", word);
+      case "not" -> {
+        in.expect("leakproof");
+        put("leakproof", "false", word);
+      }
+      case "parallel", "cost", "rows" -> put(word.value, statements.optionValue(), word);
+      case "window", "transform", "support", "depends" ->
+          throw in.unsupported(word.value.toUpperCase(Locale.ROOT) + " in a routine", word);
+      case "language" -> {
+        requireCreating(creating, word);
+        put("language", statements.optionValue().toLowerCase(Locale.ROOT), word);
+      }
+      case "as" -> {
+        requireCreating(creating, word);
+        put("as", statements.string(), word);
+        if (in.accept(COMMA)) {
+          throw in.unsupported("a function in a shared library", word);
+        }
+      }
+      default -> throw in.syntaxError(word);
+    }
+  }
+
+  private void requireCreating(boolean creating, SqlToken word) {
+    if (!creating) {
+      throw in.syntaxError(word);
+    }
+  }
+
+  private void put(String option, String value, SqlToken at) {
+    if (values.put(option, value) != null) {
+      throw StatementParser.conflictingOptions().withPosition(in.position(at));
+    }
+  }
+
+  private Setting setting() throws ParseException {
+    int last = 2;
+    while (in.peek(last + 1).image.equals(".")) {
+      last += 2;
+    }
+    if (in.word(1, "set") && in.word(last + 1, "from")) {
+      in.next();
+      String name = String.join(".", statements.name().names);
+      in.next();
+      in.expect("current");
+      return new Setting(name, List.of());
+    }
+    var set =
+        (Statement.AlterSettings)
+            new SessionParser(statements).defaultSetting(Statement.ObjectKind.ROLE, null, null);
+    return new Setting(set.name(), set.values());
+  }
+
+  private RoutineChange aggregate(boolean orReplace, SqlIdentifier name) throws ParseException {
+    // The old syntax has the one input among the options.
+    List<Parameter> parameters =
+        in.peek(3).kind == EQ ? new ArrayList<>() : signatures.parameters();
+    Map<String, SqlIdentifier> functions = new LinkedHashMap<>();
+    TypeName state = null;
+    in.expect(LPAREN);
+    do {
+      SqlToken word = in.next();
+      boolean given = in.accept(EQ);
+      switch (word.value) {
+        case "sfunc", "finalfunc", "combinefunc" -> functions.put(word.value, statements.name());
+        case "stype" -> state = signatures.type();
+        case "basetype" -> parameters.add(new Parameter("", null, signatures.type(), null));
+        case "initcond", "parallel", "finalfunc_extra" ->
+            put(word.value, given ? statements.optionValue() : "true", word);
+        default ->
+            throw in.unsupported(
+                "the aggregate attribute " + word.value.toUpperCase(Locale.ROOT), word);
+      }
+    } while (in.accept(COMMA));
+    in.expect(RPAREN);
+    return new RoutineChange.CreateAggregate(orReplace, name, parameters, state, functions, values);
+  }
+
+  /// From the name on.
+  Statement alter(Word word) throws ParseException {
+    Name routine = signatures.name(word);
+    if (in.accept("rename", "to")) {
+      return new Statement.DefineRoutine(new RoutineChange.Rename(routine, statements.word()));
+    }
+    if (in.accept("owner", "to")) {
+      return new Statement.DefineRoutine(
+          new RoutineChange.SetOwner(routine, new RoleParser(statements).role()));
+    }
+    if (in.accept("set", "schema")) {
+      return new Statement.DefineRoutine(new RoutineChange.SetSchema(routine, statements.name()));
+    }
+    do {
+      option(false);
+    } while (!in.accept("restrict") && !in.at(EOF));
+    return new Statement.DefineRoutine(new RoutineChange.SetOptions(routine, options()));
+  }
+
+  /// From IF EXISTS on.
+  Statement drop(Word word) throws ParseException {
+    boolean ifExists = statements.ifExists();
+    return new Statement.DefineRoutine(
+        new RoutineChange.Drop(signatures.names(word), ifExists, statements.cascade()));
+  }
+
+  /// From the name on.
+  Statement comment(Word word) throws ParseException {
+    Name routine = signatures.name(word);
+    in.expect("is");
+    return new Statement.DefineRoutine(
+        new RoutineChange.Comment(routine, in.accept("null") ? null : statements.string()));
+  }
+}
