@@ -37,6 +37,7 @@ CREATE SEQUENCE q;
 SELECT nextval('q');
 CREATE TYPE mood AS ENUM ('sad');
 CREATE TYPE pair AS (x int);
+CREATE COLLATION bytewise FROM "C";
 CREATE DOMAIN small AS int CONSTRAINT below CHECK (VALUE < 9);
 CREATE CAST (mood AS text) WITH INOUT;
 SELECT lo_from_bytea(900001, 'x');

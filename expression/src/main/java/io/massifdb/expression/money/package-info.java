@@ -1,4 +1,4 @@
-/// The type `money`.
+/// The type `money`: amounts in cents, read and written as in the locale C.
 @NullMarked
 package io.massifdb.expression.money;
 
