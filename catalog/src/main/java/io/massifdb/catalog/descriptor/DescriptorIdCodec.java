@@ -23,7 +23,7 @@ public final class DescriptorIdCodec {
           "object_id",
           "role_id",
           "grantor_id",
-"owner_id",
+          "owner_id",
           "owner_table_id",
           "function_id",
           "owned_sequence_id",
