@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.restore.RestoreRequest.Skipped;
 import io.massifdb.expression.SqlException;
@@ -115,6 +116,11 @@ final class MissingObjects {
       String name = checks.remove(number).name();
       leaveOut("constraint \"" + name + "\" of " + describe(table), missing, null);
       return table.withChecks(checks);
+    }
+    if (owner instanceof TableDescriptor table && definition.kind() == Definition.Kind.TRIGGER) {
+      Trigger trigger = definition.trigger();
+      leaveOut("trigger \"" + trigger.name() + "\" of " + describe(table), missing, null);
+      return table.withTriggers(table.triggers().without(it -> it.oid() == trigger.oid()));
     }
     // Without one of its policies a table could show more than it did.
     if (!isGone(missing) || definition.isOfPolicy()) {

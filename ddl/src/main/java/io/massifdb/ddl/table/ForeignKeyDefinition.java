@@ -125,7 +125,16 @@ final class ForeignKeyDefinition {
                 new SqlException(
                     SqlState.UNDEFINED_OBJECT,
                     "there is no primary key for referenced table \"" + parent.name() + "\""));
+    if (key.isDeferrableKey()) {
+      throw deferrable("primary key", parent);
+    }
     return key.columnIds().stream().map(parent::column).toList();
+  }
+
+  private static SqlException deferrable(String kind, TableDescriptor parent) {
+    return new SqlException(
+        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+        "cannot use a deferrable %s for referenced table \"%s\"".formatted(kind, parent.name()));
   }
 
   private static void requireKey(TableDescriptor parent, List<ColumnDescriptor> referenced) {
@@ -141,11 +150,7 @@ final class ForeignKeyDefinition {
     if (!found
         && parent.indexes().stream()
             .anyMatch(it -> it.isDeferrableKey() && new TreeSet<>(it.columnIds()).equals(wanted))) {
-      throw new SqlException(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "cannot use a deferrable unique constraint for referenced table \""
-              + parent.name()
-              + "\"");
+      throw deferrable("unique constraint", parent);
     }
     if (!found || wanted.size() < referenced.size()) {
       throw new SqlException(

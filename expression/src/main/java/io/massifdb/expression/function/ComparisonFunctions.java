@@ -66,6 +66,8 @@ final class ComparisonFunctions {
         Stream.concat(TYPES.stream().map(ComparisonFunctions::twice), MIXED.stream()).toList());
     registry.strict("=(xid,xid) bool", (a, _) -> a[0] != null && a[0].equals(a[1]));
     registry.strict("=(xid,int4) bool", (a, _) -> a[0] != null && a[0].equals(a[1]));
+    registry.strict("<>(xid,xid) bool", (a, _) -> a[0] != null && !a[0].equals(a[1]));
+    registry.strict("<>(xid,int4) bool", (a, _) -> a[0] != null && !a[0].equals(a[1]));
     registry.lax(
         "greatest(variadic anycompatible) anycompatible", (a, site) -> extreme(a, site, 1));
     registry.lax("least(variadic anycompatible) anycompatible", (a, site) -> extreme(a, site, -1));

@@ -73,9 +73,9 @@ public final class Namespace {
         && first.relation().oid() != second.relation().oid();
   }
 
-  /// With another entry, of as many columns, in place of the first.
+  /// With another entry in place of the first.
   public Namespace withFirst(RangeEntry entry) {
-    int width = entry.attributes().size();
+    int width = entries.getFirst().attributes().size();
     return new Namespace(
         Rows.concat(List.of(entry), entries.subList(1, entries.size())),
         Rows.concat(entry.attributes(), columns.subList(width, columns.size())));
