@@ -11,7 +11,6 @@ CREATE INDEX CONCURRENTLY t_conc ON t (c);
 CREATE INDEX IF NOT EXISTS t_conc ON t (c);
 CREATE INDEX t_conc ON t (c);
 CREATE INDEX t_hash ON t USING hash (a);
--- differs: not supported yet
 CREATE INDEX t_gin ON t USING gin (tags);
 CREATE INDEX t_bad ON t (nosuch);
 CREATE INDEX t_bad ON nosuch (a);

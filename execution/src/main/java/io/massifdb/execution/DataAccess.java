@@ -66,6 +66,11 @@ public interface DataAccess {
   Chunks scan(
       KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking);
 
+  /// As [#scan] for raw entries, and as [#check] in what it shows and how it is validated.
+  default Chunks scanToCheck(KeySpans spans) {
+    return scan(spans, false, null, 0, Locking.NONE);
+  }
+
   /// The first piece of each scan, in few round trips; null where it has to be read by [#scan].
   default List<@Nullable Page> firstPages(List<PageRead> reads) {
     return Collections.nCopies(reads.size(), null);

@@ -28,6 +28,7 @@ import io.massifdb.execution.operator.join.LookupJoinOperator;
 import io.massifdb.execution.operator.join.MergeJoinOperator;
 import io.massifdb.execution.operator.join.NestedLoopJoinOperator;
 import io.massifdb.execution.operator.join.SpillingHashJoin;
+import io.massifdb.execution.operator.scan.InvertedScanOperator;
 import io.massifdb.execution.operator.scan.KeyLookupOperator;
 import io.massifdb.execution.operator.scan.LockRowsOperator;
 import io.massifdb.execution.operator.scan.LookupInput;
@@ -155,6 +156,7 @@ public final class OperatorFactory {
     }
     return switch (plan) {
       case IndexScan scan -> new ScanOperator(scan, context.data(), scope);
+      case PhysicalPlan.InvertedScan scan -> new InvertedScanOperator(scan, context, scope);
       case PointGet get -> new PointGetOperator(get, context.data(), scope);
       case KeyLookup lookup ->
           new KeyLookupOperator(lookup, create(lookup.input()), context.data(), scope);

@@ -110,6 +110,11 @@ public record TransactionAccess(
     return new CursorChunks(transaction.scan(guards ? spec : spec.withRowKeys(rowKeys)));
   }
 
+  @Override
+  public Chunks scanToCheck(KeySpans spans) {
+    return new CursorChunks(transaction.scan(spec(spans, false, null, 0, Locking.NONE).asCheck()));
+  }
+
   private ScanSpec spec(
       KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking) {
     return new ScanSpec(

@@ -262,7 +262,9 @@ public final class QueryHarness {
                   check.condition().sql(),
                   List.of()));
         }
-        case TableConstraint.Reference _, TableConstraint.UsingIndex _ -> {}
+        case TableConstraint.Reference _,
+            TableConstraint.UsingIndex _,
+            TableConstraint.Exclusion _ -> {}
       }
     }
     List<ColumnDescriptor> columns = new ArrayList<>();

@@ -47,6 +47,7 @@ public record SqlState(String code) {
   public static final SqlState FOREIGN_KEY_VIOLATION = new SqlState("23503");
   public static final SqlState WITH_CHECK_OPTION_VIOLATION = new SqlState("44000");
   public static final SqlState UNIQUE_VIOLATION = new SqlState("23505");
+  public static final SqlState EXCLUSION_VIOLATION = new SqlState("23P01");
   public static final SqlState CHECK_VIOLATION = new SqlState("23514");
   public static final SqlState INVALID_CURSOR_STATE = new SqlState("24000");
   public static final SqlState INVALID_TRANSACTION_STATE = new SqlState("25000");

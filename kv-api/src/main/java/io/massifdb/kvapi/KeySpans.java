@@ -1,6 +1,7 @@
 package io.massifdb.kvapi;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,21 @@ public record KeySpans(List<KeySpan> all) {
 
   public static KeySpans of(KeySpan span) {
     return new KeySpans(List.of(span));
+  }
+
+  /** The keys of any of the spans, which may overlap and come in any order. */
+  public static KeySpans union(List<KeySpan> spans) {
+    List<KeySpan> sorted = new ArrayList<>(spans);
+    sorted.sort(Comparator.comparing(KeySpan::start));
+    List<KeySpan> apart = new ArrayList<>();
+    for (KeySpan span : sorted) {
+      if (apart.isEmpty() || apart.getLast().end().compareTo(span.start()) < 0) {
+        apart.add(span);
+      } else if (!apart.getLast().contains(span)) {
+        apart.add(new KeySpan(apart.removeLast().start(), span.end()));
+      }
+    }
+    return new KeySpans(apart);
   }
 
   public boolean isSingle() {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param primaryKey whether it is the table's PRIMARY KEY. The storage key is another one when the
 ///   constraint was added to a table that had been created without
 /// @param timing when its key is checked. The index of a deferrable key is not `unique`
+/// @param method null for an ordered index
 /// @param nullsNotDistinct UNIQUE NULLS NOT DISTINCT
 public record IndexDescriptor(
     int id,
@@ -34,7 +35,8 @@ public record IndexDescriptor(
     int conditionColumnId,
     boolean primaryKey,
     ForeignKey.Timing timing,
-    boolean nullsNotDistinct) {
+    boolean nullsNotDistinct,
+    @Nullable IndexMethod method) {
 
   /// What a view has in place of a primary index: no column.
   public static final IndexDescriptor NONE =
@@ -97,6 +99,38 @@ public record IndexDescriptor(
         nullsNotDistinct);
   }
 
+  /// An ordered index.
+  public IndexDescriptor(
+      int id,
+      long oid,
+      String name,
+      boolean unique,
+      List<IndexColumn> columns,
+      List<Integer> storedColumnIds,
+      SchemaState state,
+      boolean constraint,
+      @Nullable String predicateSql,
+      int conditionColumnId,
+      boolean primaryKey,
+      ForeignKey.Timing timing,
+      boolean nullsNotDistinct) {
+    this(
+        id,
+        oid,
+        name,
+        unique,
+        columns,
+        storedColumnIds,
+        state,
+        constraint,
+        predicateSql,
+        conditionColumnId,
+        primaryKey,
+        timing,
+        nullsNotDistinct,
+        null);
+  }
+
   public IndexDescriptor {
     requireNonNull(name);
     requireNonNull(state);
@@ -116,6 +150,15 @@ public record IndexDescriptor(
   /// The same index with its entries elsewhere.
   public IndexDescriptor withId(int newId) {
     return edit(copy -> copy.id = newId);
+  }
+
+  public IndexDescriptor withMethod(@Nullable IndexMethod newMethod) {
+    return edit(copy -> copy.method = newMethod);
+  }
+
+  /// Whether it belongs to an EXCLUDE constraint.
+  public boolean excludes() {
+    return method != null && method.excludes();
   }
 
   public IndexDescriptor withName(String newName) {
@@ -141,11 +184,11 @@ public record IndexDescriptor(
   public IndexDescriptor withTiming(ForeignKey.Timing newTiming) {
     return edit(copy -> {
       copy.timing = newTiming;
-      copy.unique = !newTiming.isDeferrable();
+      copy.unique = method == null && !newTiming.isDeferrable();
     });
   }
 
-  /// Whether it belongs to a PRIMARY KEY or UNIQUE constraint that is DEFERRABLE.
+  /// Whether it belongs to a constraint that is DEFERRABLE.
   public boolean isDeferrableKey() {
     return timing.isDeferrable();
   }
@@ -196,6 +239,7 @@ public record IndexDescriptor(
     boolean primaryKey;
     ForeignKey.Timing timing;
     boolean nullsNotDistinct;
+    @Nullable IndexMethod method;
 
     Builder(IndexDescriptor from) {
       id = from.id;
@@ -211,6 +255,7 @@ public record IndexDescriptor(
       primaryKey = from.primaryKey;
       timing = from.timing;
       nullsNotDistinct = from.nullsNotDistinct;
+      method = from.method;
     }
 
     IndexDescriptor build() {
@@ -227,7 +272,8 @@ public record IndexDescriptor(
           conditionColumnId,
           primaryKey,
           timing,
-          nullsNotDistinct);
+          nullsNotDistinct,
+          method);
     }
   }
 }

@@ -5,6 +5,7 @@ import static io.massifdb.catalog.descriptor.DescriptorCodec.map;
 import io.massifdb.catalog.proto.CatalogProto.Check;
 import io.massifdb.catalog.proto.CatalogProto.Column;
 import io.massifdb.catalog.proto.CatalogProto.Index;
+import io.massifdb.catalog.proto.CatalogProto.IndexAccess;
 import io.massifdb.catalog.proto.CatalogProto.Reference;
 import io.massifdb.catalog.proto.CatalogProto.State;
 import io.massifdb.catalog.proto.CatalogProto.Stored;
@@ -140,6 +141,15 @@ final class TableCodec {
           .setDescending(key.descending())
           .setNullsFirst(key.nullsFirst());
     }
+    IndexMethod method = index.method();
+    if (method != null) {
+      message
+          .getAccessBuilder()
+          .setMethod(method.name())
+          .addAllOperatorClasses(method.classes())
+          .addAllOptions(method.options())
+          .addAllExclusionOperators(method.operators());
+    }
     Optional.ofNullable(index.predicateSql()).ifPresent(message::setPredicateSql);
     return message.build();
   }
@@ -160,7 +170,16 @@ final class TableCodec {
         index.getConditionColumnId(),
         index.getPrimaryKey(),
         ForeignKey.Timing.valueOf(index.getTiming().name()),
-        index.getNullsNotDistinct());
+        index.getNullsNotDistinct(),
+        index.hasAccess() ? decodeMethod(index.getAccess()) : null);
+  }
+
+  private static IndexMethod decodeMethod(IndexAccess access) {
+    return new IndexMethod(
+        access.getMethod(),
+        access.getOperatorClassesList(),
+        access.getOptionsList(),
+        access.getExclusionOperatorsList());
   }
 
   private static Check encodeCheck(CheckConstraint check) {

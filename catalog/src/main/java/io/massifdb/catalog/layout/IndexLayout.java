@@ -3,6 +3,7 @@ package io.massifdb.catalog.layout;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.codec.KeyCodec;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 /// | not unique | index columns, then the primary key columns not among them | stored columns, and the lossy ones of the key |
 /// | unique | index columns; when one of them is NULL, then the primary key columns too | primary key columns, stored columns, lossy ones |
 ///
+/// An inverted index has a term and the primary key as key columns, and any number of entries for a
+/// row: see [InvertedLayout].
+///
 /// A unique entry with a NULL carries the primary key, since NULLs are distinct from one another. A
 /// key form is *lossy* when two values that compare as equal are not the same (1.0 and 1.00, 0.0
 /// and -0.0, '1 mon' and '30 days'): equal values must meet at the same key, yet be read back
@@ -44,6 +48,7 @@ import org.jspecify.annotations.Nullable;
 /// @param condition ordinal of the column that must be true for a row to have an entry; -1 when all
 ///   rows have one
 /// @param nullsConflict UNIQUE NULLS NOT DISTINCT: a NULL is a value like others
+/// @param inverted null for an ordered index
 public record IndexLayout(
     long tableId,
     long tableVersion,
@@ -62,7 +67,8 @@ public record IndexLayout(
     List<Integer> valueOrdinals,
     List<String> valueNames,
     int condition,
-    boolean nullsConflict) {
+    boolean nullsConflict,
+    @Nullable InvertedLayout inverted) {
 
   public IndexLayout {
     keyColumns = List.copyOf(keyColumns);
@@ -90,6 +96,14 @@ public record IndexLayout(
   }
 
   static IndexLayout secondary(TableDescriptor table, IndexDescriptor index) {
+    if (index.method() != null) {
+      // The first indexed column gives the term its name.
+      List<Integer> ids = new ArrayList<>(table.primary().columnIds());
+      ids.addFirst(index.columnIds().getFirst());
+      List<KeyColumn> keys = keyColumns(table, table.primary().columns());
+      keys.addFirst(InvertedLayout.TERM);
+      return create(table, index, false, keys, ids, List.of(), List.of());
+    }
     List<IndexColumn> keyColumns = new ArrayList<>(index.columns());
     List<IndexColumn> suffix = new ArrayList<>();
     Set<Integer> indexed = new LinkedHashSet<>(index.columnIds());
@@ -128,6 +142,7 @@ public record IndexLayout(
       List<Integer> keyIds,
       List<IndexColumn> suffix,
       List<Integer> valueIds) {
+    IndexMethod method = index.method();
     List<RowColumn> values = new ArrayList<>();
     for (int id : valueIds) {
       values.add(
@@ -151,7 +166,8 @@ public record IndexLayout(
         ordinals(table, valueIds),
         names(table, valueIds),
         index.conditionColumnId() == 0 ? -1 : table.ordinal(index.conditionColumnId()),
-        index.nullsNotDistinct());
+        index.nullsNotDistinct(),
+        method == null ? null : InvertedLayout.of(table, index, method));
   }
 
   private static List<String> names(TableDescriptor table, List<Integer> ids) {
@@ -197,6 +213,17 @@ public record IndexLayout(
     return Each.any(valueLayout.columns(), column -> column.id() == columnId);
   }
 
+  /// Whether the column is in the key, or gives terms.
+  public boolean hasKeyFrom(int ordinal) {
+    return keyOrdinals.contains(ordinal)
+        || (inverted != null && Each.any(inverted.parts(), part -> part.ordinal() == ordinal));
+  }
+
+  /// Whether it belongs to an EXCLUDE constraint.
+  public boolean excludes() {
+    return inverted != null && inverted.method().excludes();
+  }
+
   /// Where a scan finds the column, which the index must cover.
   public Source source(int columnId) {
     for (int i = 0; i < valueLayout.size(); i++) {
@@ -218,6 +245,9 @@ public record IndexLayout(
 
   /// The key of the entry of a table row.
   public Key key(@Nullable Object[] row) {
+    if (inverted != null) {
+      throw new AssertionError("a row has no single entry in " + name);
+    }
     List<@Nullable Object> values = pick(row, keyOrdinals);
     if (suffixColumns.isEmpty() || nullsConflict || !values.contains(null)) {
       return new Key(KeyCodec.encode(tableId, indexId, keyColumns, values));
@@ -258,7 +288,7 @@ public record IndexLayout(
   /// Writes the columns that an entry holds into a table row; the others stay as they are.
   public void decode(byte[] key, byte[] value, @Nullable Object[] row) {
     @Nullable Object[] keyValues = KeyCodec.decode(key, keyColumns);
-    for (int i = 0; i < keyOrdinals.size(); i++) {
+    for (int i = inverted == null ? 0 : 1; i < keyOrdinals.size(); i++) {
       row[keyOrdinals.get(i)] = keyValues[i];
     }
     @Nullable Object[] values = RowCodec.decode(valueLayout, value);

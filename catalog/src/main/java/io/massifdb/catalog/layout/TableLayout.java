@@ -4,8 +4,11 @@ import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.kvapi.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// A table as it is stored: its columns, and one [IndexLayout] for each of its indexes. A *table
 /// row* is an array with one datum for each of [#columns], in that order; all indexes take their
@@ -74,6 +77,15 @@ public record TableLayout(
     all.add(primary);
     all.addAll(secondaries);
     return all;
+  }
+
+  /// The keys of the entries that a row has in one of the indexes.
+  public Set<Key> keys(IndexLayout index, @Nullable Object[] row) {
+    InvertedLayout inverted = index.inverted();
+    if (!index.includes(row)) {
+      return Set.of();
+    }
+    return inverted == null ? Set.of(index.key(row)) : inverted.keys(row, primary.key(row));
   }
 
   public IndexLayout index(int indexId) {

@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
@@ -17,6 +18,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.Shards;
 import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.bind.query.TargetNames;
 import io.massifdb.sqlfrontend.tree.Expr;
@@ -26,6 +28,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
 
 /** CREATE INDEX: the new index starts as DELETE_ONLY and is filled by whoever runs the change. */
 public final class IndexDefinition {
@@ -34,11 +38,40 @@ public final class IndexDefinition {
   public static SchemaChange create(Statement.CreateIndex statement, DdlContext context) {
     TableDescriptor table = context.table(statement.table());
     context.requireOwner(table);
+    return define(table, statement, null, context);
+  }
+
+  /** The index of an EXCLUDE constraint. */
+  public static SchemaChange exclusion(
+      TableDescriptor table, Statement.TableConstraint.Exclusion constraint, DdlContext context) {
+    Statement.CreateIndex index =
+        new Statement.CreateIndex(
+            constraint.name(),
+            new SqlIdentifier(table.name(), SqlParserPos.ZERO),
+            false,
+            false,
+            false,
+            constraint.method(),
+            constraint.elements(),
+            constraint.include(),
+            false,
+            constraint.options(),
+            constraint.where());
+    return define(table, index, constraint, context);
+  }
+
+  private static SchemaChange define(
+      TableDescriptor before,
+      Statement.CreateIndex statement,
+      Statement.TableConstraint.@Nullable Exclusion exclusion,
+      DdlContext context) {
+    TableDescriptor table = before;
     SchemaChange change = SchemaChange.of(context.catalog());
     checkSupported(statement);
     List<IndexColumn> keys = new ArrayList<>();
     List<String> parts = new ArrayList<>();
-    if (isHash(statement)) {
+    List<SqlType> types = new ArrayList<>();
+    if (isHash(statement) && exclusion == null) {
       ExpressionColumns.Added shard =
           ExpressionColumns.add(table, shard(table, statement), context);
       table = shard.table();
@@ -57,15 +90,25 @@ public final class IndexDefinition {
       } else {
         column = column(table, named);
       }
-      TableDefinition.requireKeyType(column);
+      if (!IndexMethod.isInverted(statement.method())) {
+        TableDefinition.requireKeyType(column);
+      }
+      types.add(column.type());
       keys.add(new IndexColumn(column.id(), element.descending(), element.nullsFirst()));
       parts.add(named == null ? nameOf(element.expression().node()) : column.name());
     }
+    IndexMethod method =
+        IndexMethods.of(statement, types, exclusion == null ? List.of() : exclusion.operators());
     statement.include().forEach(included -> parts.add(last(included)));
     SqlIdentifier given = statement.name();
     String name =
         given == null
-            ? context.freeName(table.schemaId(), table.name(), parts, "idx", List.of())
+            ? context.freeName(
+                table.schemaId(),
+                table.name(),
+                parts,
+                exclusion == null ? "idx" : "excl",
+                List.of())
             : last(given);
     if (given != null && context.isTaken(table.schemaId(), name)) {
       if (statement.ifNotExists()) {
@@ -104,12 +147,13 @@ public final class IndexDefinition {
                 keys,
                 stored,
                 SchemaState.DELETE_ONLY,
-                false,
+                exclusion != null,
                 where == null ? null : table.column(condition).defaultSql(),
                 condition,
                 false,
-                ForeignKey.Timing.NOT_DEFERRABLE,
-                statement.nullsNotDistinct()));
+                exclusion == null ? ForeignKey.Timing.NOT_DEFERRABLE : exclusion.timing(),
+                statement.nullsNotDistinct(),
+                method));
     return change.then(created);
   }
 
@@ -171,10 +215,10 @@ public final class IndexDefinition {
       return;
     }
     if (!statement.method().isEmpty()
+        && !IndexMethod.isInverted(statement.method())
         && !statement.method().toLowerCase(Locale.ROOT).equals("btree")) {
       throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "access method \"" + statement.method() + "\" is not supported");
+          SqlState.UNDEFINED_OBJECT, "access method \"" + statement.method() + "\" does not exist");
     }
   }
 

@@ -16,6 +16,7 @@ import io.massifdb.ddl.Definitions;
 import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.index.IndexMethods;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -196,7 +197,10 @@ final class ColumnTypeChange {
     List<IndexDescriptor> indexes = new ArrayList<>();
     int nextIndexId = table.nextIndexId();
     for (IndexDescriptor index : table.indexes()) {
-      indexes.add(index.uses(old.id()) ? moved(index, nextIndexId++, old.id(), newId) : index);
+      indexes.add(
+          index.uses(old.id())
+              ? moved(IndexMethods.retyped(index, old.id(), type), nextIndexId++, old.id(), newId)
+              : index);
     }
     SchemaChange change =
         store(

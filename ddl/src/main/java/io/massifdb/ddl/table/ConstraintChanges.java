@@ -44,6 +44,8 @@ final class ConstraintChanges {
       case TableConstraint.PrimaryKey(var name, var keys, var include, var timing) ->
           addPrimaryKey(
               table, new TableConstraint.Unique(name, keys, include, false, timing), context);
+      case TableConstraint.Exclusion exclusion ->
+          IndexDefinition.exclusion(table, exclusion, context);
       case TableConstraint.UsingIndex using -> usingIndex(table, using, context);
       case TableConstraint.Reference reference ->
           ForeignKeyDefinition.add(table, reference, notValid, context);
@@ -280,7 +282,8 @@ final class ConstraintChanges {
     CatalogSnapshot catalog = before;
     for (TableDescriptor child : catalog.referencing(table.id())) {
       for (ForeignKey key : child.foreignKeys()) {
-        if (key.referencedTableId() == table.id()
+        if (!index.excludes()
+            && key.referencedTableId() == table.id()
             && key.referencedColumnIds().size() == index.columnIds().size()
             && key.referencedColumnIds().containsAll(index.columnIds())) {
           if (!cascade) {

@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor.Filling;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -154,7 +155,20 @@ final class TableCopies {
       return;
     }
     for (IndexDescriptor index : indexes(source)) {
-      if (index.constraint()) {
+      IndexMethod method = index.method();
+      if (method != null && method.excludes()) {
+        Statement.CreateIndex like = index(source, index);
+        constraints.add(
+            new TableConstraint.Exclusion(
+                null,
+                like.method(),
+                like.elements(),
+                method.operators(),
+                like.include(),
+                like.options(),
+                like.where(),
+                index.timing()));
+      } else if (index.constraint()) {
         List<SqlIdentifier> keys = columnNames(source, index.columnIds());
         List<SqlIdentifier> stored = columnNames(source, index.storedColumnIds());
         constraints.add(
@@ -195,6 +209,7 @@ final class TableCopies {
   }
 
   private Statement.CreateIndex index(TableDescriptor source, IndexDescriptor index) {
+    IndexMethod method = index.method();
     List<Statement.IndexElement> elements = new ArrayList<>();
     for (IndexColumn key : HashSharding.columns(source, index)) {
       ColumnDescriptor column = source.column(key.columnId());
@@ -205,6 +220,9 @@ final class TableCopies {
               column.hidden()
                   ? copied(Definition.of(source, column.id()))
                   : SqlParser.parseExpression(Quoting.identifier(column.name())),
+              method == null || method.classes().isEmpty()
+                  ? null
+                  : name(method.classes().get(elements.size())),
               key.descending(),
               key.nullsFirst()));
     }
@@ -215,11 +233,11 @@ final class TableCopies {
         index.unique(),
         false,
         false,
-        HashSharding.isSharded(source, index) ? "hash" : "",
+        method != null ? method.name() : HashSharding.isSharded(source, index) ? "hash" : "",
         elements,
         columnNames(source, index.storedColumnIds()),
         index.nullsNotDistinct(),
-        HashSharding.options(source, index),
+        method != null ? method.optionValues() : HashSharding.options(source, index),
         where == 0 ? null : copied(Definition.of(source, where)));
   }
 

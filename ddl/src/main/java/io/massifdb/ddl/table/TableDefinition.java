@@ -15,6 +15,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Definitions;
 import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -91,6 +92,14 @@ public final class TableDefinition {
             SchemaChange.of(
                 ForeignKeyDefinition.add(table, reference, false, context.with(change.catalog()))
                     .catalog());
+      }
+    }
+    for (TableConstraint constraint : statement.constraints()) {
+      if (constraint instanceof TableConstraint.Exclusion exclusion) {
+        TableDescriptor table = change.catalog().table(definition.tableId).orElseThrow();
+        change =
+            change.then(
+                IndexDefinition.exclusion(table, exclusion, context.with(change.catalog())));
       }
     }
     return copies.finish(definition.tableId, change);
@@ -232,7 +241,7 @@ public final class TableDefinition {
       }
       case TableConstraint.Check(var given, var condition) ->
           checks.add(check(given == null ? null : last(given), condition, name, columns, checks));
-      case TableConstraint.Reference _ -> {}
+      case TableConstraint.Reference _, TableConstraint.Exclusion _ -> {}
       case TableConstraint.UsingIndex _ ->
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED, "USING INDEX belongs to ALTER TABLE");

@@ -6,6 +6,7 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.write.DuplicateKeys;
+import io.massifdb.execution.write.Exclusion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.kvapi.Key;
@@ -68,6 +69,7 @@ public final class IndexBackfill {
     TableLayout layout = TableLayout.of(table.withIndex(index), "");
     IndexLayout target = layout.index(index.id());
     List<KeyValue> unique = new ArrayList<>();
+    Exclusion exclusion = target.excludes() ? new Exclusion(layout, target, data, context) : null;
     long rows = 0;
     Key last = null;
     try (DataAccess.Chunks chunks =
@@ -82,8 +84,11 @@ public final class IndexBackfill {
           layout.primary().decode(pair.key().bytes(), value, row);
           if (target.mayConflict(row)) {
             unique.add(target.entry(row));
-          } else if (target.includes(row)) {
-            data.put(target.key(row), target.value(row));
+          } else {
+            layout.keys(target, row).forEach(key -> data.put(key, target.value(row)));
+          }
+          if (exclusion != null) {
+            exclusion.note(row);
           }
           rows++;
           last = pair.key();
@@ -91,6 +96,9 @@ public final class IndexBackfill {
       }
     }
     writeUnique(data, layout, target, unique, context);
+    if (exclusion != null) {
+      exclusion.validateNoted();
+    }
     boolean more = last != null && rows >= STEP_ROWS && last.next().compareTo(span.end()) < 0;
     return new Progress(rows, more && last != null ? new KeySpan(last.next(), span.end()) : null);
   }

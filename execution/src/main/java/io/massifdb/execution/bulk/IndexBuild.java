@@ -3,6 +3,7 @@ package io.massifdb.execution.bulk;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.InvertedLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.write.DuplicateKeys;
@@ -50,6 +51,9 @@ public final class IndexBuild implements AutoCloseable {
 
   /// Reads the whole table. False if it is too small for ingestion to pay.
   public boolean scan(DataAccess data) {
+    if (index.excludes()) {
+      return false; // each row must be checked against the entries before it
+    }
     long bytes = 0;
     KeySpans rows = KeySpans.of(table.primary().span());
     try (DataAccess.Chunks chunks = data.scan(rows, false, null, 0, Locking.NONE)) {
@@ -59,8 +63,8 @@ public final class IndexBuild implements AutoCloseable {
           byte[] value = Objects.requireNonNull(pair.value());
           bytes += pair.key().length() + value.length;
           @Nullable Object[] row = decode(table.primary(), pair);
-          if (index.includes(row)) {
-            sorter.add(index.key(row), index.value(row));
+          for (Key key : table.keys(index, row)) {
+            sorter.add(key, index.value(row));
             entries++;
           }
         }
@@ -89,7 +93,14 @@ public final class IndexBuild implements AutoCloseable {
   /// @param changedRows is given the primary key of each row whose entry is left out because a
   ///   writer has touched its key; it must read the row again and write its entry
   public void loadBesideWriters(Timestamp snapshot, Consumer<Key> changedRows) {
-    load(snapshot, null, entry -> changedRows.accept(table.primary().key(decode(index, entry))));
+    load(snapshot, null, entry -> changedRows.accept(rowKey(entry)));
+  }
+
+  private Key rowKey(KeyValue entry) {
+    InvertedLayout inverted = index.inverted();
+    return inverted == null
+        ? table.primary().key(decode(index, entry))
+        : inverted.rowKey(entry.key());
   }
 
   private void load(Timestamp snapshot, @Nullable Timestamp at, Consumer<KeyValue> collisions) {

@@ -69,8 +69,8 @@ public final class IndexCheck {
         }
         for (int i = 0; i < indexes.size(); i++) {
           IndexLayout index = indexes.get(i);
-          if (index.includes(row)) {
-            expected.get(i).add(index.key(row), index.value(row));
+          for (Key key : table.keys(index, row)) {
+            expected.get(i).add(key, index.value(row));
           }
         }
       }
@@ -184,6 +184,9 @@ public final class IndexCheck {
     }
 
     private String contents(@Nullable Object[] row) {
+      if (index.inverted() != null) {
+        return "of a term of " + text.key(row);
+      }
       return text.columns(
           Stream.concat(index.keyOrdinals().stream(), index.valueOrdinals().stream())
               .distinct()

@@ -53,6 +53,7 @@ public final class Reads {
   private static @Nullable IndexLayout source(PhysicalPlan plan) {
     return switch (plan) {
       case IndexScan scan -> scan.index();
+      case PhysicalPlan.InvertedScan scan -> scan.table().index();
       case PhysicalPlan.PointGet get -> get.index();
       case KeyLookup lookup -> lookup.index();
       case LookupJoin join -> join.entries().index();

@@ -34,6 +34,7 @@ final class ConflictResolver {
   private final RowWriter writer;
   private final RowConstraints constraints;
   private final List<IndexLayout> arbiters;
+  private final List<Exclusion> exclusions;
   private final @Nullable ConflictUpdate update;
   private final ReferenceWatch references;
   private final GeneratedColumns generated;
@@ -69,6 +70,13 @@ final class ConflictResolver {
                 conflict.arbiters().isEmpty() || conflict.arbiters().contains(index.indexId()))
             .toList();
     this.update = update;
+    this.exclusions =
+        table.secondaries().stream()
+            .filter(index -> index.excludes() && index.state().isPublic())
+            .filter(index ->
+                conflict.arbiters().isEmpty() || conflict.arbiters().contains(index.indexId()))
+            .map(index -> new Exclusion(table, index, context.data(), context.evaluation()))
+            .toList();
   }
 
   /// Inserts each row or handles its conflict.
@@ -85,6 +93,9 @@ final class ConflictResolver {
       holders.clear();
       arbiters.forEach(index -> findHolders(index, rows));
       for (@Nullable Object[] row : rows) {
+        if (isExcluded(row)) {
+          continue;
+        }
         @Nullable Object[] present = holderOf(row);
         @Nullable Object[] result = present == null ? insert(row) : update(present, row);
         if (result != null) {
@@ -99,6 +110,15 @@ final class ConflictResolver {
       }
       writer.flush();
     }
+  }
+
+  /// Only DO NOTHING has exclusion constraints as arbiters.
+  private boolean isExcluded(@Nullable Object[] row) {
+    if (exclusions.isEmpty()) {
+      return false;
+    }
+    writer.flush();
+    return exclusions.stream().anyMatch(exclusion -> exclusion.forbids(row));
   }
 
   private void findHolders(IndexLayout index, List<@Nullable Object[]> rows) {

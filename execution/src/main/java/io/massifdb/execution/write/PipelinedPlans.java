@@ -45,7 +45,8 @@ public final class PipelinedPlans {
     return plan instanceof Insert insert
         && insert.conflict() == null
         && hasGivenRows(insert)
-        && insert.table().indexes().stream().allMatch(index -> index.state().isPublic());
+        && insert.table().indexes().stream()
+            .allMatch(index -> index.state().isPublic() && !index.excludes());
   }
 
   /// The keys that the statement reads first follow from its parameters: see [#addReads].

@@ -169,7 +169,8 @@ public record PointWrite(
       int id = table.columns().get(i).id();
       if (!kept
           && (table.primary().keyOrdinals().contains(i)
-              || table.secondaries().stream().anyMatch(index -> index.covers(id)))) {
+              || table.secondaries().stream()
+                  .anyMatch(index -> index.covers(id) || index.hasKeyFrom(table.ordinal(id))))) {
         return false;
       }
     }

@@ -3,6 +3,7 @@ package io.massifdb.execution.write;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.DataAccess;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
@@ -20,6 +21,7 @@ final class RowWriter {
 
   private final TableLayout table;
   private final List<IndexLayout> indexes;
+  private final InvertedEntries inverted;
   private final DataAccess data;
   private final EvaluationContext context;
 
@@ -31,7 +33,8 @@ final class RowWriter {
 
   RowWriter(TableLayout table, DataAccess data, EvaluationContext context) {
     this.table = table;
-    this.indexes = table.indexes();
+    this.indexes = Each.filter(table.indexes(), index -> index.inverted() == null);
+    this.inverted = new InvertedEntries(table, data, context);
     this.data = data;
     this.context = context;
     this.numbered =
@@ -45,6 +48,7 @@ final class RowWriter {
         insert(index, row);
       }
     }
+    inverted.add(null, row);
   }
 
   private void insert(IndexLayout index, @Nullable Object[] row) {
@@ -52,7 +56,7 @@ final class RowWriter {
     if (mayBeTaken) {
       pending.add(index.entry(row));
       if (pending.size() >= PENDING_MAX) {
-        flush();
+        insertPending();
       }
     } else {
       data.put(index.key(row), index.value(row));
@@ -70,9 +74,13 @@ final class RowWriter {
 
   /// Writes what was collected.
   void flush() {
-    if (pending.isEmpty()) {
-      return;
+    if (!pending.isEmpty()) {
+      insertPending();
     }
+    inverted.check();
+  }
+
+  private void insertPending() {
     List<KeyValue> entries = List.copyOf(pending);
     pending.clear();
     data.insert(entries, taken -> DuplicateKeys.error(table, taken, context));
@@ -84,6 +92,7 @@ final class RowWriter {
   }
 
   void delete(@Nullable Object[] row) {
+    inverted.remove(row, null);
     for (IndexLayout index : indexes) {
       if (index.includes(row)) {
         delete(index, row);
@@ -118,6 +127,7 @@ final class RowWriter {
   /// First half of an update: removes the entries whose key changes. The halves are apart so that a
   /// statement can move rows to keys that others of its rows leave.
   void removeOld(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    inverted.remove(oldRow, newRow);
     for (IndexLayout index : indexes) {
       if (!index.includes(oldRow)) {
         continue;
@@ -132,6 +142,7 @@ final class RowWriter {
 
   /// Second half of an update.
   void addNew(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    inverted.add(oldRow, newRow);
     for (IndexLayout index : indexes) {
       if (!index.state().isWritten() || !index.includes(newRow)) {
         continue;

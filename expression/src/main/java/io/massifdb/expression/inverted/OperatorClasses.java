@@ -13,6 +13,8 @@ public final class OperatorClasses {
 
   private static List<OperatorClass> list() {
     List<OperatorClass> classes = new ArrayList<>();
+    classes.addAll(BuiltInClasses.classes());
+    classes.addAll(ScalarClasses.classes());
     return List.copyOf(classes);
   }
 

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// - spans of one index, for a first key column with few values below each of them (skip scan);
 /// - the union of what several indexes find for the operands of an OR;
 /// - the intersection of what two indexes find, when that saves enough fetches of rows;
+/// - the rows that inverted indexes find for the terms of conditions;
 /// - when only the first rows of an order are wanted, an index that has this order.
 public final class AccessPaths {
   private static final double SPAN_COST = 2;
@@ -109,6 +110,10 @@ public final class AccessPaths {
         new Planned(
             TableReads.by(read, path.index(), path.spans(), /* reverse= */ false),
             path.cost(read, 1));
+    Planned inverted = indexScans ? InvertedPaths.plan(read, estimator) : null;
+    if (inverted != null && inverted.cost() < path.costWithConflicts(read)) {
+      best = inverted;
+    }
     if (paths.size() == 1 || best.cost() < 2 * JoinCosts.REQUEST) {
       return best;
     }
@@ -203,7 +208,10 @@ public final class AccessPaths {
     List<Path> paths = new ArrayList<>();
     addPaths(read, read.table().primary(), builder, paths);
     for (IndexLayout index : read.table().secondaries()) {
-      if (indexScans && index.state().isPublic() && applies(read, index)) {
+      if (indexScans
+          && index.inverted() == null
+          && index.state().isPublic()
+          && applies(read, index)) {
         addPaths(read, index, builder, paths);
       }
     }

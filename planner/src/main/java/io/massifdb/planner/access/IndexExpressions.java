@@ -92,7 +92,6 @@ public final class IndexExpressions {
 
   private static boolean isKey(TableLayout layout, int ordinal) {
     return Each.any(
-        layout.secondaries(),
-        index -> index.state().isPublic() && index.keyOrdinals().contains(ordinal));
+        layout.secondaries(), index -> index.state().isPublic() && index.hasKeyFrom(ordinal));
   }
 }

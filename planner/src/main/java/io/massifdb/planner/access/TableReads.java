@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the read of a table by the way that [AccessPaths] chose.
@@ -35,6 +36,23 @@ public final class TableReads {
     return AccessPaths.isDirect(read, index)
         ? directRead(read, index, spans.template(), rest, reverse)
         : lookupRead(read, index, spans.template(), rest, reverse);
+  }
+
+  /// Reads the table by what stands in for a scan of all of it. Rows are locked afterwards.
+  static PhysicalPlan through(Read read, Function<IndexScan, PhysicalPlan> substitute) {
+    boolean locks = read.locking().locks();
+    Read found = locks ? read.keysWhere(read.conjuncts()) : read;
+    PhysicalPlan whole =
+        directRead(found, read.table().primary(), SpanTemplate.ALL, found.conjuncts(), false);
+    PhysicalPlan plan =
+        whole instanceof Compute above
+            ? new Compute(
+                above.columns(),
+                substitute.apply((IndexScan) above.input()),
+                above.filter(),
+                above.projections())
+            : substitute.apply((IndexScan) whole);
+    return locks ? lockedRows(read, plan) : plan;
   }
 
   private static PhysicalPlan directRead(

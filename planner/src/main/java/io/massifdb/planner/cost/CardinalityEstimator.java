@@ -55,6 +55,7 @@ public final class CardinalityEstimator {
     Work.checkpoint();
     return switch (plan) {
       case IndexScan scan -> limited(scanRows(scan), scan.limit());
+      case PhysicalPlan.InvertedScan scan -> Math.min(scan.rows(), rows(scan.table()));
       case PointGet get ->
           Math.min(pointCount(get.spans()), statistics.rowCount(get.index().tableId()));
       case Compute compute -> Math.max(1, rows(compute.input()) * filterShare(compute));

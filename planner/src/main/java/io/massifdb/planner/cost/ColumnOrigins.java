@@ -38,6 +38,7 @@ final class ColumnOrigins {
   @Nullable ColumnStatistics column(PhysicalPlan plan, int column) {
     return switch (plan) {
       case IndexScan scan -> projected(scan.index(), scan.sources(), scan.projections(), column);
+      case PhysicalPlan.InvertedScan scan -> column(scan.table(), column);
       case PointGet get -> projected(get.index(), get.sources(), get.projections(), column);
       case KeyLookup lookup -> {
         int width = lookup.input().columns().size();

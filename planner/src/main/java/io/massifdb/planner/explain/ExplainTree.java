@@ -79,6 +79,13 @@ final class ExplainTree {
                   : " using " + scan.index().name())
               + " on "
               + scan.tableName();
+      case PhysicalPlan.InvertedScan scan ->
+          "Inverted Index Scan using "
+              + scan.terms().indexes().stream()
+                  .map(IndexLayout::name)
+                  .collect(Collectors.joining(", "))
+              + " on "
+              + scan.table().tableName();
       case PointGet get -> "Point Get using " + get.index().name() + " on " + get.tableName();
       case KeyLookup lookup ->
           "Key Lookup using " + lookup.index().name() + " on " + lookup.tableName();
@@ -158,6 +165,14 @@ final class ExplainTree {
         add(found, "Filter", scan.filter(), names);
         add(found, "Limit", scan.limit(), names);
         addLock(found, scan.locking().locks());
+      }
+      case PhysicalPlan.InvertedScan scan -> {
+        add(found, "Index Cond", scan.shown(), scan.names());
+        add(
+            found,
+            "Filter",
+            scan.table().filter(),
+            names(scan.table().index(), scan.table().sources()));
       }
       case PointGet get -> {
         addSpans(found, get.index(), get.spans());

@@ -45,7 +45,10 @@ public final class LookupPaths {
     AccessPaths.Read read = target.read();
     Path best = path(target, read.table().primary(), given);
     for (IndexLayout index : read.table().secondaries()) {
-      if (secondaries && index.state().isPublic() && AccessPaths.applies(read, index)) {
+      if (secondaries
+          && index.inverted() == null
+          && index.state().isPublic()
+          && AccessPaths.applies(read, index)) {
         Path path = path(target, index, given);
         if (path != null && (best == null || path.cost() < best.cost())) {
           best = path;

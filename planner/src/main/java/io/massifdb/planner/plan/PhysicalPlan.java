@@ -62,6 +62,21 @@ public sealed interface PhysicalPlan {
     }
   }
 
+  /// Gives what a scan of the whole table would, but tests only the rows that inverted indexes
+  /// find.
+  ///
+  /// @param table that scan, without locks and without a limit
+  /// @param shown the conditions behind `terms`, over the columns that `names` lists
+  /// @param rows how many the indexes are taken to find
+  record InvertedScan(
+      IndexScan table, TermCondition terms, Expression shown, List<String> names, double rows)
+      implements Leaf {
+    @Override
+    public List<OutputColumn> columns() {
+      return table.columns();
+    }
+  }
+
   /// Fetches rows of a unique index by key: the spans bind all key columns to points. The order of
   /// the rows is that of the keys.
   record PointGet(
@@ -723,6 +738,7 @@ public sealed interface PhysicalPlan {
       case KeyLookup lookup ->
           found.add(new TableVersion(lookup.index().tableId(), lookup.index().tableVersion()));
       case LookupJoin join -> collectTables(join.entries(), found);
+      case InvertedScan scan -> collectTables(scan.table(), found);
       default -> {}
     }
     for (PhysicalPlan child : plan.children()) {

@@ -45,7 +45,8 @@ public final class ErrorDetails {
     // Only the table's owner builds an index, which is what finds a key "duplicated".
     return ofConstraint
         && (detail.startsWith("Failing row") || detail.startsWith("Key ("))
-        && !detail.endsWith(" is duplicated.");
+        && !detail.endsWith(" is duplicated.")
+        && !error.message().startsWith("could not create exclusion");
   }
 
   private static boolean mayRead(
@@ -65,7 +66,8 @@ public final class ErrorDetails {
           table, table.visibleColumns().stream().map(ColumnDescriptor::id).toList(), rights);
     }
     String constraint = error.subject().constraint();
-    if (error.state().equals(SqlState.UNIQUE_VIOLATION)) {
+    if (error.state().equals(SqlState.UNIQUE_VIOLATION)
+        || error.state().equals(SqlState.EXCLUSION_VIOLATION)) {
       return table.allIndexes().stream()
           .filter(index -> index.name().equals(constraint))
           .anyMatch(index ->

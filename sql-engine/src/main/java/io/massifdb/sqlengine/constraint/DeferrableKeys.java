@@ -7,10 +7,12 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.ddl.Names;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.write.DuplicateKeys;
+import io.massifdb.execution.write.Exclusion;
 import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.execution.write.RowWrites;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.sqlengine.execution.InternalExecutor;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,10 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
       return;
     }
     TableDescriptor table = catalog.tableOfForeignKey(keys.keyOid()).orElseThrow();
+    if (index.excludes()) {
+      checkExclusion(keys, table, index);
+      return;
+    }
     List<String> columns =
         index.columnIds().stream().map(id -> Names.quoted(table.column(id).name())).toList();
     KeyMatch match = KeyMatch.ofOldKeys(keys, columns);
@@ -52,6 +58,23 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
           table,
           index);
     }
+  }
+
+  private void checkExclusion(KeyEvents keys, TableDescriptor table, IndexDescriptor index) {
+    TableLayout layout =
+        TableLayout.of(table, catalog.schema(table.schemaId()).orElseThrow().name());
+    Exclusion exclusion =
+        new Exclusion(
+            layout, layout.index(index.id()), statements.guardedData(), statements.evaluation());
+    keys.spooled()
+        .forEach(batch -> {
+          RowWrites rows = new RowWrites(batch);
+          List<@Nullable Object[]> values = new ArrayList<>();
+          for (int i = 0; i < batch.size(); i++) {
+            values.add(rows.row(i));
+          }
+          exclusion.checkHolders(values);
+        });
   }
 
   private void requireNone(

@@ -44,6 +44,7 @@ public final class BulkLoads implements PrivateSpans {
     long table = insert.table().tableId();
     return transaction.isPrivateAndUnused(insert.table())
         && insert.conflict() == null
+        && insert.table().secondaries().stream().noneMatch(IndexLayout::excludes)
         && insert.duties().isEmpty()
         && insert.returning() == null
         && insert.references().stream().noneMatch(it -> it.parent().tableId() == table);

@@ -2,9 +2,11 @@ package io.massifdb.sqlengine.execution;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.trigger.StatementTriggers;
 import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -43,6 +45,12 @@ public final class InternalExecutor {
   public long define(String sql) {
     transaction.ensure();
     return define(sql, transaction.catalog());
+  }
+
+  /** The transaction's rows, for a check that is validated at the commit. */
+  public DataAccess guardedData() {
+    transaction.ensure();
+    return new TransactionAccess(transaction.open(), false, true, null);
   }
 
   /** Under a catalog that is not the transaction's: that of a change which is half done. */

@@ -184,6 +184,8 @@ public final class PlanCache {
     boolean itself =
         switch (plan) {
           case PhysicalPlan.IndexScan scan -> scan.index().condition() >= 0;
+          case PhysicalPlan.InvertedScan scan ->
+              scan.terms().matches().anyMatch(it -> it.index().condition() >= 0);
           case PhysicalPlan.PointGet get -> get.index().condition() >= 0;
           case PhysicalPlan.LookupJoin join -> join.entries().index().condition() >= 0;
           default -> false;

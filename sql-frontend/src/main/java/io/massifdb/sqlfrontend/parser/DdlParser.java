@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
+import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -136,7 +137,7 @@ final class DdlParser {
     in.accept(ONLY);
     SqlIdentifier table = statements.name();
     String method = in.accept(USING) ? statements.word() : "btree";
-    List<IndexElement> elements = indexElements();
+    List<IndexElement> elements = indexElements(IndexMethod.isInverted(method));
     List<SqlIdentifier> include = List.of();
     if (in.accept("include")) {
       include = statements.columnList();
@@ -166,40 +167,50 @@ final class DdlParser {
   }
 
   List<IndexElement> indexElements() throws ParseException {
+    return indexElements(false);
+  }
+
+  private List<IndexElement> indexElements(boolean inverted) throws ParseException {
     in.expect(LPAREN);
     List<IndexElement> elements = new ArrayList<>();
     do {
-      SqlToken first = in.peek(1);
-      Expr key = in.CollateExpression();
-      Statement.Expression expression = statements.withText(first, key, "index expression");
-      Expr bare =
-          key instanceof Expr.Collate collate
-                  && BuiltInCollations.isByCodePoints(collate.collation())
-              ? collate.operand()
-              : key;
-      SqlIdentifier column =
-          bare instanceof Expr.ColumnRef(List<String> parts, int position) && parts.size() == 1
-              ? new SqlIdentifier(parts.getFirst(), new SqlParserPos(1, position))
-              : null;
-      if (in.at(IDENT) && !in.word(1, "nulls")) {
-        statements.ignored.add(
-            Ignored.OPERATOR_CLASS.of("operator class", statements.name().toString()));
-      }
-      boolean descending = in.accept(DESC);
-      if (!descending) {
-        in.accept(ASC);
-      }
-      boolean nullsFirst = descending;
-      if (in.accept("nulls")) {
-        nullsFirst = in.accept("first");
-        if (!nullsFirst) {
-          in.expect("last");
-        }
-      }
-      elements.add(new IndexElement(column, expression, descending, nullsFirst));
+      elements.add(indexElement(inverted));
     } while (in.accept(COMMA));
     in.expect(RPAREN);
     return elements;
+  }
+
+  /// @param inverted whether an operator class has an effect
+  IndexElement indexElement(boolean inverted) throws ParseException {
+    SqlToken first = in.peek(1);
+    Expr key = in.CollateExpression();
+    Statement.Expression expression = statements.withText(first, key, "index expression");
+    Expr bare =
+        key instanceof Expr.Collate collate && BuiltInCollations.isByCodePoints(collate.collation())
+            ? collate.operand()
+            : key;
+    SqlIdentifier column =
+        bare instanceof Expr.ColumnRef(List<String> parts, int position) && parts.size() == 1
+            ? new SqlIdentifier(parts.getFirst(), new SqlParserPos(1, position))
+            : null;
+    SqlIdentifier named = in.at(IDENT) && !in.word(1, "nulls") ? statements.name() : null;
+    if (named != null && !inverted) {
+      statements.ignored.add(Ignored.OPERATOR_CLASS.of("operator class", named.toString()));
+    } else if (named != null && in.at(LPAREN)) {
+      statements.ignored.storageParameters();
+    }
+    boolean descending = in.accept(DESC);
+    if (!descending) {
+      in.accept(ASC);
+    }
+    boolean nullsFirst = descending;
+    if (in.accept("nulls")) {
+      nullsFirst = in.accept("first");
+      if (!nullsFirst) {
+        in.expect("last");
+      }
+    }
+    return new IndexElement(column, expression, inverted ? named : null, descending, nullsFirst);
   }
 
   /// WITH (name = value, ...): names in lower case, values as text.

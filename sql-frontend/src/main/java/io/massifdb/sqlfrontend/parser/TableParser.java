@@ -390,7 +390,7 @@ final class TableParser {
       }
       default -> {
         if (in.word(1, "exclude")) {
-          throw in.unsupported("EXCLUDE constraint", first);
+          yield ExclusionParser.parse(name, statements);
         }
         throw in.syntaxError(first);
       }

@@ -27,7 +27,7 @@ public sealed interface ConstraintView {
         : ForeignKey.Timing.NOT_DEFERRABLE;
   }
 
-  /// A PRIMARY KEY or UNIQUE constraint. It has the oid of its index.
+  /// A PRIMARY KEY, UNIQUE or EXCLUDE constraint. It has the oid of its index.
   record KeyConstraint(TableIndex key) implements ConstraintView {
     @Override
     public long oid() {
@@ -80,6 +80,13 @@ public sealed interface ConstraintView {
     public List<Integer> columnIds() {
       return foreignKey.columnIds();
     }
+  }
+
+  /// Those that the SQL standard knows: all but EXCLUDE.
+  static List<ConstraintView> standardOf(TableDescriptor table) {
+    return of(table).stream()
+        .filter(it -> !(it instanceof KeyConstraint key && key.key().index().excludes()))
+        .toList();
   }
 
   /// The constraints of a table: keys, checks, references.

@@ -44,6 +44,7 @@ import io.massifdb.sqlfrontend.system.pgcatalog.PgIndexes;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgLargeobjectMetadata;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgMatviews;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgNamespace;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgOpclass;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgOperator;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgPolicies;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgPolicy;
@@ -149,8 +150,8 @@ final class StandardTables {
 
   private static List<SystemTable> fixed() {
     return List.of(
-        TypeCatalog.OPERATOR_CLASSES,
-        new FixedTable("pg_opfamily"),
+        PgOpclass.classes(),
+        PgOpclass.families(),
         new FixedTable("pg_amop"),
         new FixedTable("pg_am"),
         new FixedTable("pg_collation"),

@@ -238,6 +238,18 @@ public sealed interface Statement {
         List<SqlIdentifier> setOnDelete)
         implements TableConstraint {}
 
+    /// EXCLUDE, with an operator for each element.
+    record Exclusion(
+        @Nullable SqlIdentifier name,
+        String method,
+        List<IndexElement> elements,
+        List<String> operators,
+        List<SqlIdentifier> include,
+        Map<String, String> options,
+        @Nullable Expression where,
+        ForeignKey.Timing timing)
+        implements TableConstraint {}
+
     /// UNIQUE or PRIMARY KEY USING INDEX.
     record UsingIndex(
         @Nullable SqlIdentifier name,
@@ -266,9 +278,11 @@ public sealed interface Statement {
   /// IndexColumn}.
   ///
   /// @param column null for an expression
+  /// @param operatorClass null when none is named, or the index is an ordered one
   record IndexElement(
       @Nullable SqlIdentifier column,
       Expression expression,
+      @Nullable SqlIdentifier operatorClass,
       boolean descending,
       boolean nullsFirst) {}
 

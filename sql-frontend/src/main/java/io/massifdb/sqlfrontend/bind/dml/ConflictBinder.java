@@ -61,6 +61,11 @@ final class ConflictBinder {
       target.policies().noteRead();
     }
     List<Statement.Assignment> update = conflict.update();
+    if (arbiter != null && arbiter.excludes() && update != null) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          "ON CONFLICT DO UPDATE not supported with exclusion constraints");
+    }
     return new BoundStatement.ConflictClause(arbiter, update == null ? null : update(update));
   }
 

@@ -58,8 +58,10 @@ public record TargetName(
     for (IndexLayout index : layout.indexes()) {
       if (index.span().contains(key)) {
         boolean mayRead =
-            index.keyOrdinals().stream()
-                .allMatch(at -> rights.mayOnColumn("select", table, layout.columns().get(at).id()));
+            index.inverted() == null
+                && index.keyOrdinals().stream()
+                    .allMatch(
+                        at -> rights.mayOnColumn("select", table, layout.columns().get(at).id()));
         return of(
             table,
             rights.catalog(),

@@ -5,6 +5,8 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
@@ -38,20 +40,8 @@ public final class ObjectDefinitions {
         .append(Quoting.identifier(found.index().name()))
         .append(" ON ")
         .append(relationName(found.table(), pretty))
-        .append(
-            HashSharding.isSharded(found.table(), found.index())
-                ? " USING hash ("
-                : " USING btree (");
-    List<String> keys = new ArrayList<>();
-    for (IndexColumn column : HashSharding.columns(found.table(), found.index())) {
-      keys.add(key(found.table(), column, pretty));
-    }
-    text.append(String.join(", ", keys)).append(')');
-    if (!found.index().storedColumnIds().isEmpty()) {
-      text.append(" INCLUDE (")
-          .append(columnNames(found.table(), found.index().storedColumnIds()))
-          .append(')');
-    }
+        .append(' ')
+        .append(keys(found, false, pretty));
     if (found.index().nullsNotDistinct()) {
       text.append(" NULLS NOT DISTINCT");
     }
@@ -93,6 +83,7 @@ public final class ObjectDefinitions {
 
   String constraint(ConstraintView constraint, boolean pretty) {
     return switch (constraint) {
+      case KeyConstraint key when key.key().index().excludes() -> exclusion(key.key(), pretty);
       case KeyConstraint key ->
           (key.key().isPrimary()
                   ? "PRIMARY KEY ("
@@ -109,6 +100,34 @@ public final class ObjectDefinitions {
     };
   }
 
+  /// From USING to before WHERE.
+  private String keys(TableIndex found, boolean asExclusion, boolean pretty) {
+    IndexDescriptor index = found.index();
+    List<String> keys = new ArrayList<>();
+    for (IndexColumn column : HashSharding.columns(found.table(), index)) {
+      keys.add(key(found.table(), column, pretty));
+    }
+    IndexMethod method = index.method();
+    if (method != null) {
+      return InvertedDefinitions.of(found, method, keys, asExclusion);
+    }
+    return "USING %s (%s)%s"
+        .formatted(
+            HashSharding.isSharded(found.table(), index) ? "hash" : "btree",
+            String.join(", ", keys),
+            included(found));
+  }
+
+  private String exclusion(TableIndex found, boolean pretty) {
+    Definition predicate = Definition.predicateOf(found.table(), found.index());
+    ForeignKey.Timing timing = found.index().timing();
+    return "EXCLUDE "
+        + keys(found, true, pretty)
+        + (predicate == null ? "" : " WHERE (" + expression(predicate, pretty) + ")")
+        + (timing.isDeferrable() ? " DEFERRABLE" : "")
+        + (timing == ForeignKey.Timing.INITIALLY_DEFERRED ? " INITIALLY DEFERRED" : "");
+  }
+
   String check(Definition condition, boolean pretty) {
     return "CHECK (" + expression(condition, pretty) + ")";
   }
@@ -121,7 +140,7 @@ public final class ObjectDefinitions {
     return pretty ? Style.PRETTY : Style.PLAIN;
   }
 
-  private static String included(TableIndex key) {
+  static String included(TableIndex key) {
     return key.index().storedColumnIds().isEmpty()
         ? ""
         : " INCLUDE (" + columnNames(key.table(), key.index().storedColumnIds()) + ")";

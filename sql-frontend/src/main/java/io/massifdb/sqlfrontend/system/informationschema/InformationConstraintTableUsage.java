@@ -21,7 +21,7 @@ public final class InformationConstraintTableUsage extends ListedTable {
   public void fill(RowSet rows, DatabaseView database) {
 
     for (TableDescriptor table : database.tables()) {
-      for (ConstraintView constraint : ConstraintView.of(table)) {
+      for (ConstraintView constraint : ConstraintView.standardOf(table)) {
         switch (constraint) {
           case Reference reference ->
               database

@@ -21,7 +21,7 @@ public final class InformationKeyColumnUsage extends ListedTable {
   public void fill(RowSet rows, DatabaseView database) {
 
     for (TableDescriptor table : database.tables()) {
-      for (ConstraintView constraint : ConstraintView.of(table)) {
+      for (ConstraintView constraint : ConstraintView.standardOf(table)) {
         if (!(constraint instanceof ConstraintView.Check)) {
           add(rows, database, constraint);
         }

@@ -20,7 +20,7 @@ public final class InformationTableConstraints extends ListedTable {
   public void fill(RowSet rows, DatabaseView database) {
 
     for (TableDescriptor table : database.tables()) {
-      for (ConstraintView constraint : ConstraintView.of(table)) {
+      for (ConstraintView constraint : ConstraintView.standardOf(table)) {
         add(rows, database, table, constraint.name(), type(constraint), constraint.timing());
       }
       for (ColumnDescriptor column : table.visibleColumns()) {

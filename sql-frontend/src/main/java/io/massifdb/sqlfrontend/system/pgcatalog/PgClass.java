@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
 import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -8,6 +9,7 @@ import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.sqlfrontend.system.AccessMethods;
 import io.massifdb.sqlfrontend.system.AclItems;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
@@ -43,6 +45,7 @@ public final class PgClass extends ListedTable {
   public void fill(RowSet rows, DatabaseView database) {
     for (RelationView relation : database.relations()) {
       double tuples = rowCount(relation, database);
+      IndexDescriptor index = relation.index();
       RowSet.Row row =
           rows.add()
               .set("oid", relation.oid())
@@ -50,7 +53,8 @@ public final class PgClass extends ListedTable {
               .set("reltype", hasRowType(relation) ? relation.oid() : 0)
               .set("relnamespace", relation.schemaId())
               .set("relowner", database.roleOid(relation.owner()))
-              .set("relam", accessMethod(relation.kind()))
+              .set(
+                  "relam", index == null ? accessMethod(relation.kind()) : AccessMethods.oid(index))
               .set("relfilenode", relation.kind() == Kind.VIEW ? 0 : relation.oid())
               .set("reltuples", tuples)
               .set("relpages", pageCount(relation, tuples))
@@ -65,6 +69,9 @@ public final class PgClass extends ListedTable {
                       ? "d"
                       : "n");
       row.set("relacl", acl(relation, database));
+      if (index != null) {
+        row.set("reloptions", AccessMethods.options(index));
+      }
       TableDescriptor table = relation.table();
       if (table != null) {
         RowSecurity security = table.properties().security();

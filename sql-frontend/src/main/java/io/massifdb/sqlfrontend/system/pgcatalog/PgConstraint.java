@@ -69,7 +69,7 @@ public final class PgConstraint extends ListedTable {
             .set("conkey", numbers(constraint.table(), constraint.columnIds()));
     switch (constraint) {
       case KeyConstraint key ->
-          row.set("contype", key.key().isPrimary() ? "p" : "u")
+          row.set("contype", key.key().isPrimary() ? "p" : key.key().index().excludes() ? "x" : "u")
               .set("conindid", key.key().index().oid());
       case Check check -> row.set("contype", "c").set("conbin", NodeTrees.of(check.condition()));
       case Reference reference -> reference(row, reference.foreignKey(), database);

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.sqlfrontend.system.AccessMethods;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.NodeTrees;
@@ -44,7 +45,7 @@ public final class PgIndex extends ListedTable {
         expressions.add(NodeTrees.of(Definition.of(found.table(), column.columnId())));
       }
       collations.add(database.collations().oid(type, TypeCatalog.of(type).collation()));
-      classes.add(TypeCatalog.operatorClass(type));
+      classes.add(AccessMethods.operatorClass(found.index(), classes.size(), type));
       options.add((column.descending() ? DESCENDING : 0) + (column.nullsFirst() ? NULLS_FIRST : 0));
     }
     found.index().storedColumnIds().stream()
@@ -58,6 +59,7 @@ public final class PgIndex extends ListedTable {
         .set("indnatts", numbers.size())
         .set("indnkeyatts", classes.size())
         .set("indisunique", found.index().unique() || found.index().isDeferrableKey())
+        .set("indisexclusion", found.index().excludes())
         .set("indisprimary", found.isPrimary())
         .set("indimmediate", !found.index().timing().isDeferrable())
         .set(

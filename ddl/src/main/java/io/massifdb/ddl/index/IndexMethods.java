@@ -1,0 +1,171 @@
+package io.massifdb.ddl.index;
+
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.inverted.OperatorClass;
+import io.massifdb.expression.inverted.OperatorClasses;
+import io.massifdb.expression.inverted.ScalarTerms;
+import io.massifdb.expression.inverted.TermScheme;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/// The access method and the operator classes of an inverted index or an exclusion constraint.
+public final class IndexMethods {
+  private static final int COLUMNS_MAX = 32;
+
+  private IndexMethods() {}
+
+  /// Null for an ordered index.
+  ///
+  /// @param types of the key columns
+  /// @param operators of an exclusion constraint, else empty
+  static @Nullable IndexMethod of(
+      Statement.CreateIndex statement, List<SqlType> types, List<String> operators) {
+    String name = statement.method();
+    boolean inverted = IndexMethod.isInverted(name);
+    if (!inverted && operators.isEmpty()) {
+      return null;
+    }
+    if (types.size() > COLUMNS_MAX) {
+      throw new SqlException(
+          SqlState.TOO_MANY_COLUMNS,
+          "cannot use more than " + COLUMNS_MAX + " columns in an index");
+    }
+    List<String> classes = new ArrayList<>();
+    if (inverted) {
+      checkAbilities(statement, !operators.isEmpty());
+      for (int i = 0; i < types.size(); i++) {
+        classes.add(
+            operatorClass(name, statement.elements().get(i).operatorClass(), types.get(i)).name());
+      }
+    }
+    List<String> options =
+        statement.options().entrySet().stream()
+            .map(it -> it.getKey() + "=" + it.getValue())
+            .toList();
+    IndexMethod method = new IndexMethod(name, classes, options, operators);
+    for (int place = 0; place < operators.size(); place++) {
+      checkOperator(method, place, types.get(place));
+    }
+    return method;
+  }
+
+  /// Fails if a column's new type does not suit the index.
+  ///
+  /// @return the index with the default class of the new type where it had that of the old one
+  public static IndexDescriptor retyped(IndexDescriptor index, int columnId, SqlType type) {
+    IndexMethod method = index.method();
+    if (method == null || method.classes().isEmpty()) {
+      return index;
+    }
+    List<String> classes = new ArrayList<>(method.classes());
+    for (int place = 0; place < classes.size(); place++) {
+      OperatorClass old = Objects.requireNonNull(method.operatorClass(place));
+      if (index.columnIds().get(place) == columnId && !old.accepts().test(type)) {
+        if (!old.isDefault()) {
+          throw notAccepted(old, type);
+        }
+        classes.set(
+            place,
+            OperatorClasses.defaultFor(method.name(), type)
+                .orElseThrow(() -> noDefault(method.name(), type))
+                .name());
+      }
+    }
+    IndexMethod changed =
+        new IndexMethod(method.name(), classes, method.options(), method.operators());
+    int place = index.columnIds().indexOf(columnId);
+    if (place >= 0 && changed.excludes()) {
+      checkOperator(changed, place, type);
+    }
+    return index.withMethod(changed);
+  }
+
+  private static void checkAbilities(Statement.CreateIndex statement, boolean excludes) {
+    String name = statement.method();
+    boolean isTree = name.endsWith("gist");
+    refuse(statement.unique(), name, "unique indexes");
+    refuse(!statement.include().isEmpty() && !isTree, name, "included columns");
+    refuse(statement.elements().size() > 1 && name.equals("spgist"), name, "multicolumn indexes");
+    refuse(excludes && !isTree, name, "exclusion constraints");
+    for (Statement.IndexElement element : statement.elements()) {
+      refuse(element.descending(), name, "ASC/DESC options");
+      refuse(element.nullsFirst(), name, "NULLS FIRST/LAST options");
+    }
+  }
+
+  private static void refuse(boolean asked, String method, String ability) {
+    if (asked) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "access method \"" + method + "\" does not support " + ability);
+    }
+  }
+
+  private static OperatorClass operatorClass(
+      String method, @Nullable SqlIdentifier written, SqlType type) {
+    if (written == null) {
+      return OperatorClasses.defaultFor(method, type).orElseThrow(() -> noDefault(method, type));
+    }
+
+    OperatorClass named =
+        OperatorClasses.named(method, written.names.getLast())
+            .orElseThrow(() ->
+                new SqlException(
+                    SqlState.UNDEFINED_OBJECT,
+                    "operator class \"%s\" does not exist for access method \"%s\""
+                        .formatted(String.join(".", written.names), method)));
+    if (!named.accepts().test(type)) {
+      throw notAccepted(named, type);
+    }
+    return named;
+  }
+
+  private static SqlException notAccepted(OperatorClass named, SqlType type) {
+    return new SqlException(
+        SqlState.DATATYPE_MISMATCH,
+        "operator class \"%s\" does not accept data type %s"
+            .formatted(named.name(), type.displayName()));
+  }
+
+  private static SqlException noDefault(String method, SqlType type) {
+    return new SqlException(
+            SqlState.UNDEFINED_OBJECT,
+            "data type %s has no default operator class for access method \"%s\""
+                .formatted(type.displayName(), method))
+        .withHint(
+            "You must specify an operator class for the index or define a default operator class"
+                + " for the data type.");
+  }
+
+  private static void checkOperator(IndexMethod method, int place, SqlType type) {
+    String name = method.operators().get(place);
+    SqlType plain = type.withoutModifiers();
+    var _ = FunctionLibrary.resolveOrThrow(name, List.of(plain, plain));
+    String signature = "%s(%s,%2$s)".formatted(name, plain.displayName());
+    if (!new TermScheme.Operator(name, plain, plain, false).nameWithColumnFirst().equals(name)) {
+      throw new SqlException(
+              SqlState.WRONG_OBJECT_TYPE, "operator " + signature + " is not commutative")
+          .withDetail("Only commutative operators can be used in exclusion constraints.");
+    }
+    TermScheme scheme = method.scheme(place);
+    boolean differs =
+        name.equals("<>") && scheme instanceof ScalarTerms && method.name().equals("gist");
+    if (!differs && !scheme.supports(new TermScheme.Operator(name, plain, plain, true))) {
+      throw new SqlException(
+              SqlState.WRONG_OBJECT_TYPE,
+              "operator " + signature + " is not a member of the operator family of the index")
+          .withDetail(
+              "The exclusion operator must be related to the index operator class for the"
+                  + " constraint.");
+    }
+  }
+}

@@ -1,0 +1,189 @@
+package io.massifdb.execution.operator.scan;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.InvertedLayout;
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.usage.TableUsage;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.inverted.TermQuery;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.Locking;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.TermCondition;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Asks inverted indexes for candidates, fetches their rows and tests them. When the operands of
+/// this run have no terms, as `LIKE '%a%'` has no trigram, it scans the table instead.
+public final class InvertedScanOperator implements Operator {
+  private static final int FETCH_MIN = 16;
+
+  private final PhysicalPlan.InvertedScan plan;
+  private final ExecutionContext context;
+  private final EvaluationContext scope;
+  private final InvertedLayout layout;
+  private final EntryProgram program;
+  private @Nullable ScanOperator wholeTable;
+  private @Nullable TermSearch search;
+  private Postings candidates = _ -> null;
+  private @Nullable Key rest;
+  private int fetchSize;
+  private long fetched;
+
+  /// @param scope knows the correlations
+  public InvertedScanOperator(
+      PhysicalPlan.InvertedScan plan, ExecutionContext context, EvaluationContext scope) {
+    this.plan = plan;
+    this.context = context;
+    this.scope = scope;
+    this.layout = plan.terms().matches().findFirst().orElseThrow().layout();
+    PhysicalPlan.IndexScan table = plan.table();
+    this.program =
+        new EntryProgram(table.index(), table.sources(), table.filter(), table.projections());
+  }
+
+  @Override
+  public void open() {
+    TermQuery query = query(plan.terms());
+    if (query.equals(TermQuery.ALL)) {
+      wholeTable = new ScanOperator(plan.table(), context.data(), scope);
+      wholeTable.open();
+      return;
+    }
+    search = new TermSearch(layout, context);
+    candidates = search.postings(query);
+    rest = layout.rowPrefix();
+    fetchSize = FETCH_MIN;
+    fetched = 0;
+  }
+
+  private TermQuery query(TermCondition condition) {
+    return switch (condition) {
+      case TermCondition.And and -> all(and.operands());
+      case TermCondition.Or or -> TermQuery.or(Each.map(or.operands(), this::query));
+      case TermCondition.Match match -> {
+        Object operand = Evaluator.evaluateConstant(match.operand(), scope);
+        yield match.anyElement() && operand instanceof ArrayValue array
+            ? TermQuery.or(array.values().stream().map(element -> query(match, element)).toList())
+            : query(match, operand);
+      }
+    };
+  }
+
+  private TermQuery query(TermCondition.Match match, @Nullable Object operand) {
+    return operand == null
+        ? TermQuery.NONE
+        : match
+            .layout()
+            .overKeys(match.place(), match.part().scheme().query(match.operator(), operand, scope));
+  }
+
+  /// A scalar has one term, so the two halves of a BETWEEN make one span.
+  private TermQuery all(List<TermCondition> conditions) {
+    List<TermQuery> queries = new ArrayList<>();
+    Map<List<Integer>, TermQuery.Span> scalars = new LinkedHashMap<>();
+    for (TermCondition condition : conditions) {
+      TermQuery query = query(condition);
+      if (condition instanceof TermCondition.Match match
+          && match.part().isScalar()
+          && query instanceof TermQuery.Span span) {
+        scalars.merge(
+            List.of(match.index().indexId(), match.place()), span, InvertedScanOperator::common);
+      } else {
+        queries.add(query);
+      }
+    }
+    scalars.values().forEach(span -> queries.add(TermQuery.span(span.first(), span.last())));
+    return TermQuery.and(queries);
+  }
+
+  private static TermQuery.Span common(TermQuery.Span one, TermQuery.Span other) {
+    return new TermQuery.Span(
+        Arrays.compareUnsigned(one.first(), other.first()) > 0 ? one.first() : other.first(),
+        Arrays.compareUnsigned(one.last(), other.last()) < 0 ? one.last() : other.last(),
+        false);
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
+    if (wholeTable != null) {
+      return wholeTable.next(wanted);
+    }
+    while (rest != null) {
+      scope.checkCancelled();
+      Batch passed = fetch(nextKeys(Math.clamp(wanted, fetchSize, Batch.CAPACITY)));
+      fetchSize = Math.min(2 * fetchSize, Batch.CAPACITY);
+      if (passed.size() > 0) {
+        return plan.columns().isEmpty() ? passed.withoutColumns() : passed;
+      }
+    }
+    return null;
+  }
+
+  private List<Key> nextKeys(int count) {
+    List<Key> keys = new ArrayList<>();
+    while (rest != null && keys.size() < count) {
+      Key key = candidates.seek(rest);
+      rest = key == null ? null : key.next();
+      if (key != null) {
+        keys.add(key);
+      }
+    }
+    return keys;
+  }
+
+  private Batch fetch(List<Key> keys) {
+    List<byte @Nullable []> values =
+        keys.isEmpty() ? List.of() : context.data().getAll(keys, Locking.NONE);
+    List<Key> present = new ArrayList<>();
+    List<byte[]> rows = new ArrayList<>();
+    for (int i = 0; i < keys.size(); i++) {
+      byte[] value = values.get(i);
+      if (value != null) {
+        present.add(keys.get(i));
+        rows.add(value);
+      }
+    }
+    fetched += rows.size();
+    return program.run(present, rows, scope);
+  }
+
+  @Override
+  public void close() {
+    if (wholeTable != null) {
+      wholeTable.close();
+      wholeTable = null;
+    }
+    if (search != null) {
+      report(search.entries());
+      search = null;
+    }
+    candidates.close();
+    candidates = _ -> null;
+    rest = null;
+  }
+
+  /// Each index counts a scan, and the first one the entries and rows of all.
+  private void report(long entries) {
+    List<IndexLayout> indexes = plan.terms().indexes();
+    TableUsage usage = context.data().usage();
+    for (int i = 0; i < indexes.size(); i++) {
+      usage.read(indexes.get(i).tableId(), indexes.get(i).indexId(), 1, i == 0 ? entries : 0);
+    }
+    usage.fetched(indexes.getFirst().tableId(), indexes.getFirst().indexId(), fetched);
+  }
+}

@@ -1,0 +1,211 @@
+package io.massifdb.execution.write;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.InvertedLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.check.RowText;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.type.Comparisons;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.planner.plan.Locking;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/// Checks rows against an exclusion constraint, many in one scan of its index. The scan sees the
+/// statement's own writes and is validated at the commit at every isolation level: of two
+/// transactions that write conflicting rows unseen by each other, only one commits.
+public final class Exclusion {
+  private final TableLayout table;
+  private final IndexLayout index;
+  private final InvertedLayout layout;
+  private final DataAccess data;
+  private final EvaluationContext context;
+  private final List<BiPredicate<Object, Object>> operators = new ArrayList<>();
+  private final List<@Nullable Object[]> noted = new ArrayList<>();
+
+  /// Where the entries of a row's rivals lie.
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Probe(KeySpan span, @Nullable Object[] row) {}
+
+  public Exclusion(
+      TableLayout table, IndexLayout index, DataAccess data, EvaluationContext context) {
+    this.table = table;
+    this.index = index;
+    this.layout = Objects.requireNonNull(index.inverted());
+    this.data = data;
+    this.context = context;
+    for (InvertedLayout.Part part : layout.parts()) {
+      operators.add(
+          operator(layout.method().operators().get(operators.size()), part.type(), context));
+    }
+  }
+
+  private static BiPredicate<Object, Object> operator(
+      String name, SqlType type, EvaluationContext context) {
+    if (name.equals("=") || name.equals("<>")) {
+      return (left, right) -> Comparisons.equal(left, right, type) == name.equals("=");
+    }
+    List<SqlType> types = List.of(type.withoutModifiers(), type.withoutModifiers());
+    Function.Scalar code =
+        (Function.Scalar) FunctionLibrary.resolveOrThrow(name, types).function().implementation();
+    Function.CallSite site = new Function.CallSite(context, types, SqlType.BOOLEAN);
+    return (left, right) -> Boolean.TRUE.equals(code.call(new Object[] {left, right}, site));
+  }
+
+  IndexLayout index() {
+    return index;
+  }
+
+  /// A row that has been written, or is about to be.
+  public void note(@Nullable Object[] row) {
+    if (index.includes(row)) {
+      noted.add(row);
+    }
+  }
+
+  /// @throws SqlException 23P01
+  public void checkNoted() {
+    check((row, rival) ->
+        violation(
+            "conflicting key value violates exclusion constraint",
+            "Key %s conflicts with existing key %s.",
+            row,
+            rival));
+  }
+
+  /// As [#checkNoted], for rows that are older than the constraint.
+  public void validateNoted() {
+    check((row, rival) ->
+        violation(
+            "could not create exclusion constraint", "Key %s conflicts with key %s.", rival, row));
+  }
+
+  private void check(BiFunction<@Nullable Object[], @Nullable Object[], SqlException> error) {
+    List<@Nullable Object[]> rows = List.copyOf(noted);
+    noted.clear();
+    forEachRival(
+        rows,
+        (row, rival) -> {
+          if (conflict(row, rival)
+              && !table.primary().key(row).equals(table.primary().key(rival))) {
+            // Of two new rows the later one is at fault.
+            throw rows.indexOf(row) < lastIndexOf(rows, rival)
+                ? error.apply(rival, row)
+                : error.apply(row, rival);
+          }
+        });
+  }
+
+  private int lastIndexOf(List<@Nullable Object[]> rows, @Nullable Object[] stored) {
+    return Each.map(rows, table.primary()::key).lastIndexOf(table.primary().key(stored));
+  }
+
+  /// Checks the rows that have these values now, and their neighbours.
+  ///
+  /// @param values each of the constraint's columns
+  public void checkHolders(List<@Nullable Object[]> values) {
+    List<@Nullable Object[]> rows = new ArrayList<>();
+    for (@Nullable Object[] given : values) {
+      @Nullable Object[] row = new @Nullable Object[table.columns().size()];
+      for (int i = 0; i < given.length; i++) {
+        row[layout.parts().get(i).ordinal()] = given[i];
+      }
+      rows.add(row);
+    }
+    forEachRival(
+        rows,
+        (_, stored) -> {
+          note(stored);
+          if (noted.size() >= Batch.CAPACITY) {
+            checkNoted();
+          }
+        });
+    checkNoted();
+  }
+
+  /// Whether a row that has not been written conflicts with one that has.
+  boolean forbids(@Nullable Object[] row) {
+    boolean[] found = {false};
+    if (index.includes(row)) {
+      forEachRival(Collections.singletonList(row), (_, rival) -> found[0] |= conflict(row, rival));
+    }
+    return found[0];
+  }
+
+  /// Goes through the entries and the spans of all rows side by side.
+  private void forEachRival(
+      List<@Nullable Object[]> rows, BiConsumer<@Nullable Object[], @Nullable Object[]> pairs) {
+    List<Probe> probes = new ArrayList<>();
+    rows.forEach(
+        row -> layout.rivals(row, context).forEach(span -> probes.add(new Probe(span, row))));
+    if (probes.isEmpty()) {
+      return;
+    }
+    probes.sort(Comparator.comparing(probe -> probe.span().start()));
+    Deque<Probe> ahead = new ArrayDeque<>(probes);
+    List<Probe> open = new ArrayList<>();
+    try (DataAccess.Chunks chunks =
+        data.scanToCheck(KeySpans.union(Each.map(probes, Probe::span)))) {
+      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+        List<Key> keys = Each.map(chunk.pairs(), entry -> layout.rowKey(entry.key()));
+        List<byte @Nullable []> stored =
+            keys.isEmpty() ? List.of() : data.check(keys, Locking.NONE);
+        for (int i = 0; i < keys.size(); i++) {
+          context.checkCancelled();
+          Key entry = chunk.pairs().get(i).key();
+          while (!ahead.isEmpty() && ahead.getFirst().span().start().compareTo(entry) <= 0) {
+            open.add(ahead.removeFirst());
+          }
+          open.removeIf(probe -> !probe.span().contains(entry));
+          byte[] value = stored.get(i);
+          if (value != null) {
+            @Nullable Object[] rival = new @Nullable Object[table.columns().size()];
+            table.primary().decode(keys.get(i).bytes(), value, rival);
+            open.forEach(probe -> pairs.accept(probe.row(), rival));
+          }
+        }
+      }
+    }
+  }
+
+  private boolean conflict(@Nullable Object[] row, @Nullable Object[] rival) {
+    for (int place = 0; place < operators.size(); place++) {
+      int ordinal = layout.parts().get(place).ordinal();
+      Object left = row[ordinal];
+      Object right = rival[ordinal];
+      if (left == null || right == null || !operators.get(place).test(left, right)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private SqlException violation(
+      String message, String detail, @Nullable Object[] first, @Nullable Object[] second) {
+    RowText text = new RowText(table, context);
+    List<Integer> ordinals = Each.map(layout.parts(), InvertedLayout.Part::ordinal);
+    return new SqlException(SqlState.EXCLUSION_VIOLATION, message + " \"" + index.name() + "\"")
+        .withDetail(detail.formatted(text.columns(ordinals, first), text.columns(ordinals, second)))
+        .withSubject(
+            new SqlException.Subject(table.schemaName(), table.name(), null, index.name()));
+  }
+}

@@ -1,0 +1,79 @@
+package io.massifdb.expression.inverted;
+
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.range.Range;
+import io.massifdb.expression.range.RangeType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.Numeric;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// An [Extent] for each range of a range or multirange, and the empty term for an empty one.
+final class RangeTerms implements TermScheme {
+  private static final Set<String> OPERATORS =
+      Set.of("&&", "@>", "<@", "=", "-|-", "<<", ">>", "&<", "&>");
+  private static final byte[] EMPTY = {};
+
+  /// A multirange of more ranges is searched for as one.
+  private static final int RANGES_MAX = 8;
+
+  @Override
+  public void terms(Object value, SqlType type, Consumer<byte[]> terms) {
+    List<Extent> extents = extents(value, type);
+    if (extents.isEmpty()) {
+      terms.accept(EMPTY);
+    }
+    extents.forEach(extent -> terms.accept(extent.term(0)));
+  }
+
+  /// Of an element too.
+  private static List<Extent> extents(Object value, SqlType type) {
+    RangeType ranges = RangeType.of(type);
+    return ranges == null
+        ? List.of(new Extent(position(value), position(value)))
+        : ranges.ranges(value).stream().map(RangeTerms::extent).toList();
+  }
+
+  private static Extent extent(Range range) {
+    Object lower = range.lower().value();
+    Object upper = range.upper().value();
+    long low = lower == null ? Long.MIN_VALUE : position(lower);
+    long high = upper == null ? Long.MAX_VALUE : position(upper);
+    boolean endsBefore = upper instanceof Long && !range.upper().inclusive() && low < high;
+    return new Extent(low, endsBefore ? high - 1 : high);
+  }
+
+  private static long position(Object bound) {
+    return bound instanceof Numeric number ? Extent.position(number.doubleValue()) : (Long) bound;
+  }
+
+  @Override
+  public boolean supports(Operator operator) {
+    return OPERATORS.contains(operator.nameWithColumnFirst());
+  }
+
+  @Override
+  public TermQuery query(Operator operator, Object operand, EvaluationContext context) {
+    String name = operator.nameWithColumnFirst();
+    List<Extent> extents = extents(operand, operator.operand());
+    if (extents.isEmpty()) {
+      return switch (name) {
+        case "@>" -> TermQuery.ALL;
+        case "<@", "=" -> TermQuery.term(EMPTY);
+        default -> TermQuery.NONE;
+      };
+    }
+    Extent hull = new Extent(extents.getFirst().low(), extents.getLast().high());
+    List<Extent> searched = extents.size() > RANGES_MAX ? List.of(hull) : extents;
+    TermQuery overlapping = TermQuery.or(searched.stream().map(it -> it.overlapping(0)).toList());
+    return switch (name) {
+      case "@>", "=" -> new Extent(hull.low(), hull.low()).overlapping(0);
+      case "<@" -> TermQuery.or(List.of(TermQuery.term(EMPTY), overlapping));
+      case "-|-" -> hull.widened().overlapping(0);
+      case "<<", "&<" -> new Extent(Long.MIN_VALUE, hull.high()).overlapping(0);
+      case ">>", "&>" -> new Extent(hull.low(), Long.MAX_VALUE).overlapping(0);
+      default -> overlapping;
+    };
+  }
+}

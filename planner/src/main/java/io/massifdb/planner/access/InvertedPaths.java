@@ -1,0 +1,194 @@
+package io.massifdb.planner.access;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.InvertedLayout;
+import io.massifdb.catalog.layout.TableColumn;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.inverted.TermScheme;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.access.AccessPaths.Planned;
+import io.massifdb.planner.access.AccessPaths.Read;
+import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.cost.JoinCosts;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.SpanTemplate;
+import io.massifdb.planner.plan.TermCondition;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The way to a table's rows through its inverted indexes, all of them at once.
+final class InvertedPaths {
+  /// The share of the rows that a search for terms is taken to find at most: statistics know
+  /// values, not terms.
+  private static final double TERM_SHARE = 0.005;
+
+  /// A comparison of scalars that keeps more rows is tested on the rows alone.
+  private static final double SCALAR_SHARE_MAX = 0.5;
+
+  private final Read read;
+  private final CardinalityEstimator estimator;
+  private final List<IndexLayout> indexes;
+
+  private InvertedPaths(Read read, CardinalityEstimator estimator, List<IndexLayout> indexes) {
+    this.read = read;
+    this.estimator = estimator;
+    this.indexes = indexes;
+  }
+
+  /// @param share of the table's rows that are found
+  private record Found(TermCondition condition, double share) {}
+
+  /// Null when no such index knows a condition.
+  static @Nullable Planned plan(Read read, CardinalityEstimator estimator) {
+    List<IndexLayout> indexes =
+        Each.filter(
+            read.table().secondaries(),
+            index ->
+                index.inverted() != null
+                    && index.state().isPublic()
+                    && AccessPaths.applies(read, index));
+    return indexes.isEmpty() ? null : new InvertedPaths(read, estimator, indexes).plan();
+  }
+
+  private @Nullable Planned plan() {
+    List<Expression> used = Each.filter(read.conjuncts(), conjunct -> find(conjunct) != null);
+    Found found = all(used);
+    if (found == null) {
+      return null;
+    }
+    double rows =
+        Math.max(1, found.share() * estimator.spanRows(read.table().primary(), SpanTemplate.ALL));
+    Expression shown = Objects.requireNonNull(ExpressionTree.and(used));
+    List<String> names = Each.map(read.table().columns(), TableColumn::name);
+    PhysicalPlan plan =
+        TableReads.through(
+            read,
+            table -> new PhysicalPlan.InvertedScan(table, found.condition(), shown, names, rows));
+    return new Planned(plan, JoinCosts.REQUEST + rows * (1 + JoinCosts.SEEK));
+  }
+
+  private @Nullable Found find(Expression condition) {
+    return switch (condition) {
+      case Expression.And and -> all(and.operands());
+      case Expression.Or or -> any(or.operands());
+      case Expression.In in -> any(Each.map(in.list(), value -> equality(in.operand(), value)));
+      case Expression.Call call
+          when call.arguments().size() == 2 && call.function().isOperator() -> {
+        Expression left = call.arguments().getFirst();
+        Expression right = call.arguments().getLast();
+        boolean columnFirst = ExpressionTree.hasColumns(left);
+        yield match(
+            condition,
+            call.function().name(),
+            columnFirst ? left : right,
+            columnFirst ? right : left,
+            columnFirst);
+      }
+      case Expression.Quantified any when !any.all() ->
+          match(condition, any.operator().name(), any.operand(), any.array(), true);
+      default -> null;
+    };
+  }
+
+  private static Expression equality(Expression left, Expression right) {
+    ResolvedFunction equals = FunctionLibrary.resolve("=", List.of(left.type(), right.type()));
+    return equals == null
+        ? left
+        : new Expression.Call(equals.function(), List.of(left, right), SqlType.BOOLEAN);
+  }
+
+  private @Nullable Found all(List<Expression> conditions) {
+    List<Found> parts = new ArrayList<>();
+    for (Expression condition : conditions) {
+      Found found = find(condition);
+      if (found != null) {
+        parts.add(found);
+      }
+    }
+    if (parts.isEmpty()) {
+      return null;
+    }
+    parts.sort(Comparator.comparingDouble(Found::share));
+    return new Found(
+        new TermCondition.And(Each.map(parts, Found::condition)),
+        CardinalityEstimator.together(Each.map(parts, Found::share)));
+  }
+
+  private @Nullable Found any(List<Expression> conditions) {
+    List<TermCondition> parts = new ArrayList<>();
+    double scalars = 0;
+    double terms = 0;
+    for (Expression condition : conditions) {
+      Found found = find(condition);
+      if (found == null) {
+        return null;
+      }
+      parts.add(found.condition());
+      if (found.condition().matches().allMatch(it -> it.part().isScalar())) {
+        scalars += found.share();
+      } else {
+        // Guesses that were added up would soon speak against the index.
+        terms = Math.min(terms + found.share(), 2 * TERM_SHARE);
+      }
+    }
+    return new Found(new TermCondition.Or(parts), Math.min(1, scalars + terms));
+  }
+
+  private @Nullable Found match(
+      Expression condition,
+      String name,
+      Expression indexed,
+      Expression operand,
+      boolean columnFirst) {
+    if (!(withoutRelabeling(indexed) instanceof Expression.Column column)
+        || ExpressionTree.hasColumns(operand)
+        || ExpressionTree.isVolatile(operand)) {
+      return null;
+    }
+    boolean anyElement = condition instanceof Expression.Quantified;
+    SqlType operandType = anyElement ? operand.type().elementType() : operand.type();
+    for (IndexLayout index : indexes) {
+      List<InvertedLayout.Part> parts = Objects.requireNonNull(index.inverted()).parts();
+      for (int place = 0; place < parts.size(); place++) {
+        InvertedLayout.Part part = parts.get(place);
+        TermScheme.Operator operator =
+            new TermScheme.Operator(name, part.type(), operandType, columnFirst);
+        if (part.ordinal() == column.index() && part.scheme().supports(operator)) {
+          double share = estimator.share(read.table(), condition);
+          TermCondition match =
+              new TermCondition.Match(index, place, operator, operand, anyElement);
+          if (!part.isScalar()) {
+            return new Found(match, Math.min(share, TERM_SHARE));
+          }
+          if (share <= SCALAR_SHARE_MAX || !name.equals("=")) {
+            return new Found(match, share);
+          }
+        }
+      }
+    }
+    return null;
+  }
+
+  /// Without a cast that changes neither a value nor how it compares.
+  private static Expression withoutRelabeling(Expression value) {
+    if (value instanceof Expression.Cast cast) {
+      SqlType from = cast.operand().type().withoutModifiers();
+      SqlType to = cast.type();
+      boolean widens =
+          (from.equals(SqlType.VARCHAR) && to.equals(SqlType.TEXT))
+              || ((from.equals(SqlType.INT2) || from.equals(SqlType.INT4))
+                  && to.equals(SqlType.INT8));
+      if (widens || from.equals(to)) {
+        return withoutRelabeling(cast.operand());
+      }
+    }
+    return value;
+  }
+}

@@ -1,0 +1,47 @@
+package io.massifdb.sqlfrontend.system.function;
+
+import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.expression.inverted.OperatorClass;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.sqlfrontend.system.TableIndex;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// The text of an inverted index or an exclusion constraint behind its name.
+final class InvertedDefinitions {
+  private InvertedDefinitions() {}
+
+  /// `USING gin (a, b jsonb_path_ops) INCLUDE (c) WITH (fastupdate=off)`.
+  ///
+  /// @param keys the text of each key column
+  /// @param asConstraint with the operators of EXCLUDE
+  static String of(TableIndex found, IndexMethod method, List<String> keys, boolean asConstraint) {
+    List<String> elements = new ArrayList<>();
+    for (int place = 0; place < keys.size(); place++) {
+      OperatorClass named = method.operatorClass(place);
+      elements.add(
+          keys.get(place)
+              + (named == null || named.isDefault() ? "" : " " + named.name())
+              + (asConstraint ? " WITH " + method.operators().get(place) : ""));
+    }
+    String text =
+        "USING %s (%s)%s"
+            .formatted(
+                method.name(), String.join(", ", elements), ObjectDefinitions.included(found));
+    return method.options().isEmpty()
+        ? text
+        : text
+            + method.optionValues().entrySet().stream()
+                .map(InvertedDefinitions::option)
+                .collect(Collectors.joining(", ", " WITH (", ")"));
+  }
+
+  private static String option(Map.Entry<String, String> option) {
+    String value = option.getValue();
+    return option.getKey()
+        + "="
+        + (Quoting.identifier(value).equals(value) ? value : Quoting.literal(value));
+  }
+}

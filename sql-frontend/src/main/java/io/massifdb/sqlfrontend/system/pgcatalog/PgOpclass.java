@@ -1,0 +1,53 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.expression.inverted.OperatorClass;
+import io.massifdb.expression.inverted.OperatorClasses;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.system.AccessMethods;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.FixedTable;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+
+/// `pg_catalog.pg_opclass` or `pg_opfamily`: those of btree, and those of inverted indexes, where
+/// each class is a family of its own.
+public final class PgOpclass extends ListedTable {
+  private final FixedTable ofBtree;
+
+  private PgOpclass(FixedTable ofBtree) {
+    super(ofBtree.name());
+    this.ofBtree = ofBtree;
+  }
+
+  public static PgOpclass classes() {
+    return new PgOpclass(new FixedTable("pg_opclass"));
+  }
+
+  public static PgOpclass families() {
+    return new PgOpclass(new FixedTable("pg_opfamily"));
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    ofBtree.fill(rows, database);
+    String prefix = name().equals("pg_opclass") ? "opc" : "opf";
+    for (OperatorClass it : OperatorClasses.all()) {
+      SqlType input = SqlType.fromName(it.inputType());
+      if (input == null) {
+        continue;
+      }
+      RowSet.Row row =
+          rows.add()
+              .set("oid", AccessMethods.oid(it))
+              .set(prefix + "method", AccessMethods.oid(it.method()))
+              .set(prefix + "name", it.name())
+              .set(prefix + "namespace", 11)
+              .set(prefix + "owner", 10);
+      if (prefix.equals("opc")) {
+        row.set("opcfamily", AccessMethods.oid(it))
+            .set("opcintype", input.oid())
+            .set("opcdefault", it.isDefault());
+      }
+    }
+  }
+}
