@@ -54,11 +54,24 @@ final class ConflictBinder {
   }
 
   BoundStatement.ConflictClause bind() {
+    if (table.isView()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "ON CONFLICT is not supported on a view with an INSTEAD OF trigger");
+    }
     SqlIdentifier constraint = conflict.constraint();
     IndexDescriptor arbiter =
         constraint != null ? named(constraint) : conflict.target().isEmpty() ? null : inferred();
     if (arbiter != null) {
       target.policies().noteRead();
+    }
+    if (arbiter == null
+        ? table.indexes().stream().anyMatch(IndexDescriptor::isDeferrableKey)
+        : arbiter.isDeferrableKey()) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "ON CONFLICT does not support deferrable unique constraints/exclusion constraints as"
+              + " arbiters");
     }
     List<Statement.Assignment> update = conflict.update();
     if (arbiter != null && arbiter.excludes() && update != null) {
@@ -86,7 +99,7 @@ final class ConflictBinder {
     Scope ofTable = TableExpressions.scope(table, existing.rows().columns(), scope);
     List<Candidate> candidates = new ArrayList<>();
     for (IndexDescriptor index : table.allIndexes()) {
-      if (index.unique()) {
+      if (index.unique() || index.isDeferrableKey()) {
         String condition = index.predicateSql();
         candidates.add(
             new Candidate(

@@ -84,7 +84,7 @@ public final class PgClass extends ListedTable {
         }
         row.set("relhasindex", !DatabaseView.indexes(table).isEmpty())
             .set("relchecks", table.checks().size())
-            .set("relhastriggers", takesPartInForeignKey(table, database));
+            .set("relhastriggers", hasTriggers(table, database));
       }
     }
   }
@@ -136,8 +136,8 @@ public final class PgClass extends ListedTable {
 
   /// PostgreSQL checks foreign keys by triggers, and psql asks for references only of tables that
   /// have some.
-  static boolean takesPartInForeignKey(TableDescriptor table, DatabaseView database) {
-    if (!table.foreignKeys().isEmpty()) {
+  static boolean hasTriggers(TableDescriptor table, DatabaseView database) {
+    if (!table.foreignKeys().isEmpty() || !table.triggers().list().isEmpty()) {
       return true;
     }
     return !database.catalog().referencing(table.id()).isEmpty();

@@ -27,7 +27,7 @@ public final class PgTables extends ListedTable {
           .set("tableowner", relation.owner())
           .set("hasindexes", table != null && !DatabaseView.indexes(table).isEmpty())
           .set("hasrules", false)
-          .set("hastriggers", table != null && PgClass.takesPartInForeignKey(table, database))
+          .set("hastriggers", table != null && PgClass.hasTriggers(table, database))
           .set(
               "rowsecurity",
               table != null && table.properties().security().has(RowSecurity.Option.ENABLED));
