@@ -13,8 +13,31 @@ public final class SqlException extends RuntimeException {
       @Nullable String schema,
       @Nullable String table,
       @Nullable String column,
-      @Nullable String constraint) {
+      @Nullable String constraint,
+      @Nullable String dataType) {
     static final Subject NONE = new Subject(null, null, null, null);
+
+    // Not compact: other modules would not see the nullness of its parameters.
+    public Subject(
+        @Nullable String schema,
+        @Nullable String table,
+        @Nullable String column,
+        @Nullable String constraint,
+        @Nullable String dataType) {
+      this.schema = schema;
+      this.table = table;
+      this.column = column;
+      this.constraint = constraint;
+      this.dataType = dataType;
+    }
+
+    public Subject(
+        @Nullable String schema,
+        @Nullable String table,
+        @Nullable String column,
+        @Nullable String constraint) {
+      this(schema, table, column, constraint, null);
+    }
   }
 
   private final transient SqlState state;

@@ -430,6 +430,7 @@ public final class MessageWriter {
     field('t', subject.table());
     field('c', subject.column());
     field('n', subject.constraint());
+    field('d', subject.dataType());
     field('W', error.context());
     field('R', error.routine());
     int8(0);

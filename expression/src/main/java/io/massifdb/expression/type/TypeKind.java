@@ -89,6 +89,7 @@ public enum TypeKind {
   POLYGON(604, 1027, "polygon", 'G', -1, ShapeType::new),
   LINE(628, 629, "line", 'G', 24, ShapeType::new),
   CIRCLE(718, 719, "circle", 'G', 24, ShapeType::new),
+  REFCURSOR(1790, 2201, "refcursor", 'U', -1, Datum.TEXT, CursorNameType::new),
   CITEXT(8000, 8001, "citext", 'S', -1, Datum.TEXT, CitextType::new),
   ARRAY(0, 0, "anyarray", "anyarray", 'A', false, -1, OBJECT),
   /// A type of a user's: which one, [SqlType#labels] says.

@@ -82,22 +82,14 @@ public final class CursorCommands {
   /** FETCH and MOVE: rows of a cursor, with their description and a tag of its own. */
   private void fetch(
       Portal portal, Statement.Fetch fetch, Arguments arguments, boolean describeRows) {
-    CursorRows rows = portal.rows();
-    if (rows == null) {
-      rows = cursorRows(portal, portal.scrolls());
-      portal.keep(rows);
-    }
+    CursorRows rows = rows(portal);
     List<@Nullable Object[]> found = rows.fetch(fetch.direction(), fetch.count());
     if (fetch.move()) {
       transaction.seen();
       writer.commandComplete("MOVE " + found.size());
       return;
     }
-    List<Column> columns = portal.heldColumns();
-    if (columns == null) {
-      ParsedStatement parsed = Objects.requireNonNull(portal.statement().parsed());
-      columns = executor.plans().of(parsed, portal.statement().given()).columns();
-    }
+    List<Column> columns = columns(portal);
     // What Bind says goes before the BINARY of the cursor.
     short[] formats = describeRows ? portal.resultFormats() : arguments.formats();
     if (describeRows) {
@@ -136,14 +128,30 @@ public final class CursorCommands {
     portals.forEachToHold(this::hold);
   }
 
-  private void hold(Portal portal) {
+  CursorRows rows(Portal portal) {
     CursorRows rows = portal.rows();
     if (rows == null) {
       rows = cursorRows(portal, portal.scrolls());
       portal.keep(rows);
     }
+    return rows;
+  }
+
+  List<Column> columns(Portal portal) {
+    List<Column> known = portal.knownColumns();
+    return known != null
+        ? known
+        : executor
+            .plans()
+            .of(Objects.requireNonNull(portal.statement().parsed()), portal.statement().given())
+            .columns();
+  }
+
+  void hold(Portal portal) {
+    CursorRows rows = rows(portal);
     if (portal.heldColumns() == null) {
-      portal.holdColumns(describer.columns(portal.statement()));
+      List<Column> known = portal.knownColumns();
+      portal.holdColumns(known != null ? known : describer.columns(portal.statement()));
     }
     rows.hold();
   }
@@ -159,7 +167,7 @@ public final class CursorCommands {
         source, transaction.open().suspendStatement(!plan.readOnly()), plan.types(), keeps);
   }
 
-  private static SqlException noCursor(String name) {
+  static SqlException noCursor(String name) {
     return new SqlException(SqlState.INVALID_CURSOR_NAME, "cursor \"" + name + "\" does not exist");
   }
 }

@@ -22,6 +22,7 @@ public final class Portal {
   private boolean finished;
   private @Nullable CursorRows rows;
   private @Nullable List<Column> heldColumns;
+  private @Nullable List<Column> knownColumns;
   private boolean scrolls = true;
   private boolean holds;
   private long createdMicros;
@@ -68,6 +69,16 @@ public final class Portal {
   /** The description of a cursor that outlives its transaction. */
   public @Nullable List<Column> heldColumns() {
     return heldColumns;
+  }
+
+  /** Null where the statement has to be planned to tell them. */
+  public @Nullable List<Column> knownColumns() {
+    return heldColumns != null ? heldColumns : knownColumns;
+  }
+
+  /** Of a routine's cursor, whose text means nothing without the routine's variables. */
+  void knowColumns(List<Column> columns) {
+    knownColumns = columns;
   }
 
   void holdColumns(List<Column> columns) {

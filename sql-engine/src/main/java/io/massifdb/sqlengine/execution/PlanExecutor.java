@@ -41,6 +41,7 @@ import io.massifdb.sqlengine.trigger.SessionTriggers;
 import io.massifdb.sqlfrontend.bind.Access;
 import io.massifdb.txnlayer.Transaction;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -138,7 +139,7 @@ public final class PlanExecutor {
     AccessCheck.require(accesses, catalog, now, rights);
   }
 
-  void requireWritable(PlannedStatement plan) {
+  public void requireWritable(PlannedStatement plan) {
     // What a routine writes is refused when it does.
     if (!plan.readOnly()
         && transaction.isReadOnly()
@@ -151,7 +152,7 @@ public final class PlanExecutor {
     }
   }
 
-  static String tagOf(PhysicalPlan plan) {
+  public static String tagOf(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.Insert _ -> "INSERT";
       case PhysicalPlan.Update _ -> "UPDATE";
@@ -174,6 +175,25 @@ public final class PlanExecutor {
     }
     beginStatement(plan);
     return Executor.execute(plan.plan(), context(evaluation, null, guards));
+  }
+
+  /**
+   * Opens a statement of a routine.
+   *
+   * @param rows that it reads by name
+   * @param ownView false to see what the running statement sees
+   */
+  public ResultCursor openNested(
+      PlannedStatement plan,
+      EvaluationContext evaluation,
+      Map<String, RowSpool> rows,
+      boolean ownView) {
+    if (ownView) {
+      beginStatement(plan);
+    } else {
+      transaction.touch(plan.tables(), TableMode.of(plan), session.interruption()::check);
+    }
+    return Executor.execute(plan.plan(), context(evaluation, null, false), rows);
   }
 
   /** Opens an INSERT whose writes and checks are only recorded. */
@@ -235,7 +255,10 @@ public final class PlanExecutor {
 
   private ExecutionContext context(
       EvaluationContext evaluation, @Nullable PlanProfile profile, boolean guards) {
-    boolean alone = transaction.status() == SessionTransaction.Status.IMPLICIT && !followed;
+    boolean alone =
+        transaction.status() == SessionTransaction.Status.IMPLICIT
+            && !followed
+            && !transaction.isNested();
     return new ExecutionContext(
         new TransactionAccess(transaction.open(), alone, guards, services.flows(), usage()),
         evaluation,

@@ -175,6 +175,7 @@ public final class PortalRunner {
       ResultEncoder encoder,
       int maxRows) {
     long mark = writer.mark();
+    long effects = transaction.nestedEffects();
     boolean resumed = portal.cursor() != null; // then the client has some of its rows
     for (int retries = 0; ; retries++) {
       ResultCursor cursor = portal.cursor();
@@ -197,7 +198,11 @@ public final class PortalRunner {
       } catch (StatementRetryException e) {
         // Once the rows are written, the conflict is that of a foreign key's statement. A retry of
         // this statement would not help.
-        if (written || resumed || !mayRetry || !writer.rewind(mark)) {
+        if (written
+            || resumed
+            || !mayRetry
+            || effects != transaction.nestedEffects()
+            || !writer.rewind(mark)) {
           throw e;
         }
         attempts.retried(e);

@@ -80,7 +80,11 @@ public final class CallCommand {
         new Function.CallSite(
             evaluation, types.subList(LEADING_COLUMNS, types.size()), types.get(1));
     @Nullable Object[] inputs = Arrays.copyOfRange(row, LEADING_COLUMNS, row.length);
-    Optional<Object> result = Optional.ofNullable(resources.routines().call(id, inputs, site));
+    Optional<Object> result =
+        Optional.ofNullable(
+            resources
+                .nested()
+                .<@Nullable Object>nonAtomic(() -> resources.routines().call(id, inputs, site)));
     List<Column> columns = columns(query);
     if (!columns.isEmpty()) {
       if (describeRows) {
@@ -89,7 +93,7 @@ public final class CallCommand {
       write(columns, (RecordValue) result.orElse(null), arguments.formats(), evaluation);
     }
     writer.commandComplete("CALL");
-    if (transaction.inBlock()) {
+    if (!transaction.isNested() && transaction.inBlock()) {
       transaction.seen();
     }
   }

@@ -6,7 +6,9 @@ import io.massifdb.sqlengine.backend.SessionSignals;
 import io.massifdb.sqlengine.cursor.Portals;
 import io.massifdb.sqlengine.largeobject.SessionLargeObjects;
 import io.massifdb.sqlengine.locks.SessionMonitor;
+import io.massifdb.sqlengine.nested.NestedStatements;
 import io.massifdb.sqlengine.notification.SessionNotifications;
+import io.massifdb.sqlengine.plpgsql.PlPgSql;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.replication.SessionReplication;
 import io.massifdb.sqlengine.routine.SessionRoutines;
@@ -19,6 +21,8 @@ import io.massifdb.sqlengine.transaction.TransactionTokens;
 import io.massifdb.sqlengine.usage.SessionStatistics;
 import io.massifdb.sqlfrontend.system.SystemContext;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What SQL functions and commands use of a session besides its tables: sequence values, advisory
@@ -41,6 +45,8 @@ public final class SessionResources {
   private final SessionStatistics statistics;
   private final SessionState state;
   private final SessionReplication replication;
+  private @Nullable NestedStatements nested;
+  private @Nullable PlPgSql plPgSql;
 
   SessionResources(
       SessionContext session,
@@ -94,6 +100,21 @@ public final class SessionResources {
             sequences,
             settings,
             writer::ignored);
+  }
+
+  /** They run statements, so they are built after all that does. */
+  void connect(NestedStatements statements, PlPgSql language) {
+    nested = statements;
+    plPgSql = language;
+    routines.register("plpgsql", language);
+  }
+
+  public NestedStatements nested() {
+    return Objects.requireNonNull(nested);
+  }
+
+  PlPgSql plPgSql() {
+    return Objects.requireNonNull(plPgSql);
   }
 
   int processId() {

@@ -8,9 +8,12 @@ import io.massifdb.sqlengine.copy.CopyRunner;
 import io.massifdb.sqlengine.copy.CopySubprotocol;
 import io.massifdb.sqlengine.cursor.CursorCommands;
 import io.massifdb.sqlengine.cursor.Portals;
+import io.massifdb.sqlengine.cursor.RoutineCursors;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.PortalRunner;
 import io.massifdb.sqlengine.explain.ExplainCommand;
+import io.massifdb.sqlengine.nested.NestedStatements;
+import io.massifdb.sqlengine.plpgsql.PlPgSql;
 import io.massifdb.sqlengine.prepared.ExtendedQueries;
 import io.massifdb.sqlengine.prepared.PreparedCommands;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
@@ -192,6 +195,17 @@ final class SessionWiring {
     // The protocol.
     var runner =
         new StatementRunner(writer, transaction, opener, executor, portalRunner, ddl, commands);
+    var nested =
+        new NestedStatements(
+            writer,
+            transaction,
+            executor,
+            attempts,
+            new NestedCommands(runner, transaction, commit, cursors, portals, round, writer));
+    var routineCursors =
+        new RoutineCursors(transaction, portals, cursors, nested, services::nowMicros);
+    resources.connect(
+        nested, new PlPgSql(session, writer, transaction, executor, nested, routineCursors));
     copy =
         new CopySubprotocol(
             commit,

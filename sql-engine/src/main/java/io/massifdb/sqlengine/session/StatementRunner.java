@@ -121,7 +121,7 @@ public final class StatementRunner {
     portalRunner.run(portal, parsed, maxRows);
   }
 
-  private void runCommand(ParsedStatement parsed, Arguments arguments, boolean describeRows) {
+  void runCommand(ParsedStatement parsed, Arguments arguments, boolean describeRows) {
     boolean isDdl = StatementKinds.isDdl(parsed.statement());
     Runnable body =
         isDdl

@@ -98,7 +98,7 @@ public final class Attempts {
 
   /** The running statement is the whole of its transaction. */
   public boolean isAlone() {
-    return alone;
+    return alone && !transaction.isNested();
   }
 
   /**
@@ -121,6 +121,7 @@ public final class Attempts {
   /** False when it met a conflict, was undone and is to be run again. */
   private boolean tryOnce(boolean again, boolean single, boolean mayRepeat, Body body) {
     long mark = writer.mark();
+    long lasting = transaction.lastingEffects();
     role = user.current();
     boolean implicit = !transaction.inBlock();
     alone = single && implicit;
@@ -135,6 +136,7 @@ public final class Attempts {
       return true;
     } catch (RuntimeException e) {
       if (mayRepeat
+          && lasting == transaction.lastingEffects()
           && StatementErrors.isRetryable(e)
           && interruption.reason() == null
           && writer.rewind(mark)) {
@@ -144,7 +146,7 @@ public final class Attempts {
       }
       if (alone) {
         // A commit that failed takes the statement's success back, if the client has not seen it.
-        var _ = writer.rewind(mark);
+        writer.rewindResults(mark);
       }
       throw translated(e);
     } finally {

@@ -84,6 +84,10 @@ public final class SessionTransaction {
   private boolean readOnly;
   private boolean clientHasSeen;
   private boolean exported;
+  private boolean nested;
+
+  private long nestedEffects;
+  private long lastingEffects;
   private long beganMicros;
   private final DeferredReferences deferredReferences = new DeferredReferences();
 
@@ -136,8 +140,9 @@ public final class SessionTransaction {
     return status;
   }
 
+  /** A statement of a routine counts as in a block: it is never the whole of its transaction. */
   public boolean inBlock() {
-    return status == Status.BLOCK || status == Status.FAILED;
+    return status == Status.BLOCK || status == Status.FAILED || nested;
   }
 
   public char protocolStatus() {
@@ -203,6 +208,7 @@ public final class SessionTransaction {
   public void ensure() {
     if (status == Status.IDLE) {
       status = Status.IMPLICIT;
+
       adopt(settings.get("default_transaction_isolation"), isOn("default_transaction_read_only"));
     }
   }
@@ -243,7 +249,7 @@ public final class SessionTransaction {
   }
 
   /** For the next transaction of a chain. */
-  TransactionModes modes() {
+  public TransactionModes modes() {
     return new TransactionModes(settings.get("transaction_isolation"), readOnly, null);
   }
 
@@ -659,6 +665,56 @@ public final class SessionTransaction {
     return !savepoints.isEmpty();
   }
 
+  // ---- routines
+
+  public void setNested(boolean inRoutine) {
+    nested = inRoutine;
+  }
+
+  public boolean isNested() {
+    return nested;
+  }
+
+  /**
+   * A routine does what only a restart of the whole transaction undoes, not one of the statement.
+   */
+  public void noteNestedEffect() {
+    nestedEffects++;
+  }
+
+  public long nestedEffects() {
+    return nestedEffects;
+  }
+
+  /** A routine has done what nothing undoes, such as a commit: its statement must not run again. */
+  public void neverRepeat() {
+    nestedEffects++;
+    lastingEffects++;
+  }
+
+  long lastingEffects() {
+    return lastingEffects;
+  }
+
+  /** A savepoint that the client does not know of, so that it hinders no retry. */
+  public void beginSubtransaction() {
+    boolean seen = clientHasSeen;
+    savepoint("");
+    clientHasSeen = seen;
+  }
+
+  public void endSubtransaction(boolean keep) {
+    Status before = status;
+    try {
+      if (!keep) {
+        rollbackTo("");
+      }
+    } finally {
+      status = before;
+      release("");
+    }
+  }
+
   // ---- ending
 
   /** Commits; afterwards IDLE in any case. Returns what remains to be done for definitions. */
@@ -742,6 +798,9 @@ public final class SessionTransaction {
   }
 
   private void end(boolean committed) {
+    if (committed && nested) {
+      neverRepeat();
+    }
     for (int i = 0; status != Status.IDLE && i < ends.size(); i++) {
       ends.get(i).accept(committed);
     }

@@ -11,6 +11,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.sqlengine.backend.TableMode;
 import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.plpgsql.PlRoutine;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.List;
@@ -59,6 +60,12 @@ public final class SessionTriggers implements TriggerSession {
     int depth = session.statement().triggerDepth();
     session.statement().setTriggerDepth(depth + 1);
     try {
+      long function = call.trigger().action().functionId();
+      if (function != 0) {
+        return executor
+            .routines()
+            .<@Nullable RecordValue>enter(function, it -> ((PlRoutine) it).fire(call));
+      }
       return BuiltInTriggers.call(
           Objects.requireNonNull(call.trigger().action().builtIn()), call, executor);
     } finally {

@@ -8,6 +8,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.AnonymousBlock;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Name;
@@ -64,6 +65,23 @@ final class RoutineParser {
       throw in.syntaxError(first);
     }
     return new Statement.Call(call);
+  }
+
+  AnonymousBlock anonymousBlock() throws ParseException {
+    in.next();
+    do {
+      SqlToken word = in.peek(1);
+      if (in.accept("language")) {
+        put("language", statements.optionValue().toLowerCase(Locale.ROOT), word);
+      } else {
+        put("as", statements.string(), word);
+      }
+    } while (!in.at(EOF));
+    String code = values.get("as");
+    if (code == null) {
+      throw new SqlException(SqlState.SYNTAX_ERROR, "no inline code specified");
+    }
+    return new AnonymousBlock(values.getOrDefault("language", "plpgsql"), code);
   }
 
   Statement create(boolean orReplace) throws ParseException {

@@ -1,0 +1,34 @@
+package io.massifdb.expression.type;
+
+import io.massifdb.expression.codec.ByteReader;
+import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.TextEncoding;
+
+/// `refcursor`: the name of a cursor.
+final class CursorNameType implements DataType {
+  @Override
+  public Object parse(String text, SqlType type, EvaluationContext context) {
+    return text;
+  }
+
+  @Override
+  public String format(Object value, SqlType type, EvaluationContext context) {
+    return (String) value;
+  }
+
+  @Override
+  public void send(ByteWriter out, Object value, SqlType type, TextEncoding encoding) {
+    out.writeBytes(encoding.encode((String) value));
+  }
+
+  @Override
+  public Object receive(ByteReader in, SqlType type, TextEncoding encoding) {
+    return encoding.decode(in.readBytes(in.remaining()));
+  }
+
+  @Override
+  public boolean isOrdered() {
+    return false;
+  }
+}

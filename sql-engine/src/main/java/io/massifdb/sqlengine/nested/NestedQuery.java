@@ -1,0 +1,136 @@
+package io.massifdb.sqlengine.nested;
+
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.transaction.Attempts;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.txnlayer.StatementRetryException;
+import io.massifdb.txnlayer.StatementView;
+import java.util.ArrayList;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One run of a query or of DML inside a routine. */
+final class NestedQuery {
+  private static final int RETRIES_MAX = 100;
+
+  private final PlanExecutor executor;
+  private final SessionTransaction transaction;
+  private final Invocation invocation;
+  private final PlannedStatement plan;
+  private final Bindings bindings;
+  private final EvaluationContext evaluation;
+  private long delivered;
+
+  NestedQuery(
+      PlanExecutor executor,
+      SessionTransaction transaction,
+      Invocation invocation,
+      PlannedStatement plan,
+      Bindings bindings) {
+    this.executor = executor;
+    this.transaction = transaction;
+    this.invocation = invocation;
+    this.plan = plan;
+    this.bindings = bindings;
+    // The variables may change while the rows are read.
+    this.evaluation = executor.evaluation(new ArrayList<>(bindings.values()));
+  }
+
+  ResultCursor open() {
+    return executor.openNested(plan, evaluation, bindings.rows(), !invocation.readOnly);
+  }
+
+  /** Hands the rows over as they come. */
+  Outcome stream(RowSink sink) {
+    boolean pauses = sink.pause() == RowSink.Pause.STATEMENTS && !invocation.readOnly;
+    try (ResultCursor cursor = open();
+        StatementView view = pauses ? transaction.open().suspendStatement(false) : null) {
+      deliver(() -> next(cursor, view), sink);
+      return outcome(delivered, "SELECT " + delivered);
+    }
+  }
+
+  /**
+   * Runs to the end before the first row is handed over, so that it can be repeated after a
+   * conflict.
+   */
+  Outcome complete(RowSink sink, Attempts attempts) {
+    long effects = transaction.nestedEffects();
+    for (int retries = 0; ; retries++) {
+      boolean written = false;
+      try (RowSpool rows = executor.spool(plan.types())) {
+        Outcome outcome;
+        try (ResultCursor cursor = open()) {
+          collect(cursor, rows, sink);
+          written = true;
+          outcome = outcome(cursor.rowCount(), cursor.commandTag());
+          if (plan.plan() instanceof PhysicalPlan.Mutation mutation) {
+            executor.noteChanges(mutation.table().tableId(), outcome.rows());
+          }
+          executor.consequences(cursor.references());
+        }
+        deliver(rows.reader(), sink);
+        return outcome;
+      } catch (StatementRetryException e) {
+        if (written
+            || invocation.readOnly
+            || retries == RETRIES_MAX
+            || effects != transaction.nestedEffects()) {
+          throw e;
+        }
+        attempts.retried(e);
+        transaction.open().restartStatement();
+      }
+    }
+  }
+
+  private void collect(ResultCursor cursor, RowSpool rows, RowSink sink) {
+    boolean writes =
+        plan.plan() instanceof PhysicalPlan.Mutation
+            || plan.plan() instanceof PhysicalPlan.WithSteps;
+    long wanted = sink.equals(RowSink.NONE) ? 0 : sink.wanted();
+    for (Batch batch = next(cursor, null); batch != null; batch = next(cursor, null)) {
+      if (wanted > 0) {
+        rows.append(batch);
+        wanted -= batch.size();
+        if (wanted <= 0 && !writes) {
+          return;
+        }
+      }
+    }
+  }
+
+  private @Nullable Batch next(ResultCursor cursor, @Nullable StatementView view) {
+    invocation.inStatement = true;
+    try {
+      return view == null ? cursor.next() : view.<@Nullable Batch>read(cursor::next);
+    } finally {
+      invocation.inStatement = false;
+    }
+  }
+
+  private void deliver(Supplier<@Nullable Batch> batches, RowSink sink) {
+    for (Batch batch = batches.get(); batch != null; batch = batches.get()) {
+      for (int i = 0; i < batch.size(); i++) {
+        @Nullable Object[] row = new @Nullable Object[plan.types().size()];
+        for (int column = 0; column < row.length; column++) {
+          row[column] = batch.get(i, column);
+        }
+        delivered++;
+        if (!sink.row(plan.columns(), row) || delivered == sink.wanted()) {
+          return;
+        }
+      }
+    }
+  }
+
+  private Outcome outcome(long rows, String tag) {
+    return new Outcome(rows, tag, plan.givesRows() ? plan.columns() : null);
+  }
+}

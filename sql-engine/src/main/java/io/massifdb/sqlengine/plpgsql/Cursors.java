@@ -1,0 +1,75 @@
+package io.massifdb.sqlengine.plpgsql;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlengine.cursor.RoutineCursors;
+import io.massifdb.sqlfrontend.plpgsql.Command;
+import io.massifdb.sqlfrontend.plpgsql.Sql;
+import io.massifdb.sqlfrontend.plpgsql.Variable;
+import java.util.Arrays;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * OPEN, FETCH, MOVE and CLOSE. A cursor variable holds the name of one of the session's cursors.
+ */
+record Cursors(Frame frame, Expressions expressions, Statements statements) {
+  void open(Command.Open open) {
+    for (Map.Entry<Variable, Sql> argument : open.arguments()) {
+      Variable parameter = argument.getKey();
+      SqlType type = Interpreter.type(parameter, frame);
+      frame.define(
+          parameter.slot(), new Datum(expressions.evaluate(argument.getValue(), type), type));
+    }
+    Statements.Ready ready = statements.single(open.query());
+    String name = frame.get(open.slot()).text(frame.evaluation());
+    frame.assign(
+        open.slot(),
+        Datum.ofText(
+            frame
+                .runtime
+                .cursors()
+                .open(name, ready.statement(), ready.bindings(), open.scrolls())));
+  }
+
+  void fetch(Command.Fetch fetch) {
+    Sql computed = fetch.computed();
+    String name = name(fetch.slot());
+    long count =
+        computed == null
+            ? fetch.count()
+            : (Long)
+                expressions.required(
+                    computed, SqlType.INT4, "relative or absolute cursor position is null");
+    RoutineCursors.Fetched fetched = frame.runtime.cursors().fetch(name, fetch.direction(), count);
+    if (!fetch.into().isEmpty()) {
+      frame.assignRow(fetch.into(), first(fetched));
+    }
+    frame.rowCount = fetched.rows().size();
+    frame.setFound(frame.rowCount > 0);
+  }
+
+  /** A row of NULLs when there is none. */
+  static Datum first(RoutineCursors.Fetched fetched) {
+    @Nullable Object[] row =
+        fetched.rows().isEmpty()
+            ? new @Nullable Object[fetched.columns().size()]
+            : fetched.rows().getFirst();
+    return Datum.row(Statements.rowType(fetched.columns()), Arrays.asList(row));
+  }
+
+  void close(int slot) {
+    frame.runtime.cursors().close(name(slot));
+  }
+
+  String name(int slot) {
+    String name = frame.get(slot).text(frame.evaluation());
+    if (name == null) {
+      throw new SqlException(
+          SqlState.NULL_VALUE_NOT_ALLOWED,
+          "cursor variable \"" + frame.variable(slot).name() + "\" is null");
+    }
+    return name;
+  }
+}

@@ -1,0 +1,87 @@
+package io.massifdb.sqlengine.plpgsql;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.type.UserType;
+import io.massifdb.sqlengine.session.SessionContext;
+import io.massifdb.sqlfrontend.plpgsql.Variable;
+import java.util.List;
+
+/** Looks up the types of declarations. */
+record DeclaredTypes(Surroundings runtime) {
+  SqlType resolve(Variable variable) {
+    SqlType type =
+        switch (variable.type()) {
+          case Variable.Type.Named(SqlType named) -> named(named);
+          case Variable.Type.OfRow(List<String> table) -> row(table);
+          case Variable.Type.OfColumn(List<String> table, String column) -> column(table, column);
+          case Variable.Type.Given _, Variable.Type.OfVariable _ ->
+              throw new AssertionError("a call says the type of " + variable.name());
+        };
+    if (type.kind().isPolymorphic()
+        || type.kind() == TypeKind.VOID
+        || type.kind() == TypeKind.TRIGGER) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "variable \"" + variable.name() + "\" has pseudo-type " + type.displayName());
+    }
+    return type;
+  }
+
+  private SqlType named(SqlType type) {
+    try {
+      return inCatalog(type);
+    } catch (SqlException e) {
+      if (type.user() instanceof UserType.Name name
+          && !type.isArray()
+          && name.parts().getLast().startsWith("pg_")) {
+        return row(name.parts());
+      }
+      throw e;
+    }
+  }
+
+  private SqlType inCatalog(SqlType type) {
+    SessionContext session = runtime.session();
+    return CatalogTypes.resolve(
+        type, runtime.transaction().catalog(), session.databaseId(), session.searchPath().all());
+  }
+
+  private SqlType row(List<String> name) {
+    SessionContext session = runtime.session();
+    Relation relation =
+        CatalogNames.relation(
+                name,
+                runtime.transaction().catalog(),
+                session.databaseId(),
+                session.searchPath().all())
+            .orElse(null);
+    if (relation instanceof TableDescriptor || relation instanceof TypeDescriptor) {
+      return inCatalog(SqlType.named(name));
+    }
+    // A system table has no type of its own.
+    String quoted = String.join(".", Each.map(name, it -> '"' + it.replace("\"", "\"\"") + '"'));
+    return Statements.rowType(
+        runtime.executor().plans().of("TABLE " + quoted, List.of()).columns());
+  }
+
+  private SqlType column(List<String> table, String column) {
+    RowType row = row(table).row();
+    int index = row == null ? -1 : row.indexOf(column);
+    if (row == null || index < 0) {
+      throw new SqlException(
+          SqlState.SYNTAX_ERROR,
+          "invalid type name \"" + String.join(".", table) + "." + column + "%TYPE\"");
+    }
+    return row.fields().get(index).type();
+  }
+}

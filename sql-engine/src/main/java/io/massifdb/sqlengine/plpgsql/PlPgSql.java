@@ -1,0 +1,106 @@
+package io.massifdb.sqlengine.plpgsql;
+
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.cursor.RoutineCursors;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.nested.NestedStatements;
+import io.massifdb.sqlengine.routine.CompiledRoutine;
+import io.massifdb.sqlengine.routine.Language;
+import io.massifdb.sqlengine.routine.RoutineInstance;
+import io.massifdb.sqlengine.session.SessionContext;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.plpgsql.PlParser;
+import io.massifdb.sqlfrontend.plpgsql.Program;
+import io.massifdb.sqlfrontend.tree.AnonymousBlock;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** PL/pgSQL in one session. Confined to its thread. */
+public final class PlPgSql implements Language {
+  private static final String INLINE = "inline_code_block";
+
+  private final Surroundings runtime;
+  private @Nullable Frame running;
+
+  public PlPgSql(
+      SessionContext session,
+      MessageWriter writer,
+      SessionTransaction transaction,
+      PlanExecutor executor,
+      NestedStatements nested,
+      RoutineCursors cursors) {
+    this.runtime =
+        new Surroundings(
+            session, writer, transaction, executor, nested, cursors, new Conversions());
+  }
+
+  @Override
+  public void validate(RoutineDescriptor routine) {
+    new PlRoutine(this, RoutineInstance.of(routine)).validate();
+  }
+
+  @Override
+  public CompiledRoutine compile(RoutineInstance instance) {
+    return new PlRoutine(this, instance);
+  }
+
+  /** The statement DO. */
+  public void run(AnonymousBlock block) {
+    Body body = parse(block);
+    var _ = runtime.nested().<@Nullable Datum>nonAtomic(() -> run(body));
+    runtime.writer().commandComplete("DO");
+    if (!runtime.transaction().isNested() && runtime.transaction().inBlock()) {
+      runtime.transaction().seen();
+    }
+  }
+
+  @Nullable Datum run(Body block) {
+    return this.<@Nullable Datum>call(
+        block, NestedStatements.Mode.NON_ATOMIC, frame -> new Interpreter(frame, null).run());
+  }
+
+  Body parse(AnonymousBlock block) {
+    String language = block.language();
+    if (!language.equals("plpgsql")) {
+      boolean known = Set.of("sql", "c", "internal").contains(language);
+      throw new SqlException(
+          known ? SqlState.FEATURE_NOT_SUPPORTED : SqlState.UNDEFINED_OBJECT,
+          "language \""
+              + language
+              + (known ? "\" does not support inline code execution" : "\" does not exist"));
+    }
+    return parse(
+        block.code(),
+        new Program.Heading(INLINE, List.of(), List.of(), Program.Returns.VOID, false),
+        INLINE);
+  }
+
+  Body parse(String source, Program.Heading heading, String name) {
+    Variables.Precedence precedence =
+        PlParser.precedence(runtime.setting("variable_conflict", "error"));
+    return new Body(
+        PlParser.parse(source, heading, precedence, runtime.isOn("print_strict_params", false)),
+        name,
+        runtime);
+  }
+
+  /** Does the work of one call in a new frame. */
+  <T extends @Nullable Object> T call(
+      Body body, NestedStatements.Mode mode, java.util.function.Function<Frame, T> work) {
+    Frame frame = new Frame(this, body, running);
+    running = frame;
+    try {
+      return runtime.nested().within(mode, () -> work.apply(frame));
+    } catch (RuntimeException e) {
+      SqlException error = runtime.visible(e);
+      throw error == null ? e : frame.describe(error);
+    } finally {
+      running = frame.caller;
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package io.massifdb.sqlengine.plpgsql;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.authorization.ErrorDetails;
+import io.massifdb.sqlengine.cursor.RoutineCursors;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.nested.NestedStatements;
+import io.massifdb.sqlengine.session.SessionContext;
+import io.massifdb.sqlengine.session.StatementErrors;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.txnlayer.ConditionFailedException;
+import io.massifdb.txnlayer.LockNotAvailableException;
+import io.massifdb.txnlayer.ProgramFailedException;
+import io.massifdb.txnlayer.WriteBufferFullException;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What the programs of one session work with. */
+record Surroundings(
+    SessionContext session,
+    MessageWriter writer,
+    SessionTransaction transaction,
+    PlanExecutor executor,
+    NestedStatements nested,
+    RoutineCursors cursors,
+    Conversions conversions) {
+  /**
+   * The error as a program may see it; null for a conflict, which ends the transaction or
+   * statement.
+   */
+  @Nullable SqlException visible(RuntimeException failure) {
+    if (StatementErrors.isRetryable(failure)
+        || !(failure instanceof SqlException
+            || failure instanceof ConditionFailedException
+            || failure instanceof LockNotAvailableException
+            || failure instanceof ProgramFailedException
+            || failure instanceof WriteBufferFullException)) {
+      return null;
+    }
+    SqlException error =
+        StatementErrors.sql(failure, transaction.catalog(), EvaluationContext.NONE);
+    return ErrorDetails.visible(error, session.databaseId(), session.user()::rights);
+  }
+
+  /** A setting of {@code plpgsql.*}, which a session has only once it was set. */
+  String setting(String name, String otherwise) {
+    String value = session.settings().find("plpgsql." + name);
+    return value == null || value.isEmpty() ? otherwise : value.toLowerCase(Locale.ROOT);
+  }
+
+  boolean isOn(String name, boolean otherwise) {
+    return !Set.of("off", "false", "no", "0").contains(setting(name, Boolean.toString(otherwise)));
+  }
+}

@@ -1,0 +1,37 @@
+package io.massifdb.sqlfrontend.plpgsql;
+
+import io.massifdb.sqlfrontend.bind.Variables;
+import java.util.List;
+
+/// A parsed body. Immutable.
+///
+/// @param variables by slot: the parameters, the [Heading#specials], FOUND, then the declared ones
+/// @param sqlCount the ids of its [Sql] are below
+/// @param printsStrictParameters `#print_strict_params on`
+public record Program(
+    List<Variable> variables,
+    Command.Block body,
+    int found,
+    int sqlCount,
+    Variables.Precedence precedence,
+    boolean printsStrictParameters) {
+  /// What the body is told by the definition around it.
+  ///
+  /// @param label the routine's name, which qualifies its parameters
+  /// @param parameters their names, empty where there is none
+  /// @param specials further variables that the caller sets, such as NEW
+  public record Heading(
+      String label,
+      List<String> parameters,
+      List<String> specials,
+      Returns returns,
+      boolean returnsSet) {}
+
+  /// What RETURN gives.
+  public enum Returns {
+    VALUE,
+    OUTPUTS,
+    VOID,
+    PROCEDURE
+  }
+}

@@ -1,0 +1,48 @@
+package io.massifdb.sqlfrontend.plpgsql;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A variable, which has a slot of its own in each call.
+///
+/// @param cursor the query of a bound cursor
+public record Variable(
+    int slot,
+    String name,
+    Type type,
+    boolean constant,
+    boolean notNull,
+    @Nullable Sql initial,
+    @Nullable Cursor cursor,
+    int line) {
+  public void requireWritable() {
+    if (constant) {
+      throw new SqlException(
+          new SqlState("22005"), "variable \"" + name + "\" is declared CONSTANT");
+    }
+  }
+
+  /// How the type is said.
+  public sealed interface Type {
+    /// The caller says it, or the value.
+    record Given() implements Type {}
+
+    /// A user's type is still a name.
+    record Named(SqlType type) implements Type {}
+
+    /// `table.column%TYPE`.
+    record OfColumn(List<String> table, String column) implements Type {}
+
+    /// `table%ROWTYPE`.
+    record OfRow(List<String> table) implements Type {}
+
+    /// `variable%TYPE`.
+    record OfVariable(Place place) implements Type {}
+  }
+
+  /// `CURSOR (parameters) FOR query`.
+  public record Cursor(List<Variable> parameters, Sql query, boolean scrolls) {}
+}

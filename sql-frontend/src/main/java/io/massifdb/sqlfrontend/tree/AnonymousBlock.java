@@ -1,0 +1,4 @@
+package io.massifdb.sqlfrontend.tree;
+
+/// The statement DO.
+public record AnonymousBlock(String language, String code) {}
