@@ -69,6 +69,9 @@ import io.massifdb.sqlfrontend.system.placement.MassifZones;
 import io.massifdb.sqlfrontend.system.replication.PgReplicationSlots;
 import io.massifdb.sqlfrontend.system.replication.PgStatReplication;
 import io.massifdb.sqlfrontend.system.replication.PublicationCatalog;
+import io.massifdb.sqlfrontend.system.routine.InformationParameters;
+import io.massifdb.sqlfrontend.system.routine.InformationRoutines;
+import io.massifdb.sqlfrontend.system.routine.PgAggregate;
 import io.massifdb.sqlfrontend.system.statistics.StatisticsViews;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,6 +105,7 @@ final class StandardTables {
         new PgConstraint(),
         new PgCast(),
         new PgProc(),
+        new PgAggregate(),
         new PgOperator(),
         new PgSequence(),
         new PgSequences(),
@@ -168,6 +172,8 @@ final class StandardTables {
         new InformationTables(),
         new InformationColumns(),
         new InformationDomains(),
+        new InformationRoutines(),
+        new InformationParameters(),
         new InformationViews(),
         new InformationSequences(),
         new InformationTableConstraints(),
@@ -234,11 +240,5 @@ final class StandardTables {
           "pg_user_mappings");
 
   private static final List<String> EMPTY_INFORMATION =
-      List.of(
-          "domain_constraints",
-          "foreign_tables",
-          "parameters",
-          "routines",
-          "triggers",
-          "user_defined_types");
+      List.of("domain_constraints", "foreign_tables", "triggers", "user_defined_types");
 }

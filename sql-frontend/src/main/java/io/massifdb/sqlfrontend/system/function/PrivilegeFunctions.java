@@ -18,12 +18,13 @@ import io.massifdb.sqlfrontend.system.TypeCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// `has_table_privilege` and its kin. System tables may be read by everybody and changed by nobody;
-/// functions, types and languages may be used by everybody.
+/// built-in functions, types and languages may be used by everybody.
 final class PrivilegeFunctions {
   private static final Set<String> PRIVILEGES =
       Set.of(
@@ -152,6 +153,12 @@ final class PrivilegeFunctions {
               .database(oid)
               .map(it -> may(rights, asked, it.owner(), it.privileges()))
               .orElse(false);
+      case "has_function_privilege" ->
+          database
+              .catalog()
+              .routine(oid)
+              .map(it -> may(rights, asked, it.owner(), it.privileges()))
+              .orElse(!asked.option() || rights.isUnrestricted());
       default -> !asked.option() || rights.isUnrestricted();
     };
   }
@@ -227,6 +234,8 @@ final class PrivilegeFunctions {
                   new SqlException(
                       SqlState.INVALID_CATALOG_NAME, "database \"" + name + "\" does not exist"))
               .id();
+      case "has_function_privilege" ->
+          Objects.requireNonNullElse(names.lookUp(TypeKind.REGPROCEDURE, name), 0L);
       default -> 0;
     };
   }
@@ -241,7 +250,10 @@ final class PrivilegeFunctions {
       case "has_schema_privilege" ->
           database.schemas().stream().anyMatch(schema -> schema.oid() == oid);
       case "has_database_privilege" -> database.catalog().database(oid).isPresent();
-      case "has_function_privilege" -> oid == 0 || FunctionCatalog.function(oid) != null;
+      case "has_function_privilege" ->
+          oid == 0
+              || FunctionCatalog.function(oid) != null
+              || database.catalog().routine(oid).isPresent();
       case "has_type_privilege" -> oid == 0 || TypeCatalog.byOid(oid) != null;
       default -> true;
     };

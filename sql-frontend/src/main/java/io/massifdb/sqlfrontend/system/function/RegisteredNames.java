@@ -4,8 +4,11 @@ import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
@@ -15,10 +18,14 @@ import io.massifdb.sqlfrontend.system.FunctionCatalog;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgCollation;
+import io.massifdb.sqlfrontend.system.routine.RoutineRows;
+import io.massifdb.sqlfrontend.system.routine.RoutineTexts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Names and oids of the `reg*` types, by the search path of the session.
@@ -79,8 +86,14 @@ final class RegisteredNames {
               .orElse(null);
       case REGROLE ->
           database.catalog().role(oid).map(role -> Quoting.identifier(role.name())).orElse(null);
-      case REGPROC -> functionName(oid);
-      case REGPROCEDURE -> procedureName(oid);
+      case REGPROC ->
+          Optional.ofNullable(routine(oid))
+              .map(RoutineTexts::name)
+              .orElseGet(() -> functionName(oid));
+      case REGPROCEDURE ->
+          Optional.ofNullable(routine(oid))
+              .map(RoutineTexts::signature)
+              .orElseGet(() -> procedureName(oid));
       case REGOPER, REGOPERATOR ->
           FunctionCatalog.operators().stream()
               .filter(operator -> operator.oid() == oid)
@@ -180,14 +193,27 @@ final class RegisteredNames {
     return type == null ? null : definitions.typeName(type);
   }
 
-  private static @Nullable Long function(String name) {
+  /// Null unless the oid is that of a user's routine.
+  @Nullable RoutineTexts routine(long oid) {
+    return RoutineRows.of(oid, database)
+        .map(it -> new RoutineTexts(it, database, definitions::typeName))
+        .orElse(null);
+  }
+
+  private Stream<RoutineDescriptor> routines(List<String> name) {
+    return CatalogRoutines.visible(
+        name, database.catalog(), database.context().databaseId(), database.searchPath())
+        .stream();
+  }
+
+  private @Nullable Long function(String name) {
     List<String> parts = parts(name);
-    if (!isSystem(parts)) {
-      return null;
-    }
     List<Long> oids =
-        FunctionCatalog.named(parts.getLast()).stream()
-            .map(FunctionCatalog.Entry::oid)
+        Stream.concat(
+                FunctionCatalog.named(parts.getLast()).stream()
+                    .filter(_ -> isSystem(parts))
+                    .map(FunctionCatalog.Entry::oid),
+                routines(parts).map(RoutineDescriptor::id))
             .distinct()
             .toList();
     if (oids.size() > 1) {
@@ -204,6 +230,12 @@ final class RegisteredNames {
         .filter(entry -> isSystem(name) && entry.arguments().equals(arguments))
         .map(FunctionCatalog.Entry::oid)
         .findFirst()
+        .or(() ->
+            routines(name)
+                .filter(it ->
+                    Each.map(it.inputTypes(), type -> (long) type.catalogOid()).equals(arguments))
+                .map(RoutineDescriptor::id)
+                .findFirst())
         .orElse(null);
   }
 

@@ -79,7 +79,7 @@ public final class PgIndex extends ListedTable {
   }
 
   /// A vector of the catalog counts from 0.
-  static ArrayValue vector(SqlType element, List<Long> values) {
+  public static ArrayValue vector(SqlType element, List<Long> values) {
     return values.isEmpty()
         ? ArrayValue.of(element, values)
         : new ArrayValue(element, List.copyOf(values), List.of(values.size()), List.of(0));

@@ -7,8 +7,9 @@ import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FunctionCatalog;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.routine.RoutineRows;
 
-/// `pg_catalog.pg_proc`: the function library.
+/// `pg_catalog.pg_proc`: the function library and users' routines.
 public final class PgProc extends ListedTable {
   static final long OID = 1255;
   private static final long INTERNAL_LANGUAGE = 12;
@@ -42,5 +43,6 @@ public final class PgProc extends ListedTable {
           .set("proargtypes", PgIndex.vector(SqlType.OID, entry.arguments()))
           .set("prosrc", entry.name());
     }
+    RoutineRows.fill(rows, database);
   }
 }
