@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 
 /// A `.sql` file of the corpus.
 ///
-/// A statement ends with a semicolon at the end of a line. The data of COPY FROM STDIN follows it,
-/// up to a line `\.`. `-- section: words` starts a row of the coverage table; `-- differs: why`
-/// says that the next statement is known to be answered otherwise than by PostgreSQL, and the test
-/// fails when it is not; `-- unordered` compares rows as a set.
+/// A statement ends with a semicolon at the end of a line, outside of `$$`. The data of COPY FROM
+/// STDIN follows it, up to a line `\.`. `-- section: words` starts a row of the coverage table; `--
+/// differs: why` says that the next statement is known to be answered otherwise than by PostgreSQL,
+/// and the test fails when it is not; `-- unordered` compares rows as a set.
 record Script(String name, List<Step> steps) {
   /// @param differs empty for a statement whose answer must be PostgreSQL's
   record Step(
@@ -45,7 +45,7 @@ record Script(String name, List<Step> steps) {
         unordered = true;
       } else if (!line.startsWith("--") && !(line.isBlank() && sql.isEmpty())) {
         sql.append(sql.isEmpty() ? "" : "\n").append(line);
-        if (line.endsWith(";")) {
+        if (line.endsWith(";") && !endsInBody(sql.toString())) {
           String text = sql.substring(0, sql.length() - 1);
           List<String> data = new ArrayList<>();
           if (text.toLowerCase(java.util.Locale.ROOT).contains("from stdin")) {
@@ -62,5 +62,9 @@ record Script(String name, List<Step> steps) {
     }
     String fileName = file.getFileName().toString();
     return new Script(fileName.substring(0, fileName.length() - 4), List.copyOf(steps));
+  }
+
+  private static boolean endsInBody(String sql) {
+    return sql.split("\\$\\$", -1).length % 2 == 0;
   }
 }
