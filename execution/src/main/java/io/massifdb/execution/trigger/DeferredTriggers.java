@@ -7,7 +7,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +35,7 @@ public final class DeferredTriggers {
   private record Segment(long first, CallQueue calls) {}
 
   /// The trigger's calls with numbers from `next` to below `end` are still to be made.
-  private record Progress(Trigger trigger, long next, long end) {}
+  private record Progress(Trigger trigger, Set<Long> tables, long next, long end) {}
 
   void add(TriggerCall call, ExecutionContext context) {
     if (growing == null) {
@@ -42,14 +44,27 @@ public final class DeferredTriggers {
     }
     growing.add(call);
     Progress before = progress.get(call.trigger().oid());
+    long table = call.site().table().tableId();
+    Set<Long> tables = before == null ? Set.of(table) : before.tables();
+    if (!tables.contains(table)) {
+      tables = new TreeSet<>(tables);
+      tables.add(table);
+    }
     progress.put(
         call.trigger().oid(),
-        new Progress(call.trigger(), before == null ? count : before.next(), count + 1));
+        new Progress(call.trigger(), tables, before == null ? count : before.next(), count + 1));
     count++;
   }
 
   public boolean isEmpty() {
     return progress.isEmpty();
+  }
+
+  /// Those for whose rows calls are still to be made.
+  public Set<Long> tables() {
+    Set<Long> all = new TreeSet<>();
+    progress.values().forEach(it -> all.addAll(it.tables()));
+    return all;
   }
 
   /// Makes the calls of the triggers that are due, and those that these put off in turn.

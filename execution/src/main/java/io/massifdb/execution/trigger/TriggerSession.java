@@ -19,6 +19,11 @@ public interface TriggerSession {
     return false;
   }
 
+  /// Runs work during which no routine may change the table's shape.
+  default void using(long tableId, Runnable work) {
+    work.run();
+  }
+
   /// A number that changes whenever a statement of the session begins to write to the table. It may
   /// change for other tables too.
   default long writesTo(long tableId) {

@@ -121,15 +121,19 @@ abstract class WritingOperator implements MutationOperator {
   public @Nullable Batch next() {
     if (!done) {
       done = true;
-      triggers.begin();
-      try (RowSpool rows = new RowSpool(inputTypes, context)) {
-        rows.drain(input);
-        write(rows);
-      }
-      triggers.end();
+      context.references().session().using(table.tableId(), this::writeAll);
       unreadResults = results == null ? null : results.reader();
     }
     return unreadResults == null ? null : unreadResults.get();
+  }
+
+  private void writeAll() {
+    triggers.begin();
+    try (RowSpool rows = new RowSpool(inputTypes, context)) {
+      rows.drain(input);
+      write(rows);
+    }
+    triggers.end();
   }
 
   @Override

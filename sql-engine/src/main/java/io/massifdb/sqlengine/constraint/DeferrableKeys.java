@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.constraint;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.ddl.Names;
 import io.massifdb.execution.ResultCursor;
@@ -11,15 +12,19 @@ import io.massifdb.execution.write.Exclusion;
 import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.execution.write.RowWrites;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.Locking;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks deferrable unique and primary keys. Their indexes admit duplicates, so the values that
  * rows were given are counted. That read is validated at the commit at every isolation level: of
- * two transactions that write the same value unseen by each other, only one commits.
+ * two transactions that write the same value unseen by each other, only one commits. A lock on each
+ * value makes the later one wait and see the other's row, so that it fails with 23505 rather than
+ * 40001.
  */
 record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
   /** Null when the key was dropped. */
@@ -42,6 +47,7 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
       checkExclusion(keys, table, index);
       return;
     }
+    lock(keys, layout(table).index(index.id()));
     List<String> columns =
         index.columnIds().stream().map(id -> Names.quoted(table.column(id).name())).toList();
     KeyMatch match = KeyMatch.ofOldKeys(keys, columns);
@@ -60,9 +66,29 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
     }
   }
 
+  /** The keys are those of no entry. Many values go without, since each lock takes memory. */
+  private void lock(KeyEvents keys, IndexLayout index) {
+    List<@Nullable Object[]> values = keys.few();
+    if (values != null && !values.isEmpty()) {
+      var _ =
+          statements
+              .guardedData()
+              .check(
+                  values.stream()
+                      .map(it -> index.keyOf(Arrays.asList(it)))
+                      .distinct()
+                      .sorted()
+                      .toList(),
+                  Locking.EXCLUSIVE);
+    }
+  }
+
+  private TableLayout layout(TableDescriptor table) {
+    return TableLayout.of(table, catalog.schema(table.schemaId()).orElseThrow().name());
+  }
+
   private void checkExclusion(KeyEvents keys, TableDescriptor table, IndexDescriptor index) {
-    TableLayout layout =
-        TableLayout.of(table, catalog.schema(table.schemaId()).orElseThrow().name());
+    TableLayout layout = layout(table);
     Exclusion exclusion =
         new Exclusion(
             layout, layout.index(index.id()), statements.guardedData(), statements.evaluation());
@@ -82,8 +108,7 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
     try (ResultCursor cursor = statements.openGuarding(sql, match)) {
       Batch found = cursor.next();
       if (found != null) {
-        TableLayout layout =
-            TableLayout.of(table, catalog.schema(table.schemaId()).orElseThrow().name());
+        TableLayout layout = layout(table);
         throw DuplicateKeys.error(
             layout, layout.index(index.id()), new RowWrites(found).row(0), statements.evaluation());
       }

@@ -136,6 +136,7 @@ public final class DdlRunner {
     if (change.catalog() == before) {
       return;
     }
+    executor.triggers().requireIdle(DdlTags.of(statement, -1), before, change.catalog());
     RowRewrite.requireAlone(change);
     change = IndexIds.madeUnique(before, change, context.newId());
     Set<Long> knownEmpty = new TreeSet<>();
@@ -250,6 +251,7 @@ public final class DdlRunner {
       }
     }
     after = IndexIds.madeUnique(before, SchemaChange.of(after), context.newId()).catalog();
+    executor.triggers().requireIdle("TRUNCATE", before, after);
     transaction.change(after, List.of(new SchemaWork.RemoveStatistics(emptied)));
   }
 

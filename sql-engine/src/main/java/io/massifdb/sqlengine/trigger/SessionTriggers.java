@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.trigger;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
@@ -26,6 +27,7 @@ public final class SessionTriggers implements TriggerSession {
   private final SessionContext session;
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
+  private final BusyTables busy = new BusyTables();
 
   /** How many statements have written, by the hash of the table. */
   private final long[] writes = new long[COUNTERS];
@@ -59,6 +61,7 @@ public final class SessionTriggers implements TriggerSession {
   public @Nullable RecordValue call(TriggerCall call) {
     int depth = session.statement().triggerDepth();
     session.statement().setTriggerDepth(depth + 1);
+    busy.enter(call.site().table().tableId());
     try {
       long function = call.trigger().action().functionId();
       if (function != 0) {
@@ -69,8 +72,25 @@ public final class SessionTriggers implements TriggerSession {
       return BuiltInTriggers.call(
           Objects.requireNonNull(call.trigger().action().builtIn()), call, executor);
     } finally {
+      busy.leave();
       session.statement().setTriggerDepth(depth);
     }
+  }
+
+  @Override
+  public void using(long tableId, Runnable work) {
+    busy.enter(tableId);
+    try {
+      work.run();
+    } finally {
+      busy.leave();
+    }
+  }
+
+  /** 55006 if the change of the catalog concerns a table that is busy. */
+  public void requireIdle(String command, CatalogSnapshot before, CatalogSnapshot after) {
+    busy.requireUnchanged(
+        command, before, after, transaction.deferredReferences().triggers().tables());
   }
 
   /** Makes a call that was put off, unless its trigger was dropped meanwhile. */
