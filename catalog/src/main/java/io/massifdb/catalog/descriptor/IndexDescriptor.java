@@ -188,6 +188,11 @@ public record IndexDescriptor(
     });
   }
 
+  /// Whether the catalogs call it unique, as they do the index of a deferrable key.
+  public boolean isDeclaredUnique() {
+    return unique || (isDeferrableKey() && !excludes());
+  }
+
   /// Whether it belongs to a constraint that is DEFERRABLE.
   public boolean isDeferrableKey() {
     return timing.isDeferrable();

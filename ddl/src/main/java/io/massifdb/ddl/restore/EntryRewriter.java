@@ -172,7 +172,8 @@ public final class EntryRewriter {
     @Nullable Object[] old = KeyCodec.decode(key.bytes(), layout.keyColumns());
     List<@Nullable Object> values = new ArrayList<>(old.length);
     for (int i = 0; i < old.length; i++) {
-      values.add(changed(old[i], layout.keyOrdinals().get(i), columns));
+      boolean isTerm = i == 0 && layout.inverted() != null;
+      values.add(isTerm ? old[i] : changed(old[i], layout.keyOrdinals().get(i), columns));
     }
     return layout.keyOf(values);
   }

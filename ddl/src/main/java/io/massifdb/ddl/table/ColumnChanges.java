@@ -224,6 +224,14 @@ public final class ColumnChanges {
         }
       }
     }
+    for (IndexDescriptor index : table.indexes()) {
+      if (index.excludes()
+          && !index.uses(column.id())
+          && table.columns().stream()
+              .anyMatch(it -> index.uses(it.id()) && it.hidden() && reads(it, column))) {
+        found.add("constraint " + index.name() + " on table " + table.name() + what);
+      }
+    }
     for (ColumnDescriptor other : table.columns()) {
       if (reads(other, column) && !other.hidden()) {
         found.add("column " + other.name() + " of table " + table.name() + what);

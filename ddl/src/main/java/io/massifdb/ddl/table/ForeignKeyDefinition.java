@@ -149,7 +149,10 @@ final class ForeignKeyDefinition {
                     && new TreeSet<>(index.columnIds()).equals(wanted));
     if (!found
         && parent.indexes().stream()
-            .anyMatch(it -> it.isDeferrableKey() && new TreeSet<>(it.columnIds()).equals(wanted))) {
+            .anyMatch(it ->
+                it.isDeferrableKey()
+                    && !it.excludes()
+                    && new TreeSet<>(it.columnIds()).equals(wanted))) {
       throw deferrable("unique constraint", parent);
     }
     if (!found || wanted.size() < referenced.size()) {

@@ -8,11 +8,14 @@ import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.bulk.EntrySorter;
 import io.massifdb.execution.check.Problem.Kind;
+import io.massifdb.execution.write.Exclusion;
+import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,10 +54,35 @@ public final class IndexCheck {
           merge.finish();
         }
       }
+      if (readable) {
+        indexes.stream().filter(IndexLayout::excludes).forEach(this::checkExclusion);
+      }
       return readable;
     } finally {
       expected.forEach(EntrySorter::close);
     }
+  }
+
+  private void checkExclusion(IndexLayout index) {
+    Exclusion exclusion = new Exclusion(table, index, data, services.evaluation());
+    BiConsumer<@Nullable Object[], @Nullable Object[]> conflicts =
+        (row, rival) ->
+            report.accept(
+                new Problem(
+                    Kind.EXCLUSION_VIOLATION,
+                    index.name(),
+                    text.key(row),
+                    "The row conflicts with row " + text.key(rival) + "."));
+    try (Entries rows = new Entries(data, table.primary(), services.cancelled())) {
+      long count = 0;
+      for (KeyValue stored = rows.next(); stored != null; stored = rows.next()) {
+        exclusion.note(requireNonNull(decode(table.primary(), stored)));
+        if (++count % Batch.CAPACITY == 0) {
+          exclusion.findAmongNoted(conflicts);
+        }
+      }
+    }
+    exclusion.findAmongNoted(conflicts);
   }
 
   private boolean scanRows(List<EntrySorter> expected) {

@@ -16,6 +16,7 @@ public record Problem(Kind kind, String object, String row, String detail) {
     UNREADABLE_ROW,
     NOT_NULL_VIOLATION,
     CHECK_VIOLATION,
+    EXCLUSION_VIOLATION,
     FOREIGN_KEY_VIOLATION;
 
     public String label() {

@@ -25,6 +25,8 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -105,14 +107,31 @@ public final class Exclusion {
     forEachRival(
         rows,
         (row, rival) -> {
-          if (conflict(row, rival)
-              && !table.primary().key(row).equals(table.primary().key(rival))) {
+          if (areInConflict(row, rival)) {
             // Of two new rows the later one is at fault.
             throw rows.indexOf(row) < lastIndexOf(rows, rival)
                 ? error.apply(rival, row)
                 : error.apply(row, rival);
           }
         });
+  }
+
+  /// Gives each noted row that has conflicts, with one of the rows that it conflicts with.
+  public void findAmongNoted(BiConsumer<@Nullable Object[], @Nullable Object[]> conflicts) {
+    List<@Nullable Object[]> rows = List.copyOf(noted);
+    noted.clear();
+    Set<Key> found = new TreeSet<>();
+    forEachRival(
+        rows,
+        (row, rival) -> {
+          if (areInConflict(row, rival) && found.add(table.primary().key(row))) {
+            conflicts.accept(row, rival);
+          }
+        });
+  }
+
+  private boolean areInConflict(@Nullable Object[] row, @Nullable Object[] rival) {
+    return conflict(row, rival) && !table.primary().key(row).equals(table.primary().key(rival));
   }
 
   private int lastIndexOf(List<@Nullable Object[]> rows, @Nullable Object[] stored) {

@@ -17,7 +17,13 @@ public final class IgnoredOptions {
           "parallel_workers",
           "log_autovacuum_min_duration",
           "user_catalog_table",
-          "deduplicate_items");
+          "deduplicate_items",
+          "fastupdate",
+          "gin_pending_list_limit",
+          "buffering",
+          "siglen",
+          "pages_per_range",
+          "autosummarize");
 
   private IgnoredOptions() {}
 

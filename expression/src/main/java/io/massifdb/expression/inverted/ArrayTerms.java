@@ -2,6 +2,7 @@ package io.massifdb.expression.inverted;
 
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import java.util.ArrayList;
@@ -16,9 +17,15 @@ final class ArrayTerms implements TermScheme {
 
   /// Not arrays of references to objects: a restore gives those other numbers.
   static boolean accepts(SqlType type) {
-    return type.isArray()
-        && KeyCodec.isSupported(type)
-        && !type.elementType().kind().catalogName().startsWith("reg");
+    return type.isArray() && KeyCodec.isSupported(type) && !refersToObjects(type);
+  }
+
+  private static boolean refersToObjects(SqlType type) {
+    SqlType element = type.isArray() ? type.elementType() : type;
+    RowType row = element.row();
+    return row == null
+        ? element.kind().catalogName().startsWith("reg")
+        : row.types().stream().anyMatch(ArrayTerms::refersToObjects);
   }
 
   @Override

@@ -43,6 +43,14 @@ record Extent(long low, long high) {
     return TermQuery.or(spans);
   }
 
+  Extent andBefore() {
+    return new Extent(Long.MIN_VALUE, high);
+  }
+
+  Extent andAfter() {
+    return new Extent(low, Long.MAX_VALUE);
+  }
+
   /// With one more position at each end.
   Extent widened() {
     return new Extent(before(low, 1), high == Long.MAX_VALUE ? high : high + 1);

@@ -71,8 +71,8 @@ final class RangeTerms implements TermScheme {
       case "@>", "=" -> new Extent(hull.low(), hull.low()).overlapping(0);
       case "<@" -> TermQuery.or(List.of(TermQuery.term(EMPTY), overlapping));
       case "-|-" -> hull.widened().overlapping(0);
-      case "<<", "&<" -> new Extent(Long.MIN_VALUE, hull.high()).overlapping(0);
-      case ">>", "&>" -> new Extent(hull.low(), Long.MAX_VALUE).overlapping(0);
+      case "<<", "&<" -> hull.andBefore().overlapping(0);
+      case ">>", "&>" -> hull.andAfter().overlapping(0);
       default -> overlapping;
     };
   }

@@ -3,93 +3,67 @@ package io.massifdb.expression.inverted;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
-/// The names that [ScalarTerms] has with each access method.
+/// The names that [ScalarTerms] has with each access method, for the types that have them in
+/// PostgreSQL.
 final class ScalarClasses {
-  private static final List<String> TYPES =
-      List.of(
-          "int2",
-          "int4",
-          "int8",
-          "float4",
-          "float8",
-          "numeric",
-          "money",
-          "oid",
-          "bool",
-          "char",
-          "name",
-          "text",
-          "bpchar",
-          "bytea",
-          "bit",
-          "varbit",
-          "date",
-          "time",
-          "timetz",
-          "timestamp",
-          "timestamptz",
-          "interval",
-          "uuid",
-          "inet",
-          "cidr",
-          "macaddr",
-          "macaddr8",
-          "enum");
+  private static final String MEASURES =
+      "int2 int4 int8 float4 float8 numeric oid date time timetz timestamp timestamptz interval"
+          + " uuid macaddr macaddr8 inet";
+  private static final String STRINGS = "text bpchar bytea";
+
+  private final List<OperatorClass> classes = new ArrayList<>();
 
   private ScalarClasses() {}
 
+  /// Of two default classes that accept a column the first is taken.
   static List<OperatorClass> classes() {
-    List<OperatorClass> classes = new ArrayList<>();
-    for (String type : TYPES) {
-      Predicate<SqlType> accepts = column -> nameOf(column).equals(type);
-      String input = type.equals("enum") ? "anyenum" : type;
-      String inGist =
-          switch (type) {
-            case "money" -> "cash";
-            case "varbit" -> "vbit";
-            default -> type;
-          };
-      classes.add(
-          new OperatorClass(
-              type + "_ops", "gin", true, "btree_gin", input, accepts, ScalarTerms.SCHEME));
-      classes.add(
-          new OperatorClass(
-              "gist_" + inGist + "_ops",
-              "gist",
-              true,
-              "btree_gist",
-              input,
-              accepts,
-              ScalarTerms.SCHEME));
-      classes.add(
-          new OperatorClass(
-              type + "_minmax_ops", "brin", true, "", input, accepts, ScalarTerms.SCHEME));
-      classes.add(
-          new OperatorClass(
-              type + "_minmax_multi_ops", "brin", false, "", input, accepts, ScalarTerms.SCHEME));
-      classes.add(
-          new OperatorClass(
-              type + "_bloom_ops", "brin", false, "", input, accepts, ScalarTerms.SCHEME));
+    ScalarClasses all = new ScalarClasses();
+    for (String type :
+        each("varchar cidr", MEASURES, STRINGS, "char name bit varbit bool money enum")) {
+      all.add(type + "_ops", "gin", true, "btree_gin", type);
     }
-    classes.add(
-        new OperatorClass(
-            "text_ops",
-            "spgist",
-            true,
-            "",
-            "text",
-            column -> nameOf(column).equals("text"),
-            ScalarTerms.SCHEME));
-    return classes;
+    for (String type : each("cidr", MEASURES, STRINGS, "bit bool enum")) {
+      all.add("gist_" + type + "_ops", "gist", true, "btree_gist", type);
+    }
+    all.add("gist_cash_ops", "gist", true, "btree_gist", "money");
+    all.add("gist_vbit_ops", "gist", true, "btree_gist", "varbit");
+    all.add("text_ops", "spgist", true, "", "text");
+    for (String type : each(MEASURES, STRINGS, "pg_lsn char name bit varbit")) {
+      all.add(type + "_minmax_ops", "brin", !type.equals("inet"), "", type);
+    }
+    for (String type : each(MEASURES, "pg_lsn")) {
+      all.add(type + "_minmax_multi_ops", "brin", false, "", type);
+    }
+    for (String type : each(MEASURES, STRINGS, "pg_lsn char name")) {
+      all.add(type + "_bloom_ops", "brin", false, "", type);
+    }
+    return all.classes;
   }
 
-  private static String nameOf(SqlType type) {
-    return switch (type.kind()) {
-      case VARCHAR -> "text";
-      case ENUM -> "enum";
-      default -> type.kind().catalogName();
+  private static List<String> each(String... types) {
+    return List.of(String.join(" ", types).split(" "));
+  }
+
+  private void add(String name, String method, boolean isDefault, String extension, String type) {
+    String input = type.equals("enum") ? "anyenum" : type;
+    classes.add(
+        new OperatorClass(
+            name,
+            method,
+            isDefault,
+            extension,
+            input,
+            column -> isOf(column, type),
+            ScalarTerms.SCHEME));
+  }
+
+  private static boolean isOf(SqlType column, String type) {
+    return switch (column.kind()) {
+      case VARCHAR -> type.equals("varchar") || type.equals("text");
+      case CIDR -> type.equals("cidr") || type.equals("inet");
+      case ENUM -> type.equals("enum");
+      default -> column.kind().catalogName().equals(type);
     };
   }
 }

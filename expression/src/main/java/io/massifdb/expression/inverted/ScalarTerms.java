@@ -4,6 +4,7 @@ import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.KeyWriter;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -32,7 +33,9 @@ public final class ScalarTerms implements TermScheme {
     if (plain.equals(SqlType.INT2) || plain.equals(SqlType.INT4)) {
       return SqlType.INT8;
     }
-    return plain.equals(SqlType.VARCHAR) ? SqlType.TEXT : plain;
+    return plain.equals(SqlType.VARCHAR)
+        ? SqlType.TEXT
+        : plain.kind() == TypeKind.CIDR ? SqlType.of(TypeKind.INET) : plain;
   }
 
   @Override

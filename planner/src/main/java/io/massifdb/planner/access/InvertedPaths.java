@@ -9,6 +9,7 @@ import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.inverted.TermScheme;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.access.AccessPaths.Planned;
 import io.massifdb.planner.access.AccessPaths.Read;
 import io.massifdb.planner.cost.CardinalityEstimator;
@@ -183,6 +184,7 @@ final class InvertedPaths {
       SqlType to = cast.type();
       boolean widens =
           (from.equals(SqlType.VARCHAR) && to.equals(SqlType.TEXT))
+              || (from.kind() == TypeKind.CIDR && to.kind() == TypeKind.INET)
               || ((from.equals(SqlType.INT2) || from.equals(SqlType.INT4))
                   && to.equals(SqlType.INT8));
       if (widens || from.equals(to)) {

@@ -249,7 +249,8 @@ final class Requirements {
         case AlterAction.RenameTo _ -> createIn(schemaOf(relation), rights);
         case AlterAction.AddConstraint add
             when add.constraint() instanceof TableConstraint.PrimaryKey
-                || add.constraint() instanceof TableConstraint.Unique ->
+                || add.constraint() instanceof TableConstraint.Unique
+                || add.constraint() instanceof TableConstraint.Exclusion ->
             createIn(schemaOf(relation), rights);
         default -> {} // ownership is enough
       }

@@ -179,7 +179,7 @@ final class TableParser {
         name, ifNotExists, temporary, materialized, onCommit, columns, query, text, withData);
   }
 
-  private boolean constraintAhead() {
+  boolean constraintAhead() {
     return switch (in.peek(1).kind) {
       case CONSTRAINT, CHECK, UNIQUE, PRIMARY, FOREIGN -> true;
       default -> in.word(1, "exclude") && (in.peek(2).kind == USING || in.peek(2).kind == LPAREN);

@@ -33,7 +33,7 @@ public final class ObjectDefinitions {
 
   public String index(TableIndex found, boolean pretty) {
     StringBuilder text = new StringBuilder("CREATE ");
-    if (found.index().unique() || found.index().isDeferrableKey()) {
+    if (found.index().isDeclaredUnique()) {
       text.append("UNIQUE ");
     }
     text.append("INDEX ")

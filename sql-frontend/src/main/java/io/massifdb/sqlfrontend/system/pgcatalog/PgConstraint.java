@@ -128,6 +128,9 @@ public final class PgConstraint extends ListedTable {
 
   private static ArrayValue numbers(TableDescriptor table, List<Integer> columnIds) {
     return ArrayValue.of(
-        SqlType.INT2, columnIds.stream().map(id -> (long) table.columnNumber(id)).toList());
+        SqlType.INT2,
+        columnIds.stream()
+            .map(id -> table.column(id).hidden() ? 0L : (long) table.columnNumber(id))
+            .toList());
   }
 }

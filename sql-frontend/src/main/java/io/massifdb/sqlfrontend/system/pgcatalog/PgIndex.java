@@ -58,7 +58,7 @@ public final class PgIndex extends ListedTable {
         .set("indrelid", found.table().id())
         .set("indnatts", numbers.size())
         .set("indnkeyatts", classes.size())
-        .set("indisunique", found.index().unique() || found.index().isDeferrableKey())
+        .set("indisunique", found.index().isDeclaredUnique())
         .set("indisexclusion", found.index().excludes())
         .set("indisprimary", found.isPrimary())
         .set("indimmediate", !found.index().timing().isDeferrable())
