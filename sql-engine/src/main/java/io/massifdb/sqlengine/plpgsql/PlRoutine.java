@@ -97,8 +97,7 @@ public final class PlRoutine implements CompiledRoutine {
           "The arguments of the trigger can be accessed through TG_NARGS and TG_ARGV instead.");
     }
     for (Variable variable : body.program.variables()) {
-      if (!(variable.type() instanceof Variable.Type.Given
-          || variable.type() instanceof Variable.Type.OfVariable)) {
+      if (!variable.type().dependsOnCall()) {
         var _ = body.type(variable);
       }
     }

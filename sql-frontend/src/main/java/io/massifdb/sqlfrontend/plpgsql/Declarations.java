@@ -59,14 +59,8 @@ final class Declarations {
   private Variable variable(String name, int line) {
     boolean constant = in.accept("constant");
     Variable.Type type = type();
-    String collation = in.at("collate") ? in.textUntil(";", "not", ":=", "=", "default") : null;
-    if (collation != null
-        && !collation.matches("(?is)collate\\s+(pg_catalog\\.)?\"(C|POSIX|default)\"")) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "a variable cannot have a collation of its own",
-          null,
-          "Write COLLATE where the variable is compared.");
+    if (in.at("collate")) {
+      type = new Variable.Type.Collated(type, collation(in.textUntil(";", "not", ":=", "=", "default")));
     }
     boolean notNull = in.accept("not");
     if (notNull) {
@@ -108,6 +102,13 @@ final class Declarations {
       return cast.type();
     }
     throw Source.syntax("invalid type name \"" + text + "\"");
+  }
+
+  private static String collation(String clause) {
+    if (SqlParser.parseExpression("NULL " + clause).node() instanceof Expr.Collate collate) {
+      return collate.collation();
+    }
+    throw Source.syntax("syntax error at or near \"" + clause + "\"");
   }
 
   private Variable cursor(String name, int line) {

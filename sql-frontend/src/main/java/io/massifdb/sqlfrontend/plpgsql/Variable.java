@@ -27,6 +27,12 @@ public record Variable(
 
   /// How the type is said.
   public sealed interface Type {
+/// Whether it may differ from call to call.
+default boolean dependsOnCall() {
+return this instanceof Collated collated ? collated.type().dependsOnCall() : this instanceof Given || this instanceof OfVariable;
+}
+
+
     /// The caller says it, or the value.
     record Given() implements Type {}
 
@@ -39,7 +45,10 @@ public record Variable(
     /// `table%ROWTYPE`.
     record OfRow(List<String> table) implements Type {}
 
-    /// `variable%TYPE`.
+    /// With COLLATE.
+record Collated(Type type, String collation) implements Type {}
+
+/// `variable%TYPE`.
     record OfVariable(Place place) implements Type {}
   }
 
