@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.cursor;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CursorRows {
   private final List<SqlType> types;
-  private final StatementView view;
+  private final @Nullable StatementView view;
   private boolean keeps;
   private final List<@Nullable Object[]> rows = new ArrayList<>();
   private @Nullable ResultCursor source;
@@ -36,6 +37,15 @@ final class CursorRows {
     this.view = view;
     this.types = types;
     this.keeps = keeps;
+  }
+
+  /** Of a statement that has run to its end. */
+  CursorRows(List<@Nullable Object[]> all, List<SqlType> types) {
+    this.view = null;
+    this.types = types;
+    this.keeps = true;
+    this.complete = true;
+    rows.addAll(all);
   }
 
   /** The rows that FETCH gives; the cursor moves on. */
@@ -161,7 +171,7 @@ final class CursorRows {
 
   private boolean read() {
     ResultCursor from = source;
-    if (complete || from == null) {
+    if (complete || from == null || view == null) {
       return false;
     }
     Batch current = batch;
@@ -184,6 +194,7 @@ final class CursorRows {
       rows.removeFirst();
       forgotten++;
     }
+    Headroom.requireNext(rows.size());
     rows.add(row);
     return true;
   }
@@ -201,7 +212,9 @@ final class CursorRows {
 
   void close() {
     ResultCursor open = source;
-    view.close();
+    if (view != null) {
+      view.close();
+    }
     source = null;
     batch = null;
     if (open != null) {

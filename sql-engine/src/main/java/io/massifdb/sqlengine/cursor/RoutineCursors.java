@@ -3,17 +3,23 @@ package io.massifdb.sqlengine.cursor;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.memory.Headroom;
 import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.nested.Bindings;
 import io.massifdb.sqlengine.nested.NestedStatement;
 import io.massifdb.sqlengine.nested.NestedStatements;
+import io.massifdb.sqlengine.nested.RowSink;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -53,19 +59,10 @@ public final class RoutineCursors {
       throw new SqlException(SqlState.DUPLICATE_CURSOR, "cursor \"" + wanted + "\" already in use");
     }
     ParsedStatement parsed = query.parsed();
-    if (!(parsed.statement() instanceof Statement.Query)) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "a cursor can only be opened for a query",
-          null,
-          "Use a FOR loop over the statement.");
-    }
     String name = wanted;
     while (name == null || portals.find(name) != null) {
       name = "<unnamed portal " + ++unnamed + ">";
     }
-    PlannedStatement plan = nested.plan(query, bindings);
-    ResultCursor source = nested.open(plan, bindings);
     Portal portal =
         new Portal(
                 new PreparedStatement(parsed.sql(), parsed, List.of(), List.of()),
@@ -73,12 +70,40 @@ public final class RoutineCursors {
                 new short[0])
             .declared(scrolls, false)
             .createdAt(nowMicros.getAsLong());
+    if (parsed.statement() instanceof Statement.Query
+        && !(nested.plan(query, bindings).plan() instanceof PhysicalPlan.WithSteps)) {
+      stream(portal, query, bindings);
+    } else {
+      complete(portal, query, bindings);
+    }
+    portals.put(name, portal);
+    return name;
+  }
+
+  private void stream(Portal portal, NestedStatement query, Bindings bindings) {
+    PlannedStatement plan = nested.plan(query, bindings);
+    ResultCursor source = nested.open(plan, bindings);
     portal.knowColumns(plan.columns());
     portal.keep(
         new CursorRows(
-            source, transaction.open().suspendStatement(!plan.readOnly()), plan.types(), scrolls));
-    portals.put(name, portal);
-    return name;
+            source,
+            transaction.open().suspendStatement(!plan.readOnly()),
+            plan.types(),
+            portal.scrolls()));
+  }
+
+  /** A statement that writes, or a command, runs to its end at once. */
+  private void complete(Portal portal, NestedStatement statement, Bindings bindings) {
+    List<@Nullable Object[]> rows = new ArrayList<>();
+    RowSink sink =
+        (_, row) -> {
+          Headroom.requireNext(rows.size());
+          return rows.add(row);
+        };
+    List<Column> columns = Objects.requireNonNull(nested.run(statement, bindings, sink).columns());
+    transaction.noteNestedEffect();
+    portal.knowColumns(columns);
+    portal.keep(new CursorRows(rows, Each.map(columns, Column::type)));
   }
 
   public Fetched fetch(String name, String direction, long count) {

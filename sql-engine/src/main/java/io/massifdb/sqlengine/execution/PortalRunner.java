@@ -176,6 +176,7 @@ public final class PortalRunner {
       int maxRows) {
     long mark = writer.mark();
     long effects = transaction.nestedEffects();
+    Runnable undo = plan.readOnly() ? () -> {} : transaction.statementRestorer();
     boolean resumed = portal.cursor() != null; // then the client has some of its rows
     for (int retries = 0; ; retries++) {
       ResultCursor cursor = portal.cursor();
@@ -208,6 +209,7 @@ public final class PortalRunner {
         attempts.retried(e);
         portal.close();
         transaction.open().restartStatement();
+        undo.run();
       }
     }
   }

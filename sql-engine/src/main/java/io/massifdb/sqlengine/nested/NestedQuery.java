@@ -62,6 +62,7 @@ final class NestedQuery {
    */
   Outcome complete(RowSink sink, Attempts attempts) {
     long effects = transaction.nestedEffects();
+    Runnable undo = transaction.statementRestorer();
     for (int retries = 0; ; retries++) {
       boolean written = false;
       try (RowSpool rows = executor.spool(plan.types())) {
@@ -86,6 +87,7 @@ final class NestedQuery {
         }
         attempts.retried(e);
         transaction.open().restartStatement();
+        undo.run();
       }
     }
   }

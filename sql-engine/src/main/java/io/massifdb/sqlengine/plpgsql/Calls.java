@@ -26,25 +26,25 @@ record Calls(Frame frame, Sql sql) {
 
   void run() {
     try {
-      switch (frame.body.prepared(sql).statement.parsed().statement()) {
-        case Statement.Call call -> procedure(call);
-        case Object other when other instanceof AnonymousBlock block -> {
-          var _ =
-              frame
-                  .runtime
-                  .nested()
-                  .<@Nullable Datum>directly(() -> frame.language.run(frame.language.parse(block)));
-        }
-        default -> throw new AssertionError(sql.text());
-      }
-    } catch (SqlException e) {
-      throw e.position() > 0 ? e : Frame.withContext(e, "SQL statement \"" + sql.text() + "\"");
+      var _ = frame.<@Nullable Datum>running(sql.text(), this::call);
     } finally {
       frame.renewTime();
     }
   }
 
-  private void procedure(Statement.Call call) {
+  private @Nullable Datum call() {
+    return switch (frame.body.prepared(sql).statement.parsed().statement()) {
+      case Statement.Call call -> procedure(call);
+      case Object other when other instanceof AnonymousBlock block ->
+          frame
+              .runtime
+              .nested()
+              .<@Nullable Datum>directly(() -> frame.language.run(frame.language.parse(block)));
+      default -> throw new AssertionError(sql.text());
+    };
+  }
+
+  private Datum procedure(Statement.Call call) {
     NestedStatements nested = frame.runtime.nested();
     NestedStatement query = frame.body.derived(sql, it -> CallCommand.query(call, it)).statement;
     FirstRow first = new FirstRow(1);
@@ -66,6 +66,7 @@ record Calls(Frame frame, Sql sql) {
     for (int i = 0; i < outputs.size(); i++) {
       frame.assign(outputs.get(i), result.field(i));
     }
+    return result;
   }
 
   /** The variables that stand for the output parameters. */

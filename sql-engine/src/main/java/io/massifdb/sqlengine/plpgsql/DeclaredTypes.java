@@ -1,7 +1,5 @@
 package io.massifdb.sqlengine.plpgsql;
 
-import io.massifdb.expression.collation.Collation;
-
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.descriptor.Relation;
@@ -9,6 +7,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
@@ -21,20 +20,21 @@ import java.util.List;
 /** Looks up the types of declarations. */
 record DeclaredTypes(Surroundings runtime) {
   SqlType resolve(Variable variable) {
-return resolve(variable, variable.type());
-}
+    return resolve(variable, variable.type());
+  }
 
-SqlType collated(SqlType type, String collation) {
-return inCatalog(type.withCollation(Collation.named(collation)));
-}
+  SqlType collated(SqlType type, String collation) {
+    return inCatalog(type.withCollation(Collation.named(collation)));
+  }
 
-private SqlType resolve(Variable variable, Variable.Type said) {
-SqlType type = switch (said) {
+  private SqlType resolve(Variable variable, Variable.Type said) {
+    SqlType type =
+        switch (said) {
           case Variable.Type.Named(SqlType named) -> named(named);
           case Variable.Type.OfRow(List<String> table) -> row(table);
           case Variable.Type.OfColumn(List<String> table, String column) -> column(table, column);
           case Variable.Type.Collated it -> collated(resolve(variable, it.type()), it.collation());
-case Variable.Type.Given _, Variable.Type.OfVariable _ ->
+          case Variable.Type.Given _, Variable.Type.OfVariable _ ->
               throw new AssertionError("a call says the type of " + variable.name());
         };
     if (type.kind().isPolymorphic()

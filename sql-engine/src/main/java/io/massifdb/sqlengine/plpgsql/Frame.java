@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The variables of one call, and where it stands. */
@@ -42,6 +43,9 @@ final class Frame {
 
   String phase = "";
   long rowCount;
+
+  /** The text of the SQL statement that is running. */
+  @Nullable String statement;
 
   /** The error that the innermost running handler has caught. */
   @Nullable SqlException handled;
@@ -287,11 +291,36 @@ final class Frame {
 
   /** This call and those around it. */
   String stack() {
-    StringBuilder stack = new StringBuilder(where());
+    return where() + callers();
+  }
+
+  /** The calls around this one, each line behind a line break. */
+  String callers() {
+    StringBuilder stack = new StringBuilder();
     for (Frame it = caller; it != null; it = it.caller) {
+      if (it.statement != null) {
+        stack.append('\n').append(quoted(it.statement));
+      }
       stack.append('\n').append(it.where());
     }
     return stack.toString();
+  }
+
+  /** Runs an SQL statement, which errors and called routines then have in their context. */
+  <T extends @Nullable Object> T running(String sql, Supplier<T> work) {
+    statement = sql;
+    try {
+      return work.get();
+    } catch (SqlException e) {
+      // PostgreSQL shows an error that has a position with its query instead.
+      throw e.position() > 0 ? e : withContext(e, quoted(sql));
+    } finally {
+      statement = null;
+    }
+  }
+
+  private static String quoted(String sql) {
+    return "SQL statement \"" + sql + "\"";
   }
 
   /** The error with this call's place in its context, once. */
@@ -309,7 +338,7 @@ final class Frame {
   }
 
   /** A position would count in a text that the client has not sent. */
-  static SqlException withContext(SqlException error, String line) {
+  private static SqlException withContext(SqlException error, String line) {
     String inner = error.context();
     return error.withPosition(0).withContext(inner == null ? line : inner + "\n" + line);
   }

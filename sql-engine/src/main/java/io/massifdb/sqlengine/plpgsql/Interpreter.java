@@ -143,10 +143,11 @@ final class Interpreter {
 
   static SqlType type(Variable variable, Frame frame) {
     return switch (variable.type()) {
-case Variable.Type.OfVariable(Place other) -> frame.declaredType(other);
-case Variable.Type.Collated(Variable.Type.OfVariable(Place other), String collation) -> new DeclaredTypes(frame.runtime).collated(frame.declaredType(other), collation);
-default -> frame.body.type(variable);
-};
+      case Variable.Type.OfVariable(Place other) -> frame.declaredType(other);
+      case Variable.Type.Collated(Variable.Type.OfVariable(Place other), String collation) ->
+          new DeclaredTypes(frame.runtime).collated(frame.declaredType(other), collation);
+      default -> frame.body.type(variable);
+    };
   }
 
   private Command.@Nullable Exit block(Command.Block block) {

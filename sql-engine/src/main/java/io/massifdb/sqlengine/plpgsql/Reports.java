@@ -122,8 +122,7 @@ record Reports(Frame frame, Expressions expressions) {
       case "message_text" -> error.message();
       case "pg_exception_detail" -> error.detail();
       case "pg_exception_hint" -> error.hint();
-      case "pg_exception_context" ->
-          frame.caller == null ? error.context() : error.context() + "\n" + frame.caller.stack();
+      case "pg_exception_context" -> error.context() + frame.callers();
       case "schema_name" -> error.subject().schema();
       case "table_name" -> error.subject().table();
       case "column_name" -> error.subject().column();

@@ -77,14 +77,9 @@ final class Statements {
   }
 
   Outcome run(Ready ready, RowSink sink) {
-    try {
-      return nested.run(ready.statement(), ready.bindings(), sink);
-    } catch (SqlException e) {
-      // PostgreSQL shows an error that has a position with its query instead.
-      throw e.position() > 0
-          ? e
-          : Frame.withContext(e, "SQL statement \"" + ready.statement().parsed().sql() + "\"");
-    }
+    return frame.running(
+        ready.statement().parsed().sql(),
+        () -> nested.run(ready.statement(), ready.bindings(), sink));
   }
 
   void perform(Sql query) {

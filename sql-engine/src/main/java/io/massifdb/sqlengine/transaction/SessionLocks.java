@@ -54,6 +54,9 @@ public final class SessionLocks implements AdvisoryLocks {
 
   @Override
   public boolean lock(Name name, boolean shared, boolean session, boolean wait) {
+    if (session) {
+      noteLasting();
+    }
     Holder own = holder(name, shared);
     if (own != null) {
       // A session never waits for itself.
@@ -100,6 +103,13 @@ public final class SessionLocks implements AdvisoryLocks {
     }
   }
 
+  /** A second run of the statement that called a routine would count the session's lock again. */
+  private void noteLasting() {
+    if (current.isNested()) {
+      current.neverRepeat();
+    }
+  }
+
   /** What would wait for this session itself, which no search for deadlocks could see. */
   @SuppressWarnings("ReferenceEquality") // the very transaction
   private void refuseUpgrade(Name name, boolean shared, boolean session) {
@@ -129,6 +139,7 @@ public final class SessionLocks implements AdvisoryLocks {
 
   @Override
   public boolean unlock(Name name, boolean shared) {
+    noteLasting();
     Held key = new Held(name, shared);
     Holder holder = held.get(key);
     if (holder == null) {

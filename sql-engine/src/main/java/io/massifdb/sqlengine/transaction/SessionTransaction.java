@@ -696,6 +696,16 @@ public final class SessionTransaction {
     return lastingEffects;
   }
 
+  /** For a statement that may be restarted: takes back what its routines leave for the commit. */
+  public Runnable statementRestorer() {
+    Runnable deferred = deferredReferences.restorer();
+    int requests = notifications.mark();
+    return () -> {
+      deferred.run();
+      notifications.rollbackTo(requests);
+    };
+  }
+
   /** A savepoint that the client does not know of, so that it hinders no retry. */
   public void beginSubtransaction() {
     boolean seen = clientHasSeen;

@@ -60,7 +60,9 @@ final class Declarations {
     boolean constant = in.accept("constant");
     Variable.Type type = type();
     if (in.at("collate")) {
-      type = new Variable.Type.Collated(type, collation(in.textUntil(";", "not", ":=", "=", "default")));
+      type =
+          new Variable.Type.Collated(
+              type, collation(in.textUntil(";", "not", ":=", "=", "default")));
     }
     boolean notNull = in.accept("not");
     if (notNull) {

@@ -46,7 +46,12 @@ final class LoopHeads {
     Place place = in.isName(0) ? in.find(in.dottedName()) : null;
     Variable variable = place == null ? null : in.variables.get(place.slot());
     if (variable != null && variable.cursor() != null && single) {
-      Command.Open open = new CursorStatements(in).openBound(variable, new Variable.Cursor(variable.cursor().parameters(), variable.cursor().query(), false));
+      Command.Open open =
+          new CursorStatements(in)
+              .openBound(
+                  variable,
+                  new Variable.Cursor(
+                      variable.cursor().parameters(), variable.cursor().query(), false));
       return new Command.Turns.CursorRows(
           in.declare(name, new Variable.Type.Named(SqlType.RECORD)).slot(), open);
     }

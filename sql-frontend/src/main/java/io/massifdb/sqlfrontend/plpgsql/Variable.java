@@ -27,11 +27,12 @@ public record Variable(
 
   /// How the type is said.
   public sealed interface Type {
-/// Whether it may differ from call to call.
-default boolean dependsOnCall() {
-return this instanceof Collated collated ? collated.type().dependsOnCall() : this instanceof Given || this instanceof OfVariable;
-}
-
+    /// Whether it may differ from call to call.
+    default boolean dependsOnCall() {
+      return this instanceof Collated collated
+          ? collated.type().dependsOnCall()
+          : this instanceof Given || this instanceof OfVariable;
+    }
 
     /// The caller says it, or the value.
     record Given() implements Type {}
@@ -46,9 +47,9 @@ return this instanceof Collated collated ? collated.type().dependsOnCall() : thi
     record OfRow(List<String> table) implements Type {}
 
     /// With COLLATE.
-record Collated(Type type, String collation) implements Type {}
+    record Collated(Type type, String collation) implements Type {}
 
-/// `variable%TYPE`.
+    /// `variable%TYPE`.
     record OfVariable(Place place) implements Type {}
   }
 
