@@ -54,8 +54,13 @@ public final class SessionPlans {
 
   /** Of a statement that runs once: its errors have the positions of the whole text. */
   public PlannedStatement once(ParsedStatement parsed) {
+    return ofTree(parsed, List.of());
+  }
+
+  /** From the statement's tree. Its text only names it in the cache, and need not be SQL. */
+  public PlannedStatement ofTree(ParsedStatement parsed, List<@Nullable SqlType> given) {
     CatalogSnapshot catalog = transaction.catalog();
-    PlanCache.Key key = key(parsed.sql(), List.of());
+    PlanCache.Key key = key(parsed.sql(), given);
     return cached(key, catalog, () -> planTree(parsed, key, catalog));
   }
 

@@ -64,7 +64,7 @@ public final class StatementDescriber {
     if (parsed.statement() instanceof Statement.Call call) {
       ParsedStatement query = CallCommand.query(call, parsed);
       opener.begin(query);
-      return CallCommand.columns(plans.of(query, new ArrayList<>(statement.parameterTypes())));
+      return CallCommand.columns(plans.ofTree(query, new ArrayList<>(statement.parameterTypes())));
     }
     if (!StatementKinds.isPlanned(parsed.statement())) {
       return columnsOfCommand(parsed.statement());

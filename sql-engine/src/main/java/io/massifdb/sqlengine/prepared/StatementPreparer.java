@@ -84,7 +84,14 @@ public final class StatementPreparer {
 
   public PreparedStatement prepare(ParsedStatement parsed, List<@Nullable SqlType> given) {
     if (parsed.statement() instanceof Statement.Call call) {
-      List<SqlType> types = prepare(CallCommand.query(call, parsed), given).parameterTypes();
+      ParsedStatement query = CallCommand.query(call, parsed);
+      List<SqlType> types =
+          opener
+              .withoutBeginning(() -> {
+                opener.begin(query);
+                return plans.ofTree(query, given);
+              })
+              .parameterTypes();
       return new PreparedStatement(parsed.sql(), parsed, given, types);
     }
     if (!StatementKinds.isPlanned(parsed.statement())) {

@@ -70,7 +70,7 @@ public final class CallCommand {
       Statement.Call call, ParsedStatement parsed, Arguments arguments, boolean describeRows) {
     arguments.requireFor(parsed);
     transaction.ensure();
-    PlannedStatement query = executor.plans().of(query(call, parsed), arguments.types());
+    PlannedStatement query = executor.plans().ofTree(query(call, parsed), arguments.types());
     executor.requireRights(query);
     EvaluationContext evaluation = executor.evaluation(arguments.values());
     @Nullable Object[] row = row(query, evaluation);

@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.session;
 
+import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.ErrorDetails;
 import io.massifdb.sqlengine.backup.JobCommands;
@@ -20,6 +21,7 @@ import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.prepared.StatementDescriber;
 import io.massifdb.sqlengine.prepared.StatementPreparer;
 import io.massifdb.sqlengine.routine.CallCommand;
+import io.massifdb.sqlengine.routine.SqlLanguage;
 import io.massifdb.sqlengine.schemachange.DdlCommit;
 import io.massifdb.sqlengine.schemachange.DdlContexts;
 import io.massifdb.sqlengine.schemachange.DdlRunner;
@@ -204,6 +206,7 @@ final class SessionWiring {
             new NestedCommands(runner, transaction, commit, cursors, portals, round, writer));
     var routineCursors =
         new RoutineCursors(transaction, portals, cursors, nested, services::nowMicros);
+    resources.routines().register(RoutineBody.SQL, new SqlLanguage(nested, executor));
     resources.connect(
         nested, new PlPgSql(session, writer, transaction, executor, nested, routineCursors));
     copy =
