@@ -25,7 +25,9 @@ public final class IndexExpressions {
   /// Whether it is worth while to bind a table's index expressions.
   public static boolean isNeeded(TableDescriptor table, List<Expression> conditions) {
     return conditions.isEmpty()
-        ? Each.any(table.publicIndexes(), index -> HashSharding.isSharded(table, index))
+        ? Each.any(
+            table.publicIndexes(),
+            index -> HashSharding.isSharded(table, index) || index.method() != null)
         : Each.any(table.columns(), column -> column.hidden() && column.isGenerated());
   }
 

@@ -25,7 +25,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The way to a table's rows through its inverted indexes, all of them at once.
-final class InvertedPaths {
+public final class InvertedPaths {
   /// The share of the rows that a search for terms is taken to find at most: statistics know
   /// values, not terms.
   private static final double TERM_SHARE = 0.005;
@@ -48,6 +48,30 @@ final class InvertedPaths {
 
   /// Null when no such index knows a condition.
   static @Nullable Planned plan(Read read, CardinalityEstimator estimator) {
+    InvertedPaths paths = of(read, estimator);
+    return paths == null ? null : paths.plan(read.conjuncts());
+  }
+
+  /// A read that indexes narrow by further conditions; null when they know none of these. The plan
+  /// does not test them.
+  ///
+  /// @param conditions over the table's ordinals
+  public static @Nullable Planned narrowed(
+      Read read, List<Expression> conditions, CardinalityEstimator estimator) {
+    InvertedPaths paths = of(read, estimator);
+    if (paths == null) {
+      return null;
+    }
+    List<Expression> all = new ArrayList<>();
+    conditions.forEach(it -> all.add(IndexExpressions.replace(it, read.table(), read.generated())));
+    if (paths.all(all) == null) {
+      return null;
+    }
+    all.addAll(read.conjuncts());
+    return paths.plan(all);
+  }
+
+  private static @Nullable InvertedPaths of(Read read, CardinalityEstimator estimator) {
     List<IndexLayout> indexes =
         Each.filter(
             read.table().secondaries(),
@@ -55,11 +79,11 @@ final class InvertedPaths {
                 index.inverted() != null
                     && index.state().isPublic()
                     && AccessPaths.applies(read, index));
-    return indexes.isEmpty() ? null : new InvertedPaths(read, estimator, indexes).plan();
+    return indexes.isEmpty() ? null : new InvertedPaths(read, estimator, indexes);
   }
 
-  private @Nullable Planned plan() {
-    List<Expression> used = Each.filter(read.conjuncts(), conjunct -> find(conjunct) != null);
+  private @Nullable Planned plan(List<Expression> conditions) {
+    List<Expression> used = Each.filter(conditions, conjunct -> find(conjunct) != null);
     Found found = all(used);
     if (found == null) {
       return null;

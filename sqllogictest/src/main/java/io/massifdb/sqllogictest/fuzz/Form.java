@@ -4,6 +4,8 @@ package io.massifdb.sqllogictest.fuzz;
 enum Form {
   /** Set-returning functions whose arguments are sub-queries. */
   SET_FUNCTIONS,
+  /** Searches and changes through GIN and GiST indexes and exclusion constraints. */
+  INVERTED_INDEXES,
   /** A query and a change under generated policies. */
   POLICIES,
   /** Whole rows and their expansion, as in {@code (r).*}. */

@@ -42,6 +42,7 @@ final class FormGenerator {
     List<Tree> statements =
         switch (form) {
           case SET_FUNCTIONS -> List.of(setFunction());
+          case INVERTED_INDEXES -> new InvertedIndexForm(choices).statements();
           case POLICIES -> new PolicyForm(choices, queries, table, tables).statements();
           case RECORDS -> records();
           case VOLATILE_CALLS ->
