@@ -38,6 +38,10 @@ final class ConstraintChanges {
           "constraint \"%s\" for relation \"%s\" already exists"
               .formatted(last(given), table.name()));
     }
+    if (notValid && constraint instanceof TableConstraint.Exclusion) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "EXCLUDE constraints cannot be marked NOT VALID");
+    }
     return switch (constraint) {
       case TableConstraint.Check check -> addCheck(table, check, notValid, context);
       case TableConstraint.Unique unique -> addKey(table, unique, false, context);

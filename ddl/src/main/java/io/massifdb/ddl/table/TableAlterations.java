@@ -95,11 +95,14 @@ public final class TableAlterations {
     if (found.isEmpty()) {
       return missing(statement, name, context);
     }
+    TableDescriptor table = found.get().table();
+    context.requireOwner("index", last(name), table.owner());
+    if (action instanceof AlterAction.Ignored) {
+      return SchemaChange.of(context.catalog());
+    }
     if (!(action instanceof AlterAction.RenameTo(var newName))) {
       throw unsupported(action);
     }
-    TableDescriptor table = found.get().table();
-    context.requireOwner("index", last(name), table.owner());
     context.requireFree(table.schemaId(), last(newName));
     IndexDescriptor renamed = found.get().index().withName(last(newName));
     TableDescriptor changed =

@@ -81,6 +81,10 @@ final class JoinBuilder {
     if (lookup != null) {
       return lookup;
     }
+    Piece searched = searched(kind, left, right, conjuncts, !equalities.isEmpty());
+    if (searched != null) {
+      return searched;
+    }
     if (kind == JoinKind.INNER && right.rows() > left.rows()) {
       // The right side is the one of which rows are kept in memory.
       return inMemory(
@@ -91,6 +95,27 @@ final class JoinBuilder {
           rest);
     }
     return inMemory(kind, left, right, equalities, rest);
+  }
+
+  /// Through an inverted index; null when there is none, or a join in memory is cheaper.
+  private @Nullable Piece searched(
+      JoinKind kind, Piece left, Piece right, List<Expression> conjuncts, boolean hashable) {
+    if (!settings.allows(Technique.LOOKUP_JOIN) || !settings.allows(Technique.INDEX_SCAN)) {
+      return null;
+    }
+    double pairs =
+        hashable ? JoinCosts.hash(left.rows(), right.rows(), 0) : left.rows() * right.rows();
+    Piece found =
+        InvertedJoins.of(kind, left, right, conjuncts, JoinCosts.scan(right) + pairs, estimator);
+    return found != null || kind != JoinKind.INNER
+        ? found
+        : InvertedJoins.of(
+            kind,
+            /* left= */ right,
+            /* right= */ left,
+            conjuncts,
+            JoinCosts.scan(left) + pairs,
+            estimator);
   }
 
   /// Without lookups.
