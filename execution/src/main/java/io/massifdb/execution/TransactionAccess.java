@@ -163,7 +163,7 @@ public record TransactionAccess(
   public void readAhead(List<Key> inserted, List<Key> parents) {
     List<KeyRead> reads = new ArrayList<>();
     if (!checksAtCommit) {
-      inserted.forEach(key -> reads.add(KeyRead.ofRow(key, LockStrength.EXCLUSIVE)));
+      inserted.forEach(key -> reads.add(KeyRead.ofRow(key, LockStrength.NO_KEY_EXCLUSIVE)));
     }
     parents.forEach(key -> reads.add(KeyRead.ofPresence(key)));
     if (reads.size() > 1) {
@@ -181,7 +181,7 @@ public record TransactionAccess(
     if (!checksAtCommit) {
       List<Key> keys = entries.stream().map(KeyValue::key).toList();
       List<byte @Nullable []> present =
-          transaction.check(keys, LockStrength.EXCLUSIVE, Locking.NONE.waitPolicy());
+          transaction.check(keys, LockStrength.NO_KEY_EXCLUSIVE, Locking.NONE.waitPolicy());
       for (int i = 0; i < keys.size(); i++) {
         if (present.get(i) != null) {
           return keys.get(i);

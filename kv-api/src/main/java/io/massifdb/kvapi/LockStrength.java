@@ -12,6 +12,18 @@ public enum LockStrength {
    * queue moves. Other locks and writes are not kept out by it; they give it a moment.
    */
   SPECULATIVE,
+  /** Keeps the row from being deleted, but not from being overwritten. */
+  KEY_SHARED,
   SHARED,
-  EXCLUSIVE
+  /** For overwriting the row: as {@link #EXCLUSIVE}, but it admits {@link #KEY_SHARED}. */
+  NO_KEY_EXCLUSIVE,
+  EXCLUSIVE;
+
+  /** The format version from which all nodes know the two modes that tell key from value. */
+  public static final int KEY_LOCKS_FORMAT = 6;
+
+  /** Whether two transactions cannot both hold it. */
+  public boolean isExclusive() {
+    return compareTo(NO_KEY_EXCLUSIVE) >= 0;
+  }
 }

@@ -65,11 +65,14 @@ class PipelineRoundsTest {
   }
 
   @Test
-  void aParentThatWasReadIsNotLookedForAgain() {
+  void aParentThatWasLockedIsNotLookedForAgain() {
     world.play(() -> {
       try (SimulatedClient client = withTables()) {
         String read = "BEGIN; SELECT * FROM parent WHERE id = 1";
-        assertThat(requests(client, read, batch("INSERT INTO note VALUES ($1)", 1, 1))).isZero();
+        List<Call> note = batch("INSERT INTO note VALUES ($1)", 1, 1);
+        assertThat(requests(client, read, note)).isOne();
+        assertThat(requests(client, read + " FOR UPDATE", note)).isZero();
+        assertThat(requests(client, "BEGIN; INSERT INTO note VALUES (1)", note)).isZero();
       }
     });
   }

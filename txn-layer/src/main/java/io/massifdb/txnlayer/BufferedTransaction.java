@@ -204,6 +204,15 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public void catchUp() {
+    if (state.isolation == IsolationLevel.SERIALIZABLE
+        && !state.readOnly
+        && state.keptSnapshot == null) {
+      var _ = mover.tryMove();
+    }
+  }
+
+  @Override
   public NewestValue getNewest(Key key, LockStrength lock) {
     state.ahead.end();
     return points.getNewest(key, lock);
@@ -214,7 +223,8 @@ final class BufferedTransaction implements Transaction {
     if (spec.lock() != LockStrength.NONE) {
       state.ahead.end();
     }
-    return new RangeScanCursor(state, mover, behind, speculative, spec);
+    return new RangeScanCursor(
+        state, mover, behind, speculative, spec.withLock(state.usable(spec.lock())));
   }
 
   @Override
@@ -301,7 +311,8 @@ final class BufferedTransaction implements Transaction {
     if (state.lockedRows.isEmpty()) {
       return false;
     }
-    LockedRows.Row known = state.lockedRows.find(key, LockStrength.EXCLUSIVE, state.snapshot());
+    LockedRows.Row known =
+        state.lockedRows.find(key, LockStrength.NO_KEY_EXCLUSIVE, state.snapshot());
     return known != null && known.value() == null;
   }
 

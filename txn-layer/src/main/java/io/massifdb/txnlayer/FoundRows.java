@@ -38,9 +38,14 @@ final class FoundRows {
     return keys.contains(key) && isCurrent() && !state.writeThrough.mayHaveLaid(key);
   }
 
-  /** As {@link #contains}; if so, the row has to be there at the commit. */
+  /** Whether the check of a foreign key has nothing left to ask: no value, and no lock. */
+  boolean suffices(Key key) {
+    return contains(key) && (!state.hasKeyLocks || state.locked.containsKey(key));
+  }
+
+  /** As {@link #suffices}; if so, the row has to be there at the commit. */
   boolean relyOn(Key key) {
-    if (!contains(key)) {
+    if (!suffices(key)) {
       return false;
     }
     if (state.isolation != IsolationLevel.SERIALIZABLE) {

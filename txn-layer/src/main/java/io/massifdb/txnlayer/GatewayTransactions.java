@@ -14,12 +14,14 @@ import io.massifdb.txnlayer.snapshots.ExportedSnapshot;
 import io.massifdb.txnlayer.snapshots.SnapshotHandover;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
 
 /** The transactions of one node. Thread-safe. */
 public final class GatewayTransactions implements TransactionCoordinator {
   private final Gateway gateway;
   private final SnapshotHandover handover;
+  private volatile BooleanSupplier keyLocks = () -> false;
 
   public GatewayTransactions(
       NodeId self,
@@ -45,7 +47,17 @@ public final class GatewayTransactions implements TransactionCoordinator {
 
   @Override
   public Transaction begin(IsolationLevel isolation, boolean readOnly) {
-    return new BufferedTransaction(new TransactionState(gateway, isolation, readOnly));
+    TransactionState state = new TransactionState(gateway, isolation, readOnly);
+    state.hasKeyLocks = keyLocks.getAsBoolean();
+    return new BufferedTransaction(state);
+  }
+
+  /**
+   * Says whether all nodes know KEY_SHARED and NO_KEY_EXCLUSIVE. Until they do, the next stronger
+   * locks stand for them, and {@link Transaction#arePresent} takes none.
+   */
+  public void useKeyLocksWhen(BooleanSupplier known) {
+    keyLocks = known;
   }
 
   @Override

@@ -35,7 +35,7 @@ final class PointReads {
   /** {@code check}: sees the running statement's writes and is guarded. */
   List<byte @Nullable []> get(
       List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean check) {
-    return get(keys, new Spec(lock, waitPolicy, check, false));
+    return get(keys, new Spec(state.usable(lock), waitPolicy, check, false));
   }
 
   List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part) {
@@ -43,7 +43,7 @@ final class PointReads {
   }
 
   List<Boolean> arePresent(List<Key> keys) {
-    return get(keys, new Spec(LockStrength.NONE, WaitPolicy.WAIT, true, true)).stream()
+    return get(keys, new Spec(state.presenceLock(), WaitPolicy.WAIT, true, true)).stream()
         .map(Objects::nonNull)
         .toList();
   }
@@ -61,8 +61,7 @@ final class PointReads {
       }
       if (own == null && spec.presenceOnly() && state.found.relyOn(keys.get(i))) {
         values[i] = PRESENT;
-      } else if (own == null
-          || lock != LockStrength.NONE) { // also to lock what was written without one
+      } else if (own == null || spec.locksOwnWrites()) {
         LockedRows.Row known = lockedBefore(keys.get(i), lock, check);
         if (known == null) {
           open.add(i);
@@ -77,11 +76,12 @@ final class PointReads {
     while (!open.isEmpty()) {
       open = round(keys, open, values, position, spec);
       if (!open.isEmpty()) {
-        mover.move(open.stream().map(keys::get).toList(), lock);
+        boolean valuesStay = lock != LockStrength.KEY_SHARED;
+        mover.move(valuesStay ? open.stream().map(keys::get).toList() : List.of(), lock);
         open =
             state.isolation == IsolationLevel.SERIALIZABLE
                 ? stillUnknown(keys, open, values, position, spec)
-                : remaining(keys, position, lock);
+                : remaining(keys, position, spec);
       }
     }
     return Arrays.asList(values);
@@ -199,7 +199,8 @@ final class PointReads {
       boolean isDone = answer instanceof Answer.Value || isRefused(answer, Reason.NEWER_VERSION);
       if (isDone || isRefused(answer, Reason.LOCK_NOT_AVAILABLE)) {
         if (spec.lock() != LockStrength.NONE && spec.lock() != LockStrength.SPECULATIVE) {
-          state.noteLocked(get.span()); // first: the end of the transaction gives it back
+          state.noteLocked(
+              get.span(), spec.lock()); // first: the end of the transaction gives it back
         }
         state.begin(begin);
       }
@@ -231,7 +232,7 @@ final class PointReads {
           new TransactionHeader(id, state.anchor(), state.gateway.self(), at, 0);
       if (lock != LockStrength.NONE) {
         state.watcher.locks(get.span());
-        state.noteLocked(get.span());
+        state.noteLocked(get.span(), lock);
       }
       Answer answer =
           state.sendPatiently(header, List.of(get), state.cancellation).getFirst().answer();
@@ -252,15 +253,20 @@ final class PointReads {
       this(lock, waitPolicy, check, presenceOnly, null);
     }
 
+    /** What was written without a lock gets one; a parent of the transaction's own needs none. */
+    boolean locksOwnWrites() {
+      return lock != LockStrength.NONE && !presenceOnly;
+    }
+
     boolean isPlain() {
       return lock == LockStrength.NONE && waitPolicy == WaitPolicy.WAIT && !check;
     }
   }
 
-  private List<Integer> remaining(List<Key> keys, int position, LockStrength lock) {
+  private List<Integer> remaining(List<Key> keys, int position, Spec spec) {
     List<Integer> open = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
-      if (lock != LockStrength.NONE || state.buffer.visible(keys.get(i), position) == null) {
+      if (spec.locksOwnWrites() || state.buffer.visible(keys.get(i), position) == null) {
         open.add(i);
       }
     }
@@ -281,7 +287,7 @@ final class PointReads {
     List<RoutedAnswer> answers = ask(requests, position < 0 ? Integer.MAX_VALUE : position, spec);
     if (spec.lock() != LockStrength.NONE) {
       // Before a refusal of one range is thrown: the others may have granted theirs.
-      requests.forEach(request -> state.noteLocked(request.span()));
+      requests.forEach(request -> state.noteLocked(request.span(), spec.lock()));
     }
     state.writeThrough.requireAlive();
     List<Key> absent = new ArrayList<>();
@@ -310,8 +316,10 @@ final class PointReads {
         open.stream()
             .filter(i -> values[i] != null)
             .forEach(i -> state.noteRow(keys.get(i), values[i], spec.part()));
+      } else if (locks && !spec.check()) {
+        present.forEach(key -> state.noteLockedRow(key, spec.lock()));
       } else {
-        present.forEach(key -> state.noteRead(KeySpan.of(key), spec.check() || locks));
+        present.forEach(key -> state.noteRead(KeySpan.of(key), spec.check()));
       }
       present.forEach(state.found::add);
       // A row that was left out reads as absent, which nobody relies on.
@@ -334,7 +342,7 @@ final class PointReads {
   }
 
   private void keepLocked(Key key, byte @Nullable [] found, LockStrength lock) {
-    if (lock == LockStrength.NONE) {
+    if (lock == LockStrength.NONE || lock == LockStrength.KEY_SHARED) { // the value may change
       return;
     }
     if (found != null && state.writeThrough.hasBegun()) {

@@ -135,7 +135,7 @@ final class RangeScanCursor implements ScanCursor {
             .sendToOneRange(
                 header, List.of(request(part, pageRows, overlay)), deadline, state.cancellation);
     if (spec.lock() != LockStrength.NONE) {
-      part.all().forEach(state::noteLocked);
+      part.all().forEach(span -> state.noteLocked(span, spec.lock()));
     }
     return switch (outcome) {
       case SendOutcome.Answered(List<Answer> answers, boolean _, var _) -> {
@@ -423,7 +423,9 @@ final class RangeScanCursor implements ScanCursor {
     boolean spanIsGuarded =
         state.isolation == IsolationLevel.SERIALIZABLE
             && spec.waitPolicy() != WaitPolicy.SKIP_LOCKED;
-    if (spec.lock() != LockStrength.NONE && !spanIsGuarded && !state.readOnly) {
+    if (spec.lock() == LockStrength.KEY_SHARED && !spanIsGuarded) {
+      state.noteLockedRow(key, spec.lock());
+    } else if (spec.lock() != LockStrength.NONE && !spanIsGuarded && !state.readOnly) {
       state.reads.addUnlessWritten(key, state.snapshot());
     }
   }

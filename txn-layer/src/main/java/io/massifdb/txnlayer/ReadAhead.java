@@ -74,7 +74,9 @@ final class ReadAhead {
       position = state.writeThrough.hasBegun() ? state.buffer.position() : 0;
     }
     active = true;
-    for (KeyRead read : reads) {
+    for (KeyRead asked : reads) {
+      LockStrength lock = asked.presenceOnly() ? state.presenceLock() : state.usable(asked.lock());
+      KeyRead read = new KeyRead(asked.key(), lock, asked.presenceOnly());
       if (!isKnown(read)) {
         wanted.merge(read.key(), read.lock(), (a, b) -> a.compareTo(b) > 0 ? a : b);
       }
@@ -98,8 +100,8 @@ final class ReadAhead {
   private boolean isKnown(KeyRead read) {
     Key key = read.key();
     return find(key, read.lock()) != null
-        || (read.presenceOnly() && state.found.contains(key))
-        || (read.lock() == LockStrength.NONE
+        || (read.presenceOnly() && state.found.suffices(key))
+        || ((read.lock() == LockStrength.NONE || read.presenceOnly())
             && state.buffer.visible(key, Integer.MAX_VALUE) != null)
         || (!state.writeThrough.hasBegun()
             && state.lockedRows.find(key, read.lock(), readAt) != null);
@@ -173,7 +175,9 @@ final class ReadAhead {
       Fetched known = find(get.key(), get.lock());
       // Only a read with a lock can be told of a newer version.
       if (known == null
-          || (get.lock() == LockStrength.NONE && !(known.answer instanceof Answer.Value))) {
+          || (get.lock().compareTo(LockStrength.KEY_SHARED) <= 0
+              && known.lock != get.lock()
+              && !(known.answer instanceof Answer.Value))) {
         return null;
       }
       answers.add(new RoutedAnswer(answers.size(), get, known.answer));

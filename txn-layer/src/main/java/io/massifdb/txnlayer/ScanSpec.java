@@ -134,4 +134,20 @@ public record ScanSpec(
     return new ScanSpec(
         spans, reverse, program, rowLimit, chunkBytes, lock, waitPolicy, true, true);
   }
+
+  ScanSpec withLock(LockStrength other) {
+    return other == lock
+        ? this
+        : new ScanSpec(
+            spans,
+            reverse,
+            program,
+            rowLimit,
+            chunkBytes,
+            other,
+            waitPolicy,
+            seesOwnStatement,
+            guard,
+            rowKeys);
+  }
 }

@@ -95,7 +95,8 @@ final class SpeculativeLocks {
     }
     Read read = new Read(now, target, spans);
     reads.add(read);
-    if (read.locks && held.isEmpty() && state.locked.isEmpty() && read.profile.isGated(nanos())) {
+    boolean holdsNothing = held.isEmpty() && state.locked.size() == state.onlyKeyShared.size();
+    if (read.locks && holdsNothing && read.profile.isGated(nanos())) {
       read.passGate();
     }
     return read;
@@ -121,7 +122,9 @@ final class SpeculativeLocks {
   /** A conflict comes with the lock of an UPDATE, before there is a write. */
   private boolean isWanted(KeySpan span) {
     Map.Entry<Key, KeySpan> locked = state.locked.lowerEntry(span.end());
-    return (locked != null && locked.getValue().overlaps(span))
+    return (locked != null
+            && locked.getValue().overlaps(span)
+            && !state.onlyKeyShared.contains(locked.getKey()))
         || !state.buffer.overlay(span, Integer.MAX_VALUE, 1, false).isEmpty();
   }
 

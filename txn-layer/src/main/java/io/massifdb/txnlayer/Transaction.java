@@ -120,6 +120,9 @@ public interface Transaction {
    */
   List<Boolean> arePresent(List<Key> keys);
 
+  /** At SERIALIZABLE, moves the snapshot to the present if all that was read is the same there. */
+  void catchUp();
+
   /**
    * The newest committed value, whatever S is: for a counter that transactions raise in turn, at
    * every isolation level. S stays, the own writes are not seen and the read is not validated.

@@ -3,6 +3,7 @@ package io.massifdb.txnlayer;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
@@ -22,8 +23,10 @@ import io.massifdb.txnlayer.routing.RoutingUnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -52,6 +55,9 @@ final class TransactionState {
 
   /** Where in-memory locks may be held, by start. */
   final TreeMap<Key, KeySpan> locked = new TreeMap<>();
+
+  /** The starts in {@link #locked} whose lock does not announce a write. */
+  final Set<Key> onlyKeyShared = new HashSet<>();
 
   final PartialReads partialReads = new PartialReads();
   final LockedRows lockedRows = new LockedRows();
@@ -86,6 +92,9 @@ final class TransactionState {
 
   /** Did any statement read anything yet? */
   boolean hasRead;
+
+  /** Whether all nodes know KEY_SHARED and NO_KEY_EXCLUSIVE. */
+  boolean hasKeyLocks;
 
   /** Did the running statement read anything yet? */
   boolean statementHasRead;
@@ -340,7 +349,12 @@ final class TransactionState {
     snapshotStale = true;
   }
 
-  void noteLocked(KeySpan span) {
+  void noteLocked(KeySpan span, LockStrength lock) {
+    if (lock != LockStrength.KEY_SHARED) {
+      onlyKeyShared.remove(span.start());
+    } else if (!locked.containsKey(span.start())) {
+      onlyKeyShared.add(span.start());
+    }
     locked.merge(span.start(), span, (old, now) -> old.end().compareTo(now.end()) >= 0 ? old : now);
     if (locked.size() > LOCKED_MAX) {
       coarsenLocked();
@@ -351,6 +365,7 @@ final class TransactionState {
   private void coarsenLocked() {
     List<KeySpan> all = List.copyOf(locked.values());
     locked.clear();
+    onlyKeyShared.clear();
     for (int i = 0; i < all.size(); i += 2) {
       KeySpan left = all.get(i);
       KeySpan right = all.get(Math.min(i + 1, all.size() - 1));
@@ -399,5 +414,31 @@ final class TransactionState {
       open = waiting;
       indexes = waitingIndexes;
     }
+  }
+
+  /** The lock that the ranges are asked for. */
+  LockStrength usable(LockStrength lock) {
+    return hasKeyLocks
+        ? lock
+        : switch (lock) {
+          case KEY_SHARED -> LockStrength.SHARED;
+          case NO_KEY_EXCLUSIVE -> LockStrength.EXCLUSIVE;
+          case NONE, SPECULATIVE, SHARED, EXCLUSIVE -> lock;
+        };
+  }
+
+  /** What the check of a foreign key takes on the parent. */
+  LockStrength presenceLock() {
+    return hasKeyLocks ? LockStrength.KEY_SHARED : LockStrength.NONE;
+  }
+
+  /**
+   * Notes the read of a row under a lock, which may be lost: the commit validates what it promised.
+   */
+  void noteLockedRow(Key key, LockStrength lock) {
+    if (lock == LockStrength.KEY_SHARED) {
+      notePresent(key);
+    }
+    noteRead(KeySpan.of(key), lock != LockStrength.KEY_SHARED);
   }
 }

@@ -32,6 +32,7 @@ final class ConflictResolver {
   private final TableLayout table;
   private final ExecutionContext context;
   private final RowWriter writer;
+  private final LeavingKeys leaving;
   private final RowConstraints constraints;
   private final List<IndexLayout> arbiters;
   private final List<Exclusion> exclusions;
@@ -61,6 +62,7 @@ final class ConflictResolver {
     this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
     this.table = plan.table();
     this.context = context;
+    this.leaving = new LeavingKeys(table, plan.referenced(), context.data());
     this.writer = new RowWriter(table, context.data(), context.evaluation());
     this.constraints = RowConstraints.afterConflict(table, plan.checks(), context);
     this.arbiters =
@@ -108,6 +110,7 @@ final class ConflictResolver {
               .written(table.tableId(), present == null ? Change.INSERT : Change.UPDATE, 1);
         }
       }
+      leaving.lock();
       writer.flush();
     }
   }
@@ -147,7 +150,7 @@ final class ConflictResolver {
     List<Key> keys = wanted.distinct().sorted().toList();
     Map<Key, byte[]> found = new TreeMap<>();
     if (!keys.isEmpty()) {
-      List<byte @Nullable []> values = context.data().check(keys, Locking.EXCLUSIVE);
+      List<byte @Nullable []> values = context.data().check(keys, Locking.TO_WRITE);
       for (int i = 0; i < keys.size(); i++) {
         byte[] value = values.get(i);
         if (value != null) {
@@ -214,6 +217,7 @@ final class ConflictResolver {
     Batch filled = generated.fill(assigned);
     constraints.test(filled);
     @Nullable Object[] row = new RowWrites(filled).row(0);
+    leaving.updated(present, row);
     writer.removeOld(present, row);
     writer.addNew(present, row);
     references.removed(present, row);

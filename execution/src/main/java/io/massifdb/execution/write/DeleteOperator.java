@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// DELETE. A row that the input names several times (DELETE ... USING) is removed once.
 public final class DeleteOperator extends WritingOperator {
   private final RowWriter writer;
+  private final LeavingKeys leaving;
   private final ReferenceWatch references;
   private final TargetRows targets;
   private final StaleRows stale;
@@ -20,6 +21,7 @@ public final class DeleteOperator extends WritingOperator {
     super(plan, input, plan.returning(), context);
     this.stale = new StaleRows(table, context);
     this.targets = targets;
+    this.leaving = new LeavingKeys(table, plan.referenced(), context.data());
     this.writer = new RowWriter(table, context.data(), context.evaluation());
     this.references =
         new ReferenceWatch(
@@ -47,9 +49,11 @@ public final class DeleteOperator extends WritingOperator {
     for (int i = 0; i < batch.size(); i++) {
       @Nullable Object[] row = old.row(i, 0, table.columns().size());
       writer.delete(row);
+      leaving.deleted(row);
       references.removed(row, null);
       triggers.after(Trigger.Event.DELETE, row, null);
     }
+    leaving.lock();
     count(Change.DELETE, batch.size());
     returnRows(batch);
   }

@@ -115,7 +115,7 @@ public final class PipelinedPlans {
         @Nullable Object[] row = new RowWrites(rows).row(i);
         for (IndexLayout index : insert.table().indexes()) {
           if (index.mayConflict(row)) {
-            reads.add(KeyRead.ofRow(index.key(row), LockStrength.EXCLUSIVE));
+            reads.add(KeyRead.ofRow(index.key(row), LockStrength.NO_KEY_EXCLUSIVE));
           }
         }
       }

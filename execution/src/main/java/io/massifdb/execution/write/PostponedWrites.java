@@ -59,7 +59,9 @@ public final class PostponedWrites implements DataAccess {
       if (step instanceof Require require) {
         require.keys().forEach(key -> reads.add(KeyRead.ofPresence(key)));
       } else if (step instanceof Insert insert && !checksAtCommit) {
-        insert.entries().forEach(it -> reads.add(KeyRead.ofRow(it.key(), LockStrength.EXCLUSIVE)));
+        insert
+            .entries()
+            .forEach(it -> reads.add(KeyRead.ofRow(it.key(), LockStrength.NO_KEY_EXCLUSIVE)));
       }
     }
   }

@@ -27,8 +27,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// The foreign keys of a statement that writes. The keys of new rows are looked up in the
-/// referenced index in one round trip for all of them; that they are still there is validated at
-/// commit, so no lock is taken.
+/// referenced index in one round trip for all of them. They are locked FOR KEY SHARE, and that they
+/// are still there is validated at commit.
 final class ReferenceWatch {
   private final TableLayout table;
   private final List<ReferenceCheck> checks;

@@ -53,7 +53,7 @@ final class StaleRows {
       return;
     }
     List<Key> keys = rows.stream().map(table.primary()::key).toList();
-    List<byte @Nullable []> values = context.data().check(keys, Locking.EXCLUSIVE);
+    List<byte @Nullable []> values = context.data().check(keys, Locking.TO_WRITE);
     for (int i = 0; i < keys.size(); i++) {
       byte[] value = values.get(i);
       if (value == null || !isSame(rows.get(i), keys.get(i), value)) {

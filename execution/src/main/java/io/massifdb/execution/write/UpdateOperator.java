@@ -18,6 +18,7 @@ public final class UpdateOperator extends WritingOperator {
   private final Expressions row;
   private final RowConstraints constraints;
   private final RowWriter writer;
+  private final LeavingKeys leaving;
   private final GeneratedColumns generated;
   private final ReferenceWatch references;
   private final TargetRows targets;
@@ -29,6 +30,7 @@ public final class UpdateOperator extends WritingOperator {
     this.targets = targets;
     this.row = new Expressions(plan.row());
     this.constraints = new RowConstraints(table, plan.checks(), context);
+    this.leaving = new LeavingKeys(table, plan.referenced(), context.data());
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());
     this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
     this.references =
@@ -111,12 +113,14 @@ public final class UpdateOperator extends WritingOperator {
     for (int i = 0; i < pairs.size(); i++) {
       @Nullable Object[] newRow = rows.row(i, 0, width);
       @Nullable Object[] oldRow = rows.row(i, width, 2 * width);
+      leaving.updated(oldRow, newRow);
       writer.addNew(oldRow, newRow);
       targets.noteChanged(newRow);
       references.removed(oldRow, newRow);
       references.written(oldRow, newRow);
       triggers.after(Trigger.Event.UPDATE, oldRow, newRow);
     }
+    leaving.lock();
     references.readAheadChanged(pairs, writer);
     writer.flush();
     count(Change.UPDATE, pairs.size());

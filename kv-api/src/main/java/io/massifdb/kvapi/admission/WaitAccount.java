@@ -243,6 +243,12 @@ public final class WaitAccount {
     }
   }
 
+  /** Whether a row lock was waited for since the last {@link #takeMet}. */
+  public boolean hasWaitedForRow() {
+    Met known = met;
+    return known != null && !known.waits().isEmpty();
+  }
+
   /** Since the last call; null if nobody was in the way. */
   public @Nullable Met takeMet() {
     if (met == null) {

@@ -438,6 +438,8 @@ final class RequestCodec {
   private static KvProto.LockStrength lock(LockStrength lock) {
     return switch (lock) {
       case NONE, SPECULATIVE -> KvProto.LockStrength.LOCK_STRENGTH_NONE;
+      case KEY_SHARED -> KvProto.LockStrength.LOCK_STRENGTH_KEY_SHARED;
+      case NO_KEY_EXCLUSIVE -> KvProto.LockStrength.LOCK_STRENGTH_NO_KEY_EXCLUSIVE;
       case SHARED -> KvProto.LockStrength.LOCK_STRENGTH_SHARED;
       case EXCLUSIVE -> KvProto.LockStrength.LOCK_STRENGTH_EXCLUSIVE;
     };
@@ -446,6 +448,8 @@ final class RequestCodec {
   private static LockStrength lock(KvProto.LockStrength lock, boolean speculative) {
     return switch (lock) {
       case LOCK_STRENGTH_NONE -> speculative ? LockStrength.SPECULATIVE : LockStrength.NONE;
+      case LOCK_STRENGTH_KEY_SHARED -> LockStrength.KEY_SHARED;
+      case LOCK_STRENGTH_NO_KEY_EXCLUSIVE -> LockStrength.NO_KEY_EXCLUSIVE;
       case LOCK_STRENGTH_SHARED -> LockStrength.SHARED;
       case LOCK_STRENGTH_EXCLUSIVE -> LockStrength.EXCLUSIVE;
       case UNRECOGNIZED -> throw new MalformedMessageException("unknown lock strength");

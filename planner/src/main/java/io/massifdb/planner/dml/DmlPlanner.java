@@ -209,7 +209,7 @@ public final class DmlPlanner {
         keys,
         TableReads.sources(table, table.primary(), hidden),
         null,
-        Locking.EXCLUSIVE);
+        Locking.TO_WRITE);
   }
 
   // ---- expressions over rows

@@ -9,11 +9,17 @@ public record Locking(LockStrength strength, WaitPolicy waitPolicy) {
   public static final Locking NONE = new Locking(LockStrength.NONE, WaitPolicy.WAIT);
   public static final Locking EXCLUSIVE = new Locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
 
+  /// For a key that is written, and not removed.
+  public static final Locking TO_WRITE =
+      new Locking(LockStrength.NO_KEY_EXCLUSIVE, WaitPolicy.WAIT);
+
   public static Locking of(RowLock lock) {
     LockStrength strength =
         switch (lock.strength()) {
-          case UPDATE, NO_KEY_UPDATE -> LockStrength.EXCLUSIVE;
-          case SHARE, KEY_SHARE -> LockStrength.SHARED;
+          case UPDATE -> LockStrength.EXCLUSIVE;
+          case NO_KEY_UPDATE -> LockStrength.NO_KEY_EXCLUSIVE;
+          case SHARE -> LockStrength.SHARED;
+          case KEY_SHARE -> LockStrength.KEY_SHARED;
         };
     WaitPolicy wait =
         switch (lock.waiting()) {

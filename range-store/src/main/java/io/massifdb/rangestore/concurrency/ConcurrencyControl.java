@@ -375,9 +375,13 @@ public final class ConcurrencyControl {
                 .distinct()
                 .toList();
         if (!blockers.isEmpty()) {
-          boolean shared = claim.strength() != LockStrength.EXCLUSIVE;
           into.add(
-              new KeyLock(claim.transaction(), claim.key(), shared, blockers, waiter.sinceMillis));
+              new KeyLock(
+                  claim.transaction(),
+                  claim.key(),
+                  claim.strength(),
+                  blockers,
+                  waiter.sinceMillis));
         }
       }
     } finally {

@@ -32,8 +32,11 @@ import org.jspecify.annotations.Nullable;
  * conflicts with him, except a holder that asks for a stronger lock. A waiter of strength NONE is a
  * reader: it waits for intents alone and holds nothing when it is woken.
  *
- * <p>A SPECULATIVE claim waits for every holder and earlier waiter, but only other such claims wait
- * for it.
+ * <p>KEY_SHARED conflicts only with EXCLUSIVE and with an intent that deletes, and NO_KEY_EXCLUSIVE
+ * with everything else. As in PostgreSQL, these two do not queue unless a holder is in their way.
+ *
+ * <p>A SPECULATIVE claim waits for every earlier waiter and every holder but those of KEY_SHARED.
+ * Only other such claims wait for it.
  *
  * <p>Sans-IO: calls return the waiters that were granted; nobody waits here. Not thread-safe.
  */
@@ -96,6 +99,23 @@ final class LockTable {
     @Nullable Holder intent;
     final List<Waiter> waiters = new ArrayList<>();
 
+    /**
+     * Holders of KEY_SHARED that also have a speculative lock, which neither of the two implies.
+     */
+    final Set<TransactionId> speculating = new HashSet<>();
+
+    void remove(TransactionId holder) {
+      locks.remove(holder);
+      speculating.remove(holder);
+    }
+
+    /** Whether the transaction holds more than KEY_SHARED. */
+    boolean locksValue(TransactionId transaction) {
+      Holder own = locks.get(transaction);
+      return own != null
+          && (own.strength() != LockStrength.KEY_SHARED || speculating.contains(transaction));
+    }
+
     boolean isEmpty() {
       return locks.isEmpty() && intent == null && waiters.isEmpty();
     }
@@ -131,7 +151,9 @@ final class LockTable {
   Waiter enqueue(Claim claim) {
     Queue queue = queues.computeIfAbsent(claim.key(), _ -> new Queue());
     Waiter waiter = new Waiter(claim);
-    boolean upgrades = queue.locks.containsKey(claim.transaction());
+    // Everybody who adds a child and then changes its parent holds KEY_SHARED: they take turns.
+    Holder own = queue.locks.get(claim.transaction());
+    boolean upgrades = own != null && own.strength() != LockStrength.KEY_SHARED;
     queue.waiters.add(upgrades ? 0 : queue.waiters.size(), waiter);
     grant(queue, claim.key());
     return waiter;
@@ -164,10 +186,16 @@ final class LockTable {
       return List.of();
     }
     List<Holder> inTheWay = blockers(queue, claim, 0);
-    return inTheWay.isEmpty() && claim.strength() == LockStrength.SHARED
-        ? blockers(
-            queue, new Claim(claim.transaction(), claim.key(), LockStrength.EXCLUSIVE, NOBODY), 0)
-        : inTheWay;
+    if (!inTheWay.isEmpty() || claim.strength() != LockStrength.SHARED) {
+      return inTheWay;
+    }
+    LockStrength ahead =
+        queue.waiters.stream()
+                .takeWhile(it -> it != waiter)
+                .anyMatch(it -> it.claim.strength() == LockStrength.EXCLUSIVE)
+            ? LockStrength.EXCLUSIVE
+            : LockStrength.NO_KEY_EXCLUSIVE;
+    return blockers(queue, new Claim(claim.transaction(), claim.key(), ahead, NOBODY), 0);
   }
 
   /** Null when the waiter waits no more. */
@@ -212,19 +240,23 @@ final class LockTable {
     return found;
   }
 
-  /** Whether the transaction has no lock on the key, and others hold or want a speculative one. */
+  /** Whether others hold or want a speculative lock, and the transaction has none on the value. */
   boolean isSpeculatedOn(TransactionId transaction, Key key) {
     Queue queue = queues.get(key);
-    if (queue == null || queue.locks.containsKey(transaction)) {
+    if (queue == null || queue.locksValue(transaction)) {
       return false;
     }
-    return queue.locks.values().stream().anyMatch(it -> it.strength() == LockStrength.SPECULATIVE)
+    return !queue.speculating.isEmpty()
+        || queue.locks.values().stream().anyMatch(it -> it.strength() == LockStrength.SPECULATIVE)
         || queue.waiters.stream().anyMatch(it -> it.claim.strength() == LockStrength.SPECULATIVE);
   }
 
   /** Takes the transaction's lock on the key away if it is a speculative one. */
   List<Waiter> dropSpeculative(TransactionId transaction, Key key) {
     Queue queue = queues.get(key);
+    if (queue != null && queue.speculating.remove(transaction)) {
+      return grant(queue, key);
+    }
     Holder holder = queue == null ? null : queue.locks.get(transaction);
     if (queue == null || holder == null || holder.strength() != LockStrength.SPECULATIVE) {
       return List.of();
@@ -249,7 +281,8 @@ final class LockTable {
     }
     for (Key key : keys) {
       Queue queue = queues.get(key);
-      if (queue != null && queue.waiters.isEmpty() && queue.locks.remove(transaction) != null) {
+      if (queue != null && queue.waiters.isEmpty() && queue.locks.containsKey(transaction)) {
+        queue.remove(transaction);
         forget(transaction, key);
         if (queue.isEmpty()) {
           queues.remove(key);
@@ -288,7 +321,7 @@ final class LockTable {
       Queue queue = queues.get(key);
       Holder holder = queue == null ? null : queue.locks.get(transaction);
       if (queue != null && holder != null && (!scoped || isScoped(holder))) {
-        queue.locks.remove(transaction);
+        queue.remove(transaction);
         forget(transaction, key);
         granted.addAll(grant(queue, key));
       }
@@ -363,8 +396,8 @@ final class LockTable {
           return;
         }
         if (holder.strength() != LockStrength.SPECULATIVE) {
-          boolean shared = holder.strength() == LockStrength.SHARED;
-          into.add(new KeyLock(holder.transaction(), queue.getKey(), shared, List.of(), 0));
+          into.add(
+              new KeyLock(holder.transaction(), queue.getKey(), holder.strength(), List.of(), 0));
         }
       }
     }
@@ -397,31 +430,55 @@ final class LockTable {
   private List<Holder> blockers(Queue queue, Claim claim, int position) {
     List<Holder> blockers = new ArrayList<>();
     if (queue.intent != null) {
+      boolean deletes = Objects.requireNonNull(queue.intent.intent()).deletes();
       if (queue.intent.transaction().equals(claim.transaction())) {
-        return blockers; // everybody else here waits for this transaction
+        // Everybody else here waits for this transaction, but for those who hold the key alone.
+        return claim.strength() == LockStrength.EXCLUSIVE && !deletes
+            ? keySharers(queue, claim)
+            : blockers;
       }
-      blockers.add(queue.intent);
+      if (deletes || claim.strength() != LockStrength.KEY_SHARED) {
+        blockers.add(queue.intent);
+      }
     }
     if (claim.strength() == LockStrength.NONE) {
       return blockers;
     }
     Holder own = queue.locks.get(claim.transaction());
+    boolean speculates = claim.strength() == LockStrength.SPECULATIVE;
     // A lock in earnest may have been granted beside a speculative one.
     if (own != null
+        && !(speculates && own.strength() == LockStrength.KEY_SHARED)
         && own.strength() != LockStrength.SPECULATIVE
         && own.strength().compareTo(claim.strength()) >= 0) {
       return blockers;
     }
     for (Holder holder : queue.locks.values()) {
-      if (!holder.transaction().equals(claim.transaction())
-          && conflict(holder.strength(), claim.strength())) {
+      if (holder.transaction().equals(claim.transaction())) {
+        continue;
+      }
+      if (conflict(holder.strength(), claim.strength())) {
         blockers.add(holder);
+      } else if (speculates && queue.speculating.contains(holder.transaction())) {
+        blockers.add(
+            new Holder(holder.transaction(), LockStrength.SPECULATIVE, holder.holding(), null));
       }
     }
-    if (own == null) {
+    boolean overtakes =
+        claim.strength() == LockStrength.KEY_SHARED
+            || (claim.strength() == LockStrength.NO_KEY_EXCLUSIVE && blockers.isEmpty());
+    if (own == null && !overtakes) {
       addEarlier(queue.waiters.subList(0, position), claim, blockers);
     }
     return blockers;
+  }
+
+  private static List<Holder> keySharers(Queue queue, Claim claim) {
+    return queue.locks.values().stream()
+        .filter(it ->
+            it.strength() == LockStrength.KEY_SHARED
+                && !it.transaction().equals(claim.transaction()))
+        .toList();
   }
 
   /**
@@ -434,7 +491,8 @@ final class LockTable {
       if (!other.transaction().equals(claim.transaction())
           && conflict(other.strength(), claim.strength())) {
         blockers.add(new Holder(other.transaction(), other.strength(), other.holding(), null));
-        if (other.strength() != LockStrength.SHARED) {
+        if (other.strength() != LockStrength.SHARED
+            && other.strength() != LockStrength.KEY_SHARED) {
           return;
         }
       }
@@ -444,9 +502,11 @@ final class LockTable {
   private static boolean conflict(LockStrength earlier, LockStrength wanted) {
     return switch (wanted) {
       case NONE -> false;
-      case SPECULATIVE -> earlier != LockStrength.NONE;
-      case SHARED -> earlier == LockStrength.EXCLUSIVE;
-      case EXCLUSIVE -> earlier == LockStrength.SHARED || earlier == LockStrength.EXCLUSIVE;
+      case SPECULATIVE -> earlier != LockStrength.NONE && earlier != LockStrength.KEY_SHARED;
+      case KEY_SHARED -> earlier == LockStrength.EXCLUSIVE;
+      case SHARED -> earlier.isExclusive();
+      case NO_KEY_EXCLUSIVE -> earlier.compareTo(LockStrength.SHARED) >= 0;
+      case EXCLUSIVE -> earlier.compareTo(LockStrength.KEY_SHARED) >= 0;
     };
   }
 
@@ -488,6 +548,12 @@ final class LockTable {
     if (own != null && own.holding() != null) {
       strength = own.strength().compareTo(strength) > 0 ? own.strength() : strength;
       holding = new Holding(holding.gateway(), holding.scoped() && own.holding().scoped());
+      if (strength != LockStrength.KEY_SHARED) {
+        queue.speculating.remove(claim.transaction());
+      } else if (own.strength() == LockStrength.SPECULATIVE
+          || claim.strength() == LockStrength.SPECULATIVE) {
+        queue.speculating.add(claim.transaction());
+      }
     }
     queue.locks.put(claim.transaction(), new Holder(claim.transaction(), strength, holding, null));
     if (keysOf.computeIfAbsent(claim.transaction(), _ -> new TreeSet<>()).add(claim.key())) {

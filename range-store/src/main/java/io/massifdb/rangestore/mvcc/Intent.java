@@ -160,4 +160,10 @@ public record Intent(
     }
     return new Intent(transaction, anchor, gateway, timestamp, floor, values);
   }
+
+  /** Whether the row is gone if the transaction commits as it stands. */
+  public boolean deletes() {
+    Provisional last = newest();
+    return last != null && last.value() == null;
+  }
 }

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * batch's thread.
  */
 final class Attempt {
+  private static final int DOUBTED_MAX = 4;
+
   private final StoreIntents store;
   private final Map<TransactionId, Timestamp> floors = new HashMap<>();
   private final Set<Key> skipped = new HashSet<>();
@@ -49,6 +51,14 @@ final class Attempt {
   /** Leave this row out (SKIP LOCKED met a live intent). */
   void skip(Key key) {
     skipped.add(key);
+  }
+
+  /**
+   * Whether SKIP LOCKED asks if the holders of KEY_SHARED still live. A child's commit is answered
+   * before its parent's lock is gone. Each inquiry costs an evaluation, so there are few.
+   */
+  boolean doubtsKeyShares() {
+    return skipped.size() < DOUBTED_MAX;
   }
 
   boolean isSkipped(Key key) {

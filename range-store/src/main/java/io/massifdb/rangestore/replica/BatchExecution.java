@@ -197,7 +197,7 @@ final class BatchExecution {
       boolean inCycle = refused != null && refused.reason() == Answer.Reason.DEADLOCK;
       Blocker last = inCycle ? holder(obstacle) : null;
       Blocker other = last == null ? holder : last;
-      boolean shared = obstacle.strength() != LockStrength.EXCLUSIVE;
+      boolean shared = !obstacle.strength().isExclusive();
       note(
           new Contention(
               ContentionNotes.kind(refused),
@@ -347,7 +347,7 @@ final class BatchExecution {
 
   private @Nullable Round speculatedOn(Key key, LockStrength lock, WaitPolicy waitPolicy) {
     if (gaveWay
-        || lock != LockStrength.EXCLUSIVE
+        || !lock.isExclusive()
         || waitPolicy != WaitPolicy.WAIT
         || firstSpeculatedOn(List.of(key)) == null) {
       return null;
@@ -383,8 +383,22 @@ final class BatchExecution {
         }
       }
     }
-    Key key = writtenKeys.isEmpty() ? null : firstBlocked(writtenKeys, LockStrength.EXCLUSIVE);
-    return key == null ? null : Obstacle.lock(key, LockStrength.EXCLUSIVE, true, WaitPolicy.WAIT);
+    Obstacle beforeWrite = lockedAmong(writtenKeys, LockStrength.NO_KEY_EXCLUSIVE);
+    if (beforeWrite != null || writtenKeys.isEmpty()) {
+      return beforeWrite;
+    }
+    List<Key> deleted = new ArrayList<>();
+    for (Request request : batch.requests()) {
+      if (request instanceof Request.Delete delete) {
+        deleted.add(delete.key());
+      }
+    }
+    return lockedAmong(deleted, LockStrength.EXCLUSIVE);
+  }
+
+  private @Nullable Obstacle lockedAmong(List<Key> written, LockStrength strength) {
+    Key key = written.isEmpty() ? null : firstBlocked(written, strength);
+    return key == null ? null : Obstacle.lock(key, strength, true, WaitPolicy.WAIT);
   }
 
   private @Nullable Key firstBlocked(List<Key> keys, LockStrength strength) {
@@ -418,9 +432,7 @@ final class BatchExecution {
         replica.reader(),
         replica::state,
         fresh,
-        (key, strength) ->
-            header != null
-                && replica.concurrency().firstBlocked(header.id(), List.of(key), strength) != null,
+        (key, strength) -> header != null && isSurelyLocked(key, strength),
         new Turn.LongRead() {
           @Override
           public Engine.Snapshot snapshot() {
@@ -433,6 +445,11 @@ final class BatchExecution {
           }
         },
         closing == null ? Timestamp.ZERO : closing.bound());
+  }
+
+  private boolean isSurelyLocked(Key key, LockStrength wanted) {
+    boolean doubts = wanted == LockStrength.EXCLUSIVE && attempt.doubtsKeyShares();
+    return firstBlocked(List.of(key), doubts ? LockStrength.NO_KEY_EXCLUSIVE : wanted) != null;
   }
 
   private Round met(Turn turn) {
@@ -449,6 +466,12 @@ final class BatchExecution {
   private @Nullable Round takeLocks(Turn turn, List<Answer> answers) {
     if (turn.isDiscarded()) {
       return null;
+    }
+    Key deleted = turn.deletedByProgram;
+    Obstacle beforeDeletion =
+        deleted == null ? null : lockedAmong(List.of(deleted), LockStrength.EXCLUSIVE);
+    if (beforeDeletion != null) {
+      return new Round.Met(beforeDeletion);
     }
     for (Turn.LockWish wish : turn.wishes) {
       TransactionHeader header = header();

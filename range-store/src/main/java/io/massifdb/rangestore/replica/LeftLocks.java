@@ -23,12 +23,21 @@ import java.util.List;
  * <pre>
  * engine, family META:
  * {@link LocalKeys#leftLocks} -> 1 byte format (1), 8 bytes term, then for each lock
- *   8 bytes transaction, 4 bytes gateway, 1 byte (1: exclusive, 0: shared), key
+ *   8 bytes transaction, 4 bytes gateway, 1 byte (0: shared, 1: exclusive, 2: key shared,
+ *   3: exclusive but for the key), key
  * </pre>
  *
  * @param term of the lease that held them: only the next term takes them over
  */
 record LeftLocks(long term, List<HeldLock> locks) {
+  /** By their bytes. A node before format version 6 reads the last two as shared. */
+  private static final List<LockStrength> STRENGTHS =
+      List.of(
+          LockStrength.SHARED,
+          LockStrength.EXCLUSIVE,
+          LockStrength.KEY_SHARED,
+          LockStrength.NO_KEY_EXCLUSIVE);
+
   private static final int FORMAT = 1;
   private static final int BYTES_MAX = 1 << 20;
 
@@ -42,7 +51,7 @@ record LeftLocks(long term, List<HeldLock> locks) {
       }
       sink.i64(lock.transaction().begin().value())
           .i32(lock.gateway().value())
-          .u8(lock.strength() == LockStrength.EXCLUSIVE ? 1 : 0)
+          .u8(STRENGTHS.indexOf(lock.strength()))
           .key(lock.key());
     }
     writer.meta(LocalKeys.leftLocks(range), sink.toBytes());
@@ -70,7 +79,7 @@ record LeftLocks(long term, List<HeldLock> locks) {
     while (!source.atEnd()) {
       TransactionId transaction = new TransactionId(source.timestamp());
       NodeId gateway = new NodeId(source.i32());
-      LockStrength strength = source.u8() == 1 ? LockStrength.EXCLUSIVE : LockStrength.SHARED;
+      LockStrength strength = STRENGTHS.get(source.u8());
       locks.add(new HeldLock(transaction, source.key(), strength, gateway));
     }
     return new LeftLocks(term, locks);

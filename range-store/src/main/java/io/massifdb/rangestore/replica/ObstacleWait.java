@@ -116,7 +116,9 @@ final class ObstacleWait {
     boolean skips = obstacle.waitPolicy() == WaitPolicy.SKIP_LOCKED;
     if (obstacle.intents().isEmpty()) {
       if (skips) {
-        attempt.skip(obstacle.key());
+        if (!isOnlyKeyShared() || isHeldByTheLiving()) {
+          attempt.skip(obstacle.key());
+        }
         return null;
       }
       return isHeldByTheLiving() ? notAvailable() : null;
@@ -131,6 +133,12 @@ final class ObstacleWait {
       ofOne.forEach(entry -> attempt.skip(entry.getKey()));
     }
     return null;
+  }
+
+  private boolean isOnlyKeyShared() {
+    return concurrency.firstBlocked(
+            header.id(), List.of(obstacle.key()), LockStrength.NO_KEY_EXCLUSIVE)
+        == null;
   }
 
   /**

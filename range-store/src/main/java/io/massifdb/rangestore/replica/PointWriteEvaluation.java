@@ -69,6 +69,9 @@ final class PointWriteEvaluation {
     if (!change.writes()) {
       return new Answer.Rewritten(noteRead(turn, key, newest), 0, change.output());
     }
+    if (change.value() == null) {
+      turn.deletedByProgram = key;
+    }
     planned.add(
         new PlannedWrite(
             index,

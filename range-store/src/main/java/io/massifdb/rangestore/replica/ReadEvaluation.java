@@ -54,7 +54,7 @@ final class ReadEvaluation {
       return new Answer.Value(null, Timestamp.ZERO);
     }
     Intent intent = turn.reader.intent(key);
-    if (intent != null && blocks(turn, intent, locks)) {
+    if (intent != null && blocks(turn, intent, get.lock())) {
       return turn.conflict(conflict(turn, Map.of(key, intent), get.lock(), get.waitPolicy()));
     }
     Version newest = locks ? turn.reader.newest(key) : null;
@@ -108,7 +108,7 @@ final class ReadEvaluation {
             turn.own(),
             turn.header().readSequence(),
             scan.overlay(),
-            intent -> blocks(turn, intent, locks),
+            intent -> blocks(turn, intent, scan.lock()),
             intent -> turn.attempt.committedValue(intent, at),
             skipped);
     ScanOutput output = ScanOutput.of(scan, programs, clock::monotonicNanos);
@@ -199,17 +199,26 @@ final class ReadEvaluation {
   }
 
   /** A locking read wants the newest state: intents above S are in its way too. */
-  private static boolean blocks(Turn turn, Intent intent, boolean locks) {
-    return locks
+  private static boolean blocks(Turn turn, Intent intent, LockStrength lock) {
+    return waitsFor(intent, lock)
         ? turn.attempt.isLive(intent, turn.own())
         : turn.attempt.hides(intent, turn.readTimestamp(), turn.own());
   }
 
   private static Turn.Conflict conflict(
       Turn turn, Map<Key, Intent> intents, LockStrength lock, WaitPolicy waitPolicy) {
-    return lock == LockStrength.NONE
-        ? Turn.Conflict.ofRead(intents, turn.readTimestamp(), waitPolicy)
-        : Turn.Conflict.ofLock(intents, lock, waitPolicy);
+    Map<Key, Intent> awaited = new LinkedHashMap<>(intents);
+    awaited.values().removeIf(intent -> !waitsFor(intent, lock));
+    if (!awaited.isEmpty()) {
+      return Turn.Conflict.ofLock(awaited, lock, waitPolicy);
+    }
+    return Turn.Conflict.ofRead(
+        intents, turn.readTimestamp(), lock == LockStrength.NONE ? waitPolicy : WaitPolicy.WAIT);
+  }
+
+  /** A lock on the key alone passes an intent that keeps the row, as a plain read does. */
+  private static boolean waitsFor(Intent intent, LockStrength lock) {
+    return lock == LockStrength.KEY_SHARED ? intent.deletes() : lock != LockStrength.NONE;
   }
 
   private static boolean isLeftOut(Turn turn, Key key, LockStrength strength) {
@@ -235,7 +244,18 @@ final class ReadEvaluation {
     if (intent != null && committed != null && committed.isAfter(turn.readTimestamp())) {
       newer = intent.transaction();
     }
+    Intent decided = committed == null ? null : intent;
+    if (strength == LockStrength.KEY_SHARED && !isDeleted(newest, decided)) {
+      newer = null;
+    }
     return new Turn.LockWish(key, strength, waitPolicy, index, newer);
+  }
+
+  private static boolean isDeleted(@Nullable Version newest, @Nullable Intent committed) {
+    if (committed != null && committed.newest() != null) {
+      return committed.deletes();
+    }
+    return newest != null && newest.value() == null;
   }
 
   private static Answer tooOld(Turn turn, Timestamp at) {

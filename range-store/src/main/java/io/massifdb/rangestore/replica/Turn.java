@@ -39,6 +39,9 @@ final class Turn {
   /** The row for whose change the batch is refused. */
   @Nullable Contention changed;
 
+  /** The row that a write program has turned out to delete. */
+  @Nullable Key deletedByProgram;
+
   private final Supplier<RangeState> state;
   private final LongRead longRead;
   private final Timestamp closed;
@@ -113,7 +116,7 @@ final class Turn {
 
     static Conflict ofWrite(Map<Key, Intent> intents) {
       return new Conflict(
-          intents, Timestamp.ZERO, WaitPolicy.WAIT, LockStrength.EXCLUSIVE, Wish.WRITE);
+          intents, Timestamp.ZERO, WaitPolicy.WAIT, LockStrength.NO_KEY_EXCLUSIVE, Wish.WRITE);
     }
 
     static Conflict ofRefresh(Map<Key, Intent> intents, Timestamp to) {

@@ -35,6 +35,7 @@ import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.program.ScanProgramEvaluator;
+import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -219,7 +220,7 @@ public final class Node implements ClusterService, AutoCloseable {
             liveTransactions,
             snapshotServer,
             settings.snapshotLease());
-    this.transactions =
+    GatewayTransactions own =
         new GatewayTransactions(
             self.id(),
             sender,
@@ -230,6 +231,8 @@ public final class Node implements ClusterService, AutoCloseable {
             new SnapshotHandover(
                 snapshots, liveTransactions.statusSource(transport, seams.clock())),
             settings.transactions());
+    own.useKeyLocksWhen(() -> clusterSettings.isActive(LockStrength.KEY_LOCKS_FORMAT));
+    this.transactions = own;
     this.catalog =
         new CatalogStore(
             self.id(),

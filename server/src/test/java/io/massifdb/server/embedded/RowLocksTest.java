@@ -215,9 +215,11 @@ class RowLocksTest {
       // The read pushes the child's commit beyond the change.
       run(parent, "UPDATE parent SET n = 1", "SELECT * FROM child");
       run(child, "COMMIT", "BEGIN ISOLATION LEVEL " + isolation, "INSERT INTO child VALUES (2)");
-      run(parent, "DELETE FROM parent WHERE id = 2");
-      assertThatThrownBy(() -> run(child, "COMMIT"))
-          .hasFieldOrPropertyWithValue("SQLState", "40001");
+      run(parent, "SET lock_timeout = '100ms'");
+      assertThatThrownBy(() -> run(parent, "DELETE FROM parent WHERE id = 2"))
+          .hasFieldOrPropertyWithValue("SQLState", "55P03");
+      run(child, "ROLLBACK");
+      run(parent, "RESET lock_timeout");
       assertThatThrownBy(() -> run(parent, "EXPLAIN ANALYZE DELETE FROM parent"))
           .hasFieldOrPropertyWithValue("SQLState", "23503");
       assertThat(numbers(parent, "SELECT id FROM child")).containsExactly(1);

@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Children are added while their parents are changed, deleted and made anew. No snapshot has an
- * orphan.
+ * Children are added while their parents are locked in all modes, changed, deleted and made anew.
+ * No snapshot has an orphan, and no change of a parent is lost.
  */
 final class ReferenceWorkload implements Workload {
   private static final int PARENTS = 3;
+  private static final List<String> MODES =
+      List.of("SHARE", "NO KEY UPDATE", "NO KEY UPDATE SKIP LOCKED", "UPDATE");
 
   private final Isolation isolation;
   private long lastChild;
@@ -23,9 +25,11 @@ final class ReferenceWorkload implements Workload {
   @Override
   public List<String> setup() {
     return List.of(
-        "CREATE TABLE IF NOT EXISTS parents (id INT PRIMARY KEY, n INT NOT NULL)",
+        "CREATE TABLE IF NOT EXISTS parents (id INT PRIMARY KEY, code INT UNIQUE,"
+            + " n INT NOT NULL, twin INT NOT NULL)",
         "CREATE TABLE IF NOT EXISTS children (id BIGINT PRIMARY KEY,"
-            + " parent INT REFERENCES parents ON DELETE CASCADE)");
+            + " parent INT REFERENCES parents ON DELETE CASCADE,"
+            + " code INT REFERENCES parents (code) ON DELETE CASCADE)");
   }
 
   @Override
@@ -51,12 +55,30 @@ final class ReferenceWorkload implements Workload {
             isolation.begin(),
             () -> {
               do {
+                if (actor.random().chance(0.3)) {
+                  lockAndCount(actor);
+                }
                 var _ =
                     actor.pipeline(
                         actor.random().chance(0.3) ? batch(actor) : List.of(change(actor)));
               } while (actor.random().chance(0.4));
               return true;
             });
+  }
+
+  /** The client computes one counter and the server its twin: a lost update would part them. */
+  private static void lockAndCount(Actor actor) {
+    int parent = actor.random().nextInt(PARENTS);
+    String rows = actor.random().chance(0.5) ? "id = $1" : "id + 0 = $1";
+    String read = "SELECT n FROM parents WHERE " + rows + " FOR ";
+    if (actor.random().chance(0.6)) {
+      var _ = actor.query(read + "KEY SHARE", parent);
+    }
+    String mode = MODES.get(actor.random().nextInt(MODES.size()));
+    for (long n : actor.column(read + mode, parent)) {
+      var _ =
+          actor.query("UPDATE parents SET n = $1, twin = twin + 1 WHERE id = $2", n + 1, parent);
+    }
   }
 
   /** Now and then with a child that another client may be adding too. */
@@ -71,12 +93,15 @@ final class ReferenceWorkload implements Workload {
 
   private Call change(Actor actor) {
     int parent = actor.random().nextInt(PARENTS);
-    return switch (actor.random().nextInt(6)) {
+    return switch (actor.random().nextInt(8)) {
       case 0 -> Call.of("DELETE FROM parents WHERE id = $1", parent);
       case 1, 2 ->
           Call.of(
-              "INSERT INTO parents VALUES ($1, 0) ON CONFLICT (id) DO UPDATE SET n = parents.n + 1",
+              "INSERT INTO parents VALUES ($1, $1, 0, 0) ON CONFLICT (id)"
+                  + " DO UPDATE SET n = parents.n + 1, twin = parents.twin + 1",
               parent);
+      case 3 -> Call.of("UPDATE parents SET code = -code WHERE id = $1", parent);
+      case 4 -> Call.of("INSERT INTO children VALUES ($1, NULL, $2)", ++lastChild, parent);
       default -> Call.of("INSERT INTO children VALUES ($1, $2)", ++lastChild, parent);
     };
   }
@@ -85,13 +110,17 @@ final class ReferenceWorkload implements Workload {
   public boolean finish(Actor actor) {
     return actor.alone(
             ReferenceWorkload::expectNone,
-            "SELECT * FROM children WHERE NOT EXISTS (SELECT FROM parents p WHERE p.id = parent)")
+            """
+            SELECT 'orphan', id FROM children c WHERE NOT EXISTS
+              (SELECT FROM parents p WHERE p.id = c.parent OR p.code = c.code)
+            UNION ALL SELECT 'lost update', id FROM parents WHERE n <> twin\
+            """)
         == Fate.COMMITTED;
   }
 
-  private static void expectNone(Connection.Answer orphans) {
-    if (!orphans.rows().isEmpty()) {
-      throw new InvariantViolation("children without a parent: " + orphans.rows());
+  private static void expectNone(Connection.Answer flaws) {
+    if (!flaws.rows().isEmpty()) {
+      throw new InvariantViolation("rows that must not be: " + flaws.rows());
     }
   }
 

@@ -14,6 +14,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.ArrayDeque;
@@ -71,6 +72,11 @@ public final class ReferentialActions {
 
   /** Does what the events of a finished statement ask for, to the end, and uses them up. */
   public void run(ReferenceEvents events) {
+    if (Work.waits().hasWaitedForRow()
+        && (events.has(KeyEvents.Kind.DELETED) || events.has(KeyEvents.Kind.UPDATED))) {
+      // The holder may have added a child: better 23503 now than 40001 at the commit.
+      transaction.open().catchUp();
+    }
     queue.addAll(events.takeParts());
     hasParts = !queue.isEmpty();
     queue.add(events); // what the actions cause comes after all parts

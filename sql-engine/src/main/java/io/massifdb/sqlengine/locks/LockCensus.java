@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.locks;
 
 import io.massifdb.kvapi.KeyLock;
+import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.sqlengine.backend.NodeQuestions;
 import io.massifdb.sqlengine.backend.SessionReport;
@@ -90,7 +91,7 @@ public final class LockCensus {
   private static void write(KeyLock lock, DataOutputStream out) throws IOException {
     Wire.writeTransaction(lock.transaction(), out);
     Wire.writeKey(lock.key(), out);
-    out.writeBoolean(lock.shared());
+    out.writeByte(mode(lock.strength()));
     Wire.writeList(lock.blockers(), out, Wire::writeTransaction);
     out.writeLong(lock.sinceMillis());
   }
@@ -99,8 +100,25 @@ public final class LockCensus {
     return new KeyLock(
         Wire.readTransaction(in),
         Wire.readKey(in),
-        in.readBoolean(),
+        strength(in.readByte()),
         Wire.readList(in, Wire::readTransaction),
         in.readLong());
+  }
+
+  /** A node before format version 6 reads the byte as whether the lock is shared. */
+  private static int mode(LockStrength strength) {
+    return switch (strength) {
+      case NO_KEY_EXCLUSIVE, EXCLUSIVE -> 0;
+      case NONE, SPECULATIVE, SHARED -> 1;
+      case KEY_SHARED -> 2;
+    };
+  }
+
+  private static LockStrength strength(int mode) {
+    return switch (mode) {
+      case 0 -> LockStrength.EXCLUSIVE;
+      case 2 -> LockStrength.KEY_SHARED;
+      default -> LockStrength.SHARED;
+    };
   }
 }

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.locks;
 
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.KeyLock;
+import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.TableWait;
 import io.massifdb.kvapi.admission.WaitAccount;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockGraph {
   static final String SHARE = "ShareLock";
+  private static final String KEY_SHARE = "AccessShareLock";
   private static final String EXCLUSIVE = "ExclusiveLock";
   private static final long XID_MASK = 0xFFFF_FFFFL;
 
@@ -116,7 +118,7 @@ final class LockGraph {
           ? new KeyLock(
               queue.transaction(),
               queue.key(),
-              queue.shared(),
+              queue.strength(),
               queue.blockers(),
               earlier.sinceMillis())
           : queue;
@@ -130,7 +132,12 @@ final class LockGraph {
             .orElse(null);
     return holder == null || own == null
         ? null
-        : new KeyLock(own, last.key(), last.shared(), List.of(holder), earlier.sinceMillis());
+        : new KeyLock(
+            own,
+            last.key(),
+            last.shared() ? LockStrength.SHARED : LockStrength.EXCLUSIVE,
+            List.of(holder),
+            earlier.sinceMillis());
   }
 
   private Blocked onKey(KeyLock queue) {
@@ -156,7 +163,11 @@ final class LockGraph {
   }
 
   private static String mode(KeyLock lock) {
-    return lock.shared() ? SHARE : EXCLUSIVE;
+    return switch (lock.strength()) {
+      case KEY_SHARED -> KEY_SHARE;
+      case NONE, SPECULATIVE, SHARED -> SHARE;
+      case NO_KEY_EXCLUSIVE, EXCLUSIVE -> EXCLUSIVE;
+    };
   }
 
   // ---- what the views show

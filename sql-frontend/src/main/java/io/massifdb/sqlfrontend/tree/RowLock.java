@@ -5,8 +5,10 @@ import java.util.List;
 
 /// How the rows of a table reference are locked: FOR UPDATE and its kin.
 public record RowLock(Strength strength, Wait waiting) {
-  /// Of the rows that a statement changes.
-  public static final RowLock OF_CHANGE = new RowLock(Strength.UPDATE, Wait.BLOCK);
+  /// A row whose key turns out to change is locked again, more strongly.
+  public static final RowLock OF_UPDATE = new RowLock(Strength.NO_KEY_UPDATE, Wait.BLOCK);
+
+  public static final RowLock OF_DELETE = new RowLock(Strength.UPDATE, Wait.BLOCK);
 
   /// The weakest first.
   public enum Strength {

@@ -134,12 +134,13 @@ final class DmlTarget {
   }
 
   /// The rows that are there, each locked as it is read.
-  Row scan() {
+  Row scan(boolean deletes) {
     if (table.isView()) {
       return row(Relations.rowsOf(table, Scope.root(binding, access)), alias, scope);
     }
     TableScan scan = Scans.of(binding.cluster(), schema, table);
-    return row(new LockingScan(scan, RowLock.OF_CHANGE), alias, scope);
+    return row(
+        new LockingScan(scan, deletes ? RowLock.OF_DELETE : RowLock.OF_UPDATE), alias, scope);
   }
 
   /// A row that the executor supplies.

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
@@ -80,7 +81,9 @@ final class MergeBinder {
   }
 
   BoundStatement bind() {
-    Source old = target.visible(target.scan(), Policy.Command.SELECT);
+    boolean deletes =
+        Each.any(merge.clauses(), it -> it.action() instanceof Statement.MergeAction.Delete);
+    Source old = target.visible(target.scan(deletes), Policy.Command.SELECT);
     oldRow = old.rows().columns();
     Source source = new FromBinder(scope).bind(null, List.of(merge.source()));
     Namespace both = source.names().plus(old.names());

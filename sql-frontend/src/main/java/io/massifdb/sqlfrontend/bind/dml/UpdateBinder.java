@@ -36,7 +36,7 @@ final class UpdateBinder {
       @Nullable Expr where,
       Scope own) {
     this.target = new DmlTarget(change.table(), change.alias(), verb, own);
-    DmlTarget.Row row = target.scan();
+    DmlTarget.Row row = target.scan(change instanceof Statement.Delete);
     Source from =
         new FromBinder(own)
             .bind(

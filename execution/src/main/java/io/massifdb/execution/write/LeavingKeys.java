@@ -1,0 +1,74 @@
+package io.massifdb.execution.write;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.DataAccess;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.Locking;
+import io.massifdb.planner.plan.ReferencedKey;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Locks exclusively the keys that a statement takes away, so that it waits for those who hold them
+/// FOR KEY SHARE. An update has locked its row only against writers, and the check of a foreign key
+/// locks the entry of the index that it refers to.
+final class LeavingKeys {
+  private final IndexLayout primary;
+  private final DataAccess data;
+
+  /// The indexes that a foreign key could refer to.
+  private final List<IndexLayout> unique;
+
+  /// The secondary ones among them that a foreign key does refer to.
+  private final List<IndexLayout> referenced;
+
+  private final Set<Key> keys = new TreeSet<>();
+
+  LeavingKeys(TableLayout table, List<ReferencedKey> references, DataAccess data) {
+    this.primary = table.primary();
+    this.data = data;
+    this.unique =
+        Each.filter(
+            table.indexes(), it -> it.unique() && it.state().isPublic() && it.condition() < 0);
+    this.referenced =
+        Each.filter(
+            unique,
+            index ->
+                !index.primary()
+                    && Each.any(references, key -> key.columns().containsAll(index.keyOrdinals())));
+  }
+
+  void updated(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    for (IndexLayout index : unique) {
+      if (!Each.all(index.keyOrdinals(), i -> Objects.deepEquals(oldRow[i], newRow[i]))) {
+        keys.add(primary.key(oldRow));
+        if (referenced.contains(index)) {
+          addEntry(index, oldRow);
+        }
+      }
+    }
+  }
+
+  /// The row itself is locked already.
+  void deleted(@Nullable Object[] row) {
+    referenced.forEach(index -> addEntry(index, row));
+  }
+
+  private void addEntry(IndexLayout index, @Nullable Object[] row) {
+    if (index.mayConflict(row)) {
+      keys.add(index.key(row));
+    }
+  }
+
+  /// One round for the rows since the last call.
+  void lock() {
+    if (!keys.isEmpty()) {
+      var _ = data.check(List.copyOf(keys), Locking.EXCLUSIVE);
+      keys.clear();
+    }
+  }
+}
