@@ -9,6 +9,7 @@ import io.massifdb.expression.type.TypeKind;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Two terms for a point, box, polygon or circle: the [Extent] of its bounding box along each axis.
 final class ShapeTerms implements TermScheme {
@@ -19,6 +20,10 @@ final class ShapeTerms implements TermScheme {
   private static final Set<String> OPERATORS =
       Set.of(
           "&&", "@>", "<@", "~=", "<<", ">>", "&<", "&>", "<<|", "|>>", "&<|", "|&>", "<^", ">^");
+
+  /// From ten metres in degrees to the size of the earth in centimetres.
+  private static final List<Double> RADII =
+      Stream.iterate(1e-4, it -> it < 1e10, it -> 4 * it).toList();
 
   @Override
   public void terms(Object value, SqlType type, Consumer<byte[]> terms) {
@@ -56,5 +61,21 @@ final class ShapeTerms implements TermScheme {
       case "|>>", "|&>", ">^" -> y.andAfter().overlapping(Y);
       default -> TermQuery.and(List.of(x.overlapping(X), y.overlapping(Y)));
     };
+  }
+
+  @Override
+  public List<Double> radii(Operator distance) {
+    return distance.name().equals("<->") && BOUNDED.contains(distance.operand().kind())
+        ? RADII
+        : List.of();
+  }
+
+  @Override
+  public TermQuery within(Operator distance, Object operand, double radius) {
+    Box box = Shapes.bounds(operand, distance.operand().kind());
+    return TermQuery.and(
+        List.of(
+            extent(box.xLow() - radius, box.xHigh() + radius, false).overlapping(X),
+            extent(box.yLow() - radius, box.yHigh() + radius, false).overlapping(Y)));
   }
 }

@@ -2,6 +2,7 @@ package io.massifdb.expression.inverted;
 
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
+import java.util.List;
 import java.util.function.Consumer;
 
 /// Takes the values of a type apart into *terms*, strings of bytes under which an inverted index
@@ -21,6 +22,17 @@ public interface TermScheme {
   /// The query for a supported operator whose other argument is not NULL.
   TermQuery query(Operator operator, Object operand, EvaluationContext context);
 
+  /// The growing distances within which the nearest rows are looked for; none unless the operator
+  /// is a distance that [#within] knows.
+  default List<Double> radii(Operator distance) {
+    return List.of();
+  }
+
+  /// The query for `distance <= radius`.
+  default TermQuery within(Operator distance, Object operand, double radius) {
+    return TermQuery.ALL;
+  }
+
   /// An operator between an indexed column and an operand.
   ///
   /// @param columnFirst whether the column is the left argument
@@ -32,7 +44,7 @@ public interface TermScheme {
         return name;
       }
       return switch (name) {
-        case "=", "<>", "&&", "@@", "@@@", "%", "-|-", "~=" -> name;
+        case "=", "<>", "&&", "@@", "@@@", "%", "-|-", "~=", "<->" -> name;
         case "@>" -> "<@";
         case "<@" -> "@>";
         case "<" -> ">";
@@ -47,6 +59,8 @@ public interface TermScheme {
         case "%>" -> "<%";
         case "<<%" -> "%>>";
         case "%>>" -> "<<%";
+        case "<<->" -> "<->>";
+        case "<<<->" -> "<->>>";
         default -> "reversed " + name;
       };
     }

@@ -153,7 +153,11 @@ public final class AccessPaths {
       return first.limited(ordered);
     }
     if (!read.locking().locks()) {
-      return first.over(wide.output()::indexOf).of(whole.plan());
+      PhysicalPlan nearest =
+          indexScans
+              ? NearestPaths.plan(wide, first, rows, whole.cost() + rows * SORT_COST, estimator)
+              : null;
+      return first.over(wide.output()::indexOf).of(nearest == null ? whole.plan() : nearest);
     }
     Read keys = read.keysWhere(read.conjuncts()).with(first.columns());
     PhysicalPlan sorted = first.over(keys.output()::indexOf).sorted(plan(keys).plan());

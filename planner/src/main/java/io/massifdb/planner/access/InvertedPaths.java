@@ -72,14 +72,21 @@ public final class InvertedPaths {
   }
 
   private static @Nullable InvertedPaths of(Read read, CardinalityEstimator estimator) {
-    List<IndexLayout> indexes =
-        Each.filter(
-            read.table().secondaries(),
-            index ->
-                index.inverted() != null
-                    && index.state().isPublic()
-                    && AccessPaths.applies(read, index));
+    List<IndexLayout> indexes = usable(read);
     return indexes.isEmpty() ? null : new InvertedPaths(read, estimator, indexes);
+  }
+
+  static List<IndexLayout> usable(Read read) {
+    return Each.filter(
+        read.table().secondaries(),
+        index ->
+            index.inverted() != null
+                && index.state().isPublic()
+                && AccessPaths.applies(read, index));
+  }
+
+  static List<String> names(Read read) {
+    return Each.map(read.table().columns(), TableColumn::name);
   }
 
   private @Nullable Planned plan(List<Expression> conditions) {
@@ -91,11 +98,13 @@ public final class InvertedPaths {
     double rows =
         Math.max(1, found.share() * estimator.spanRows(read.table().primary(), SpanTemplate.ALL));
     Expression shown = Objects.requireNonNull(ExpressionTree.and(used));
-    List<String> names = Each.map(read.table().columns(), TableColumn::name);
+
     PhysicalPlan plan =
         TableReads.through(
             read,
-            table -> new PhysicalPlan.InvertedScan(table, found.condition(), shown, names, rows));
+            table ->
+                new PhysicalPlan.InvertedScan(
+                    table, found.condition(), shown, names(read), rows, null));
     return new Planned(plan, JoinCosts.REQUEST + rows * (1 + JoinCosts.SEEK));
   }
 
@@ -202,7 +211,7 @@ public final class InvertedPaths {
   }
 
   /// Without a cast that changes neither a value nor how it compares.
-  private static Expression withoutRelabeling(Expression value) {
+  static Expression withoutRelabeling(Expression value) {
     if (value instanceof Expression.Cast cast) {
       SqlType from = cast.operand().type().withoutModifiers();
       SqlType to = cast.type();

@@ -167,7 +167,11 @@ final class ExplainTree {
         addLock(found, scan.locking().locks());
       }
       case PhysicalPlan.InvertedScan scan -> {
-        add(found, "Index Cond", scan.shown(), scan.names());
+        add(
+            found,
+            scan.nearest() == null ? "Index Cond" : "Nearest By",
+            scan.shown(),
+            scan.names());
         add(
             found,
             "Filter",

@@ -68,8 +68,14 @@ public sealed interface PhysicalPlan {
   /// @param table that scan, without locks and without a limit
   /// @param shown the conditions behind `terms`, over the columns that `names` lists
   /// @param rows how many the indexes are taken to find
+  /// @param nearest null when all rows are wanted
   record InvertedScan(
-      IndexScan table, TermCondition terms, Expression shown, List<String> names, double rows)
+      IndexScan table,
+      TermCondition terms,
+      Expression shown,
+      List<String> names,
+      double rows,
+      @Nullable Nearest nearest)
       implements Leaf {
     @Override
     public List<OutputColumn> columns() {

@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -75,6 +76,27 @@ class InvertedIndexTest {
           assertThat(count.getInt(1)).isEqualTo(run % 2 == 0 ? 1 : 3000);
         }
       }
+    }
+  }
+
+  @Test
+  void theNearestRowsAreFoundThroughTheIndex() throws SQLException {
+    run(
+        one,
+        "CREATE TABLE t (id int PRIMARY KEY, p point)",
+        "INSERT INTO t SELECT i, CASE WHEN i > 2 THEN point(i * 37 % 101, i * 53 % 103) END FROM"
+            + " generate_series(1, 10000) i",
+        "CREATE INDEX t_p ON t USING gist (p)",
+        "ANALYZE t");
+    for (String search :
+        List.of(
+            "ORDER BY p <-> '(50,50)', id LIMIT 7",
+            "WHERE id % 2 = 0 OR id > 9 ORDER BY point '(-900,3)' <-> p, id DESC LIMIT 3 OFFSET 2",
+            "ORDER BY p <-> '(1e30,0)', id LIMIT 2")) {
+      String query = "SELECT id FROM t " + search;
+      assertThat(rows(one, "EXPLAIN " + query)).anyMatch(line -> line.contains("Nearest By"));
+      run(other, "SET enable_indexscan = off");
+      assertThat(rows(one, query)).isNotEmpty().isEqualTo(rows(other, query));
     }
   }
 

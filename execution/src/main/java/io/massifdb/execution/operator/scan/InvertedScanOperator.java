@@ -3,16 +3,20 @@ package io.massifdb.execution.operator.scan;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.InvertedLayout;
 import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
 import io.massifdb.expression.inverted.TermQuery;
+import io.massifdb.expression.inverted.TermScheme;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.planner.plan.Nearest;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.TermCondition;
 import java.util.ArrayList;
@@ -53,7 +57,50 @@ public final class InvertedScanOperator implements Operator {
 
   @Override
   public void open() {
-    TermQuery query = query(plan.terms());
+    Nearest nearest = plan.nearest();
+    open(
+        nearest == null
+            ? query(plan.terms())
+            : around(nearest, (TermCondition.Match) plan.terms()));
+  }
+
+  /// The query of the least radius that holds enough rows. All rows beyond it come after these.
+  private TermQuery around(Nearest nearest, TermCondition.Match match) {
+    Object operand = Evaluator.evaluateConstant(match.operand(), scope);
+    if (operand == null
+        || !(Evaluator.evaluateConstant(nearest.count(), scope) instanceof Long count)) {
+      return TermQuery.ALL;
+    }
+    Expressions distance = new Expressions(List.of(nearest.distance()));
+    TermScheme scheme = match.part().scheme();
+    for (double radius : scheme.radii(match.operator())) {
+      TermQuery query =
+          match.layout().overKeys(match.place(), scheme.within(match.operator(), operand, radius));
+      if (query.equals(TermQuery.ALL) || findsEnough(query, distance, radius, count)) {
+        return query;
+      }
+    }
+    return TermQuery.ALL;
+  }
+
+  private boolean findsEnough(TermQuery query, Expressions distance, double radius, long count) {
+    long near = 0;
+    try {
+      open(query);
+      for (Batch rows = next(1); rows != null; rows = near < count ? next(1) : null) {
+        Vector distances = distance.evaluate(rows, scope)[0];
+        for (int i = 0; i < rows.size(); i++) {
+          near +=
+              distances.get(rows.row(i)) instanceof Number it && it.doubleValue() <= radius ? 1 : 0;
+        }
+      }
+    } finally {
+      close();
+    }
+    return near >= count;
+  }
+
+  private void open(TermQuery query) {
     if (query.equals(TermQuery.ALL)) {
       wholeTable = new ScanOperator(plan.table(), context.data(), scope);
       wholeTable.open();

@@ -1,0 +1,92 @@
+package io.massifdb.planner.access;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.InvertedLayout;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.inverted.TermScheme;
+import io.massifdb.planner.access.AccessPaths.Read;
+import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.cost.JoinCosts;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.Nearest;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.SpanTemplate;
+import io.massifdb.planner.plan.TermCondition;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The way to the first rows of `ORDER BY column <-> operand` through an inverted index.
+final class NearestPaths {
+  /// The rounds of a search, and the entries that it reads beyond those of its rows.
+  private static final double SEARCH_COST = 50 * JoinCosts.REQUEST;
+
+  /// The last radius holds about so many times the rows that are needed.
+  private static final double EXCESS = 10;
+
+  private NearestPaths() {}
+
+  /// Rows in no order, among which are the first ones; null when no index finds them for that cost.
+  ///
+  /// @param read whose output has the columns of the order
+  /// @param rows that pass its conditions
+  static @Nullable PhysicalPlan plan(
+      Read read, FirstRows first, double rows, double costMax, CardinalityEstimator estimator) {
+    FirstRows.Key key = first.keys().getFirst();
+    TermCondition.Match match =
+        key.descending() || key.nullsFirst() ? null : match(read, key.value());
+    if (match == null) {
+      return null;
+    }
+    // The search counts rows, so it must know every condition and may ask each several times.
+    Expression count = first.fromStart().limit();
+    if (read.locking().locks()
+        || ExpressionTree.isVolatile(count)
+        || Each.any(
+            read.conjuncts(),
+            it -> !ExpressionTree.isPushable(it) || ExpressionTree.isVolatile(it))) {
+      return null;
+    }
+    double found = EXCESS * first.count();
+    double fetched =
+        found * estimator.spanRows(read.table().primary(), SpanTemplate.ALL) / Math.max(1, rows);
+    if (SEARCH_COST + fetched * (1 + JoinCosts.SEEK) >= costMax) {
+      return null;
+    }
+    Nearest nearest =
+        new Nearest(ExpressionTree.mapColumns(key.value(), read.output()::indexOf), count);
+    return TableReads.through(
+        read,
+        table ->
+            new PhysicalPlan.InvertedScan(
+                table, match, key.value(), InvertedPaths.names(read), found, nearest));
+  }
+
+  private static TermCondition.@Nullable Match match(Read read, Expression distance) {
+    if (!(distance instanceof Expression.Call call) || call.arguments().size() != 2) {
+      return null;
+    }
+    boolean columnFirst = ExpressionTree.hasColumns(call.arguments().getFirst());
+    Expression indexed = InvertedPaths.withoutRelabeling(call.arguments().get(columnFirst ? 0 : 1));
+    Expression operand = call.arguments().get(columnFirst ? 1 : 0);
+    if (!(indexed instanceof Expression.Column column)
+        || ExpressionTree.hasColumns(operand)
+        || ExpressionTree.isVolatile(operand)) {
+      return null;
+    }
+    for (IndexLayout index : InvertedPaths.usable(read)) {
+      List<InvertedLayout.Part> parts = Objects.requireNonNull(index.inverted()).parts();
+      for (int place = 0; place < parts.size(); place++) {
+        InvertedLayout.Part part = parts.get(place);
+        TermScheme.Operator operator =
+            new TermScheme.Operator(
+                call.function().name(), part.type(), operand.type(), columnFirst);
+        if (part.ordinal() == column.index() && !part.scheme().radii(operator).isEmpty()) {
+          return new TermCondition.Match(index, place, operator, operand, false);
+        }
+      }
+    }
+    return null;
+  }
+}
