@@ -8,6 +8,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
@@ -23,8 +24,8 @@ import java.util.TreeSet;
 
 /**
  * Decides which objects of a backup get new ids, and which are stood for by the objects of the same
- * names in this cluster: roles, and for tables their database, schemas and types. A cluster's
- * restore keeps the ids of the first databases, since sessions are connected to them.
+ * names in this cluster: roles, and for tables their database, schemas, types and routines. A
+ * cluster's restore keeps the ids of the first databases, since sessions are connected to them.
  */
 public final class IdAssignment {
   private final Selection selection;
@@ -113,6 +114,12 @@ public final class IdAssignment {
           target
               .relation(present.id(), schema.name(), relation.name())
               .ifPresent(it -> bind(relation, it));
+        }
+        for (RoutineDescriptor routine : source.routinesIn(schema.id())) {
+          target.routines(present.id(), schema.name(), routine.name()).stream()
+              .filter(it -> it.signature().equals(routine.signature()))
+              .findFirst()
+              .ifPresent(it -> existing.put(routine.id(), it.id()));
         }
       }
     }

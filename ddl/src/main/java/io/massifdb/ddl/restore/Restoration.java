@@ -12,8 +12,11 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.routine.RoutineOptions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.EnumType;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -97,6 +100,7 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
         }
       }
       case TypeDescriptor type -> requireSame(type, target);
+      case RoutineDescriptor routine -> requireSame(routine, target);
       default -> throw new AssertionError("nothing stands for " + old.name());
     }
   }
@@ -126,6 +130,26 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
     }
   }
 
+  /** Restored indexes and generated columns hold what an immutable function has computed. */
+  private static void requireSame(RoutineDescriptor wanted, CatalogSnapshot target) {
+    RoutineDescriptor present =
+        target
+            .routine(wanted.id())
+            .orElseThrow(() -> gone(SqlState.UNDEFINED_FUNCTION, "function", wanted.name()));
+    boolean immutable = wanted.options().volatility() == RoutineOptions.Volatility.IMMUTABLE;
+    if (present.kind() != wanted.kind()
+        || present.returnsSet() != wanted.returnsSet()
+        || present.result().catalogOid() != wanted.result().catalogOid()
+        || !CatalogRoutines.areSame(present.inputTypes(), wanted.inputTypes())
+        || (immutable && !present.body().source().equals(wanted.body().source()))) {
+      throw new SqlException(
+          SqlState.DUPLICATE_FUNCTION,
+          "function " + wanted.signature() + " already exists with another definition",
+          null,
+          "Restore into another database WITH into_db.");
+    }
+  }
+
   private static SqlException gone(SqlState state, String kind, String name) {
     return new SqlException(state, kind + " \"" + name + "\" was dropped during the restore");
   }
@@ -143,7 +167,16 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
       throw new SqlException(
           SqlState.DUPLICATE_SCHEMA, "schema \"" + schema.name() + "\" already exists");
     }
-    if (added instanceof Relation relation && !(added instanceof RoutineDescriptor)) {
+    if (added instanceof RoutineDescriptor routine) {
+      if (Each.any(
+          catalog.routinesIn(routine.schemaId()),
+          it ->
+              it.name().equals(routine.name())
+                  && CatalogRoutines.areSame(it.inputTypes(), routine.inputTypes()))) {
+        throw new SqlException(
+            SqlState.DUPLICATE_FUNCTION, "function " + routine.signature() + " already exists");
+      }
+    } else if (added instanceof Relation relation) {
       requireFree(relation, relation.name(), catalog);
     }
     if (added instanceof TableDescriptor table) {

@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
@@ -26,8 +27,8 @@ import java.util.function.LongPredicate;
 
 /**
  * The objects that a restore takes out of a backup's catalog, under their old ids. Tables bring
- * their types and the sequences that they own. Databases and schemas are listed for every relation,
- * also where the restore only adds to existing ones.
+ * their types, their routines and the sequences that they own. Databases and schemas are listed for
+ * every relation, also where the restore only adds to existing ones.
  *
  * @param source the backup's whole catalog
  * @param remarks what was left out, for the user
@@ -50,7 +51,7 @@ public record Selection(
       }
     }
     if (request.isOfTables()) {
-      List.copyOf(relations.values()).forEach(it -> addTypes(it, source, relations));
+      List.copyOf(relations.values()).forEach(it -> addNeeded(it, source, relations));
     }
     new MissingObjects(source, request, relations, remarks).settle();
 
@@ -100,7 +101,7 @@ public record Selection(
     return table.withIndexes(table.publicIndexes());
   }
 
-  private static void addTypes(Relation user, CatalogSnapshot source, Map<Long, Relation> into) {
+  private static void addNeeded(Relation user, CatalogSnapshot source, Map<Long, Relation> into) {
     Set<Long> used = new TreeSet<>();
     if (user instanceof TableDescriptor table) {
       for (ColumnDescriptor column : table.columns()) {
@@ -115,10 +116,11 @@ public record Selection(
       definition.references().forEach(it -> used.add(it.objectId()));
     }
     for (long id : used) {
-      if (source.relation(id).orElse(null) instanceof TypeDescriptor type
-          && !isTemporary(type.schemaId(), source)
-          && into.putIfAbsent(id, type) == null) {
-        addTypes(type, source, into);
+      Relation needed = source.relation(id).orElse(null);
+      if ((needed instanceof TypeDescriptor || needed instanceof RoutineDescriptor)
+          && !isTemporary(needed.schemaId(), source)
+          && into.putIfAbsent(id, needed) == null) {
+        addNeeded(needed, source, into);
       }
     }
   }

@@ -31,6 +31,8 @@ final class TypeParts {
     TypeKind kind = type.kind();
     return kind == TypeKind.REGCLASS
         || kind == TypeKind.REGTYPE
+        || kind == TypeKind.REGPROC
+        || kind == TypeKind.REGPROCEDURE
         || kind == TypeKind.REGROLE
         || kind == TypeKind.REGNAMESPACE;
   }

@@ -140,7 +140,7 @@ final class AggregateDefinition {
     return new Found(
         new Support(0, simple),
         polymorphic ? builtIn.function().result() : builtIn.result(),
-        builtIn.function().isStrict());
+        OperatorFunctions.isStrict(builtIn.function()));
   }
 
   private static boolean fit(List<SqlType> declared, List<SqlType> given) {

@@ -1,27 +1,54 @@
 package io.massifdb.expression.function;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// PostgreSQL's names for the functions behind arithmetic operators, such as `int4pl`, by which
-/// definitions of aggregates name them.
+/// PostgreSQL's names for the functions behind operators, such as `int4pl`, by which definitions of
+/// aggregates name them.
 
 public final class OperatorFunctions {
   private static final Pattern NAME =
-      Pattern.compile("(?:int[248]{1,2}|float[48]{1,2}|numeric_|interval_)([a-z]+)");
+      Pattern.compile(
+          "(?:int[248]{1,2}|float[48]{1,2}|numeric_|interval_|text_|date_|timestamp_|timestamptz_)([a-z]+)");
   private static final Map<String, String> ENTRIES =
       Map.of(
-          "pl", "+", "add", "+", "mi", "-", "sub", "-", "mul", "*", "div", "/", "and", "&", "or",
-          "|");
+          "pl",
+          "+",
+          "add",
+          "+",
+          "mi",
+          "-",
+          "sub",
+          "-",
+          "mul",
+          "*",
+          "div",
+          "/",
+          "and",
+          "&",
+          "or",
+          "|",
+          "larger",
+          "greatest",
+          "smaller",
+          "least");
+  private static final Set<String> CONCATENATIONS =
+      Set.of("textcat", "byteacat", "jsonb_concat", "tsvector_concat");
 
   private OperatorFunctions() {}
+
+  /// `int4larger` and its siblings are, though `greatest` is not.
+  public static boolean isStrict(Function entry) {
+    return entry.isStrict() || entry.name().equals("greatest") || entry.name().equals("least");
+  }
 
   /// The name under which the library has a function.
   public static String entry(String function) {
     Matcher name = NAME.matcher(function);
     return name.matches()
         ? ENTRIES.getOrDefault(name.group(1), function)
-        : function.equals("textcat") ? "||" : function;
+        : CONCATENATIONS.contains(function) ? "||" : function;
   }
 }

@@ -136,6 +136,35 @@ class RestoreTest {
   }
 
   @Test
+  void routinesComeWithTheirDatabaseAndTheirTables() throws SQLException {
+    run(
+        session,
+        "CREATE TABLE t (id int PRIMARY KEY, name text, caller regproc)",
+        "CREATE FUNCTION folded(text) RETURNS text IMMUTABLE RETURN (SELECT lower($1))",
+        "CREATE FUNCTION named(n text = folded('A')) RETURNS SETOF t BEGIN ATOMIC SELECT * FROM t"
+            + " WHERE folded(name) = n; END",
+        "CREATE FUNCTION both_of(text, text) RETURNS text RETURN $1 || $2",
+        "CREATE AGGREGATE joined(text) (sfunc = both_of, stype = text, initcond = '', finalfunc ="
+            + " folded)",
+        "CREATE UNIQUE INDEX ON t (folded(name))",
+        "INSERT INTO t VALUES (1, 'A', 'folded')");
+    backUp("");
+    run(session, "RESTORE DATABASE " + database + latest + " WITH new_db_name = 'with_routines'");
+    try (Connection copy = CLUSTER.connect(1, "massif", "with_routines")) {
+      run(copy, "ALTER FUNCTION folded RENAME TO low");
+      assertThat(rows(copy, "SELECT joined(name || caller::text) FROM named()"))
+          .containsExactly("alow");
+    }
+
+    String table = "RESTORE TABLE t" + latest;
+    run(session, "DROP TABLE t CASCADE", table, "DROP TABLE t");
+    run(session, "CREATE OR REPLACE FUNCTION folded(text) RETURNS text IMMUTABLE RETURN $1");
+    refused("42723", "folded(text) already exists with another definition", table);
+    run(session, "DROP FUNCTION folded CASCADE", table);
+    refused("23505", "t_folded_idx", "INSERT INTO t VALUES (2, 'a')");
+  }
+
+  @Test
   void aTableNeedsWhatItRefersTo() throws SQLException {
     run(
         session,

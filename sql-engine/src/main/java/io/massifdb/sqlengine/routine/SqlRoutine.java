@@ -83,7 +83,7 @@ final class SqlRoutine implements CompiledRoutine {
   public @Nullable Object call(@Nullable Object[] arguments) {
     List<@Nullable Object> first = new ArrayList<>(1);
     runAll(arguments, first::add, false);
-    return result.kind() == TypeKind.VOID ? "" : first.isEmpty() ? null : first.getFirst();
+    return first.isEmpty() ? null : first.getFirst();
   }
 
   @Override

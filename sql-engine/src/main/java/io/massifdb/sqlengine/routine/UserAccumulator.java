@@ -87,7 +87,7 @@ final class UserAccumulator implements Accumulator {
         FunctionLibrary.resolveOrThrow(OperatorFunctions.entry(function.name()), site.arguments());
     return new Step(
         (Function.Scalar) builtIn.function().implementation(),
-        builtIn.function().isStrict(),
+        OperatorFunctions.isStrict(builtIn.function()),
         site.arguments(),
         new CallSite(site.context(), builtIn.arguments(), builtIn.result()));
   }

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.AnonymousBlock;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.parser.SqlParserPos;
 
 /// CREATE, ALTER, DROP and COMMENT ON of functions, procedures and aggregates, and CALL.
 final class RoutineParser {
@@ -239,8 +241,24 @@ final class RoutineParser {
       SqlToken word = in.next();
       boolean given = in.accept(EQ);
       switch (word.value) {
-        case "sfunc", "finalfunc", "combinefunc" -> functions.put(word.value, statements.name());
+        case "sfunc", "finalfunc", "combinefunc" -> functions.put(word.value, supportFunction());
         case "stype" -> state = signatures.type();
+        case "sortop",
+            "sspace",
+            "finalfunc_modify",
+            "serialfunc",
+            "deserialfunc",
+            "msfunc",
+            "minvfunc",
+            "mstype",
+            "msspace",
+            "mfinalfunc",
+            "mfinalfunc_extra",
+            "mfinalfunc_modify",
+            "minitcond" -> {
+          statements.ignored.add(Ignored.AGGREGATE_OPTION.of(word.value.toUpperCase(Locale.ROOT)));
+          skipValue();
+        }
         case "basetype" -> parameters.add(new Parameter("", null, signatures.type(), null));
         case "initcond", "parallel", "finalfunc_extra" ->
             put(word.value, given ? statements.optionValue() : "true", word);
@@ -251,6 +269,24 @@ final class RoutineParser {
     } while (in.accept(COMMA));
     in.expect(RPAREN);
     return new RoutineChange.CreateAggregate(orReplace, name, parameters, state, functions, values);
+  }
+
+  /// Scripts also give it as a string, or with its types.
+  private SqlIdentifier supportFunction() throws ParseException {
+    SqlIdentifier name =
+        in.peek(1).image.startsWith("'")
+            ? new SqlIdentifier(statements.string(), SqlParserPos.ZERO)
+            : statements.name();
+    if (in.at(LPAREN)) {
+      var _ = signatures.parameters();
+    }
+    return name;
+  }
+
+  private void skipValue() {
+    for (int depth = 0; !in.at(EOF) && (depth > 0 || !(in.at(COMMA) || in.at(RPAREN))); in.next()) {
+      depth += in.at(LPAREN) ? 1 : in.at(RPAREN) ? -1 : 0;
+    }
   }
 
   /// From the name on.
