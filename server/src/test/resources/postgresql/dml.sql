@@ -79,9 +79,6 @@ SELECT * FROM cur ORDER BY id;
 BEGIN;
 DECLARE c1 CURSOR FOR SELECT * FROM cur ORDER BY id FOR UPDATE;
 FETCH 1 FROM c1;
--- differs: not supported yet
 UPDATE cur SET v = -1 WHERE CURRENT OF c1;
--- differs: not supported yet
 COMMIT;
--- differs: not supported yet
 SELECT * FROM cur ORDER BY id;

@@ -5,6 +5,7 @@ import io.massifdb.expression.function.RoutinePort;
 import io.massifdb.expression.function.system.AdvisoryLocks;
 import io.massifdb.expression.function.system.Backends;
 import io.massifdb.expression.function.system.CatalogFunctionPort;
+import io.massifdb.expression.function.system.CursorPositions;
 import io.massifdb.expression.function.system.LargeObjects;
 import io.massifdb.expression.function.system.Notifications;
 import io.massifdb.expression.function.system.SequenceAccess;
@@ -168,6 +169,11 @@ public class ScopedEvaluation implements EvaluationContext {
   public LargeObjects largeObjects() {
     beforeVolatileCall();
     return session.largeObjects();
+  }
+
+  @Override
+  public CursorPositions cursors() {
+    return session.cursors();
   }
 
   @Override

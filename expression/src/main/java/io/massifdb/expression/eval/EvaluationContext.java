@@ -6,6 +6,7 @@ import io.massifdb.expression.function.RoutinePort;
 import io.massifdb.expression.function.system.AdvisoryLocks;
 import io.massifdb.expression.function.system.Backends;
 import io.massifdb.expression.function.system.CatalogFunctionPort;
+import io.massifdb.expression.function.system.CursorPositions;
 import io.massifdb.expression.function.system.LargeObjects;
 import io.massifdb.expression.function.system.Notifications;
 import io.massifdb.expression.function.system.SequenceAccess;
@@ -146,6 +147,10 @@ public interface EvaluationContext {
 
   default LargeObjects largeObjects() {
     throw gatewayOnly("lo_open");
+  }
+
+  default CursorPositions cursors() {
+    throw gatewayOnly("WHERE CURRENT OF");
   }
 
   default Backends backends() {

@@ -159,12 +159,12 @@ public final class CursorCommands {
   /** The rows of a cursor that is being declared. */
   private CursorRows cursorRows(Portal portal, boolean keeps) {
     ParsedStatement parsed = Objects.requireNonNull(portal.statement().parsed());
-    PlannedStatement plan = executor.plans().of(parsed, portal.statement().given());
+    PlannedStatement plan = executor.plans().of(parsed.forCursor(), portal.statement().given());
     executor.requireRights(plan);
     ResultCursor source = executor.open(plan, executor.evaluation(portal.parameters()));
     transaction.seen(); // a restart of the transaction would lose the cursor
     return new CursorRows(
-        source, transaction.open().suspendStatement(!plan.readOnly()), plan.types(), keeps);
+        source, transaction.open().suspendStatement(!plan.readOnly()), plan, keeps);
   }
 
   static SqlException noCursor(String name) {

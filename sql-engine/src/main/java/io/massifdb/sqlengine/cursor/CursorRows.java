@@ -3,12 +3,16 @@ package io.massifdb.sqlengine.cursor;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
+import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.txnlayer.StatementView;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CursorRows {
   private final List<SqlType> types;
+  private final CursorShape shape;
   private final @Nullable StatementView view;
   private boolean keeps;
   private final List<@Nullable Object[]> rows = new ArrayList<>();
@@ -32,24 +37,45 @@ final class CursorRows {
   private long position;
   private boolean complete;
 
-  CursorRows(ResultCursor source, StatementView view, List<SqlType> types, boolean keeps) {
+  CursorRows(ResultCursor source, StatementView view, PlannedStatement plan, boolean keeps) {
     this.source = source;
     this.view = view;
-    this.types = types;
+    this.types = plan.types();
+    this.shape = CursorShape.of(plan.columns());
     this.keeps = keeps;
   }
 
   /** Of a statement that has run to its end. */
-  CursorRows(List<@Nullable Object[]> all, List<SqlType> types) {
+  CursorRows(List<@Nullable Object[]> all, List<Column> columns) {
     this.view = null;
-    this.types = types;
+    this.types = Each.map(columns, Column::type);
+    this.shape = CursorShape.of(columns);
     this.keeps = true;
     this.complete = true;
     rows.addAll(all);
   }
 
+  CursorShape shape() {
+    return shape;
+  }
+
+  /** Null when it stands on no row. */
+  @Nullable List<@Nullable Object> currentKey(long tableId) {
+    List<@Nullable Object[]> row = current();
+    return row.isEmpty() ? null : shape.key(row.getFirst(), tableId);
+  }
+
   /** The rows that FETCH gives; the cursor moves on. */
   List<@Nullable Object[]> fetch(String direction, long count) {
+    List<@Nullable Object[]> found = move(direction, count);
+    int width = shape.shown().size();
+    if (width < types.size() && !found.isEmpty()) {
+      found.replaceAll(row -> Arrays.copyOf(row, width));
+    }
+    return found;
+  }
+
+  private List<@Nullable Object[]> move(String direction, long count) {
     return switch (direction) {
       case "forward" -> count < 0 ? backward(-count) : forward(count);
       case "backward" -> count < 0 ? forward(-count) : backward(count);
@@ -201,7 +227,8 @@ final class CursorRows {
 
   /** Rows as a batch for the encoder. */
   Batch batch(List<@Nullable Object[]> some) {
-    Vector[] columns = Batch.vectors(types, Math.max(1, some.size()));
+    Vector[] columns =
+        Batch.vectors(types.subList(0, shape.shown().size()), Math.max(1, some.size()));
     for (@Nullable Object[] row : some) {
       for (int column = 0; column < columns.length; column++) {
         columns[column].append(row[column]);

@@ -1,5 +1,8 @@
 package io.massifdb.sqlengine.cursor;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.function.system.CursorPositions;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -12,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The portals of a session by name; cursors are portals too. They live as long as their
  * transaction, those WITH HOLD that it committed longer. Confined to the session's thread.
  */
-public final class Portals {
+public final class Portals implements CursorPositions {
   private final Map<String, Portal> open = new LinkedHashMap<>();
 
   /** A view for whoever shows them. */
@@ -22,6 +25,30 @@ public final class Portals {
 
   public @Nullable Portal find(String name) {
     return open.get(name);
+  }
+
+  @Override
+  public List<@Nullable Object> key(String cursor, long tableId, String tableName) {
+    Portal portal = open.get(cursor);
+    if (portal == null) {
+      throw CursorCommands.noCursor(cursor);
+    }
+    if (portal.heldColumns() != null) {
+      throw invalid(cursor, "is held from a previous transaction");
+    }
+    CursorRows rows = portal.rows();
+    if (rows == null || !rows.shape().hasKeyOf(tableId)) {
+      throw invalid(cursor, "is not a simply updatable scan of table \"" + tableName + "\"");
+    }
+    List<@Nullable Object> key = rows.currentKey(tableId);
+    if (key == null) {
+      throw invalid(cursor, "is not positioned on a row");
+    }
+    return key;
+  }
+
+  private static SqlException invalid(String cursor, String why) {
+    return new SqlException(new SqlState("24000"), "cursor \"" + cursor + "\" " + why);
   }
 
   /** In place of one of the same name, if there is one. */

@@ -3,7 +3,6 @@ package io.massifdb.sqlengine.cursor;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -81,15 +80,12 @@ public final class RoutineCursors {
   }
 
   private void stream(Portal portal, NestedStatement query, Bindings bindings) {
-    PlannedStatement plan = nested.plan(query, bindings);
+    PlannedStatement plan = nested.plan(query.forCursor(), bindings);
     ResultCursor source = nested.open(plan, bindings);
-    portal.knowColumns(plan.columns());
+    portal.knowColumns(CursorShape.of(plan.columns()).shown());
     portal.keep(
         new CursorRows(
-            source,
-            transaction.open().suspendStatement(!plan.readOnly()),
-            plan.types(),
-            portal.scrolls()));
+            source, transaction.open().suspendStatement(!plan.readOnly()), plan, portal.scrolls()));
   }
 
   /** A statement that writes, or a command, runs to its end at once. */
@@ -103,7 +99,7 @@ public final class RoutineCursors {
     List<Column> columns = Objects.requireNonNull(nested.run(statement, bindings, sink).columns());
     transaction.noteNestedEffect();
     portal.knowColumns(columns);
-    portal.keep(new CursorRows(rows, Each.map(columns, Column::type)));
+    portal.keep(new CursorRows(rows, columns));
   }
 
   public Fetched fetch(String name, String direction, long count) {

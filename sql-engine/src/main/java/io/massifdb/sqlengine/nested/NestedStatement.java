@@ -25,6 +25,7 @@ public final class NestedStatement {
 
   private final ParsedStatement parsed;
   private final List<Variant> variants = new ArrayList<>(1);
+  private @Nullable NestedStatement forCursor;
 
   /** A plan, and the variables and relations that it uses as they were then. */
   private static final class Variant {
@@ -78,6 +79,14 @@ public final class NestedStatement {
 
   public ParsedStatement parsed() {
     return parsed;
+  }
+
+  /** See {@link ParsedStatement#forCursor}. */
+  public NestedStatement forCursor() {
+    if (forCursor == null) {
+      forCursor = new NestedStatement(parsed.forCursor());
+    }
+    return forCursor;
   }
 
   /** The parameters and variables that its newest plan reads, ascending. */

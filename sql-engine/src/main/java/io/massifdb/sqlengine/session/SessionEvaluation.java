@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.function.RoutinePort;
 import io.massifdb.expression.function.system.CatalogFunctionPort;
+import io.massifdb.expression.function.system.CursorPositions;
 import io.massifdb.expression.function.system.SequenceAccess;
 import io.massifdb.expression.function.system.SlotAccess;
 import io.massifdb.expression.ignored.Ignored;
@@ -94,6 +95,11 @@ public final class SessionEvaluation implements EvaluationContext {
   @Override
   public io.massifdb.expression.function.system.LargeObjects largeObjects() {
     return resources.largeObjects();
+  }
+
+  @Override
+  public CursorPositions cursors() {
+    return resources.portals();
   }
 
   @Override

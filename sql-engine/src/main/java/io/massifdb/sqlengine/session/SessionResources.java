@@ -34,6 +34,7 @@ public final class SessionResources {
   private final SessionTransaction transaction;
   private final int processId;
   private final RetryUndo round;
+  private final Portals portals;
   private final SessionSequences sequences;
   private final SessionLocks locks;
   private final SessionRandom random;
@@ -62,6 +63,7 @@ public final class SessionResources {
     this.transaction = transaction;
     this.processId = processId;
     this.round = round;
+    this.portals = portals;
     SessionSettings settings = session.settings();
     SessionUser user = session.user();
     long databaseId = session.databaseId();
@@ -127,6 +129,10 @@ public final class SessionResources {
 
   public SessionRoutines routines() {
     return routines;
+  }
+
+  Portals portals() {
+    return portals;
   }
 
   SessionRandom random() {

@@ -4,6 +4,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.CurrentOf;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
@@ -138,7 +139,10 @@ final class DmlParser {
       return null;
     }
     if (in.word(1, "current") && in.peek(2).is("of")) {
-      throw in.unsupported("WHERE CURRENT OF", in.peek(1));
+      in.next();
+      in.next();
+      SqlIdentifier cursor = in.SimpleIdentifier();
+      return CurrentOf.condition(cursor.getSimple(), cursor.getParserPosition().getColumnNum());
     }
     return in.Expression();
   }

@@ -31,4 +31,28 @@ public record ParsedStatement(
       Statement statement, String sql, int offset, int parameterCount, List<String> notices) {
     this(statement, sql, offset, parameterCount, notices, null, List.of());
   }
+
+  /// What a cursor over this statement runs: a plain SELECT also gives the keys of its rows.
+  public ParsedStatement forCursor() {
+    if (!(statement instanceof Statement.Query query && givesRowsOfTables(query.node()))) {
+      return this;
+    }
+    String head = "DECLARE c CURSOR FOR ";
+    return new ParsedStatement(
+        new Statement.DeclareCursor("c", false, false, false, query, sql),
+        head + sql,
+        offset - head.length(),
+        parameterCount,
+        notices,
+        asOf,
+        ignored);
+  }
+
+  private static boolean givesRowsOfTables(QueryExpr query) {
+    return query.body() instanceof QueryBody.Select select
+        && !select.from().isEmpty()
+        && (query.with() == null
+            || query.with().ctes().stream()
+                .allMatch(it -> it.statement() instanceof Statement.Query));
+  }
 }

@@ -31,6 +31,9 @@ public final class StatementBinder implements Ctes.Steps {
   }
 
   public static BoundStatement bind(Statement statement, Scope scope) {
+    if (statement instanceof Statement.DeclareCursor cursor) {
+      return new BoundStatement.Select(QueryBinder.ofCursor(cursor.query().node(), scope));
+    }
     boolean plain =
         statement instanceof Statement.Query query
             && (query.node().with() == null

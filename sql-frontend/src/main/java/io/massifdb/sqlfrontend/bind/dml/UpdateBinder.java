@@ -10,6 +10,7 @@ import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.tree.CurrentOf;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -48,11 +49,7 @@ final class UpdateBinder {
                 others);
     this.old = row.rows().columns();
     this.scope = own.seeing(from.names());
-    this.rows =
-        where == null
-            ? from.rows()
-            : from.rows()
-                .filter(new ExpressionBinder(scope.in(Clause.WHERE)).condition(where, "WHERE"));
+    this.rows = where == null ? from.rows() : from.rows().filter(condition(where));
     this.returning =
         new Returning(
             change.returning(),
@@ -60,6 +57,13 @@ final class UpdateBinder {
             from,
             change instanceof Statement.Delete ? ReturnedXmax.OF_TRANSACTION : ReturnedXmax.ZERO,
             own);
+  }
+
+  private RexNode condition(Expr where) {
+    Expr.ColumnRef cursor = CurrentOf.cursor(where);
+    return cursor == null
+        ? new ExpressionBinder(scope.in(Clause.WHERE)).condition(where, "WHERE")
+        : CursorCondition.of(cursor, target, old, scope.in(Clause.WHERE));
   }
 
   static BoundStatement bind(Statement.Update update, Scope scope) {

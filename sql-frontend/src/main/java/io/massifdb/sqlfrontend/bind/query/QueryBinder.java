@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.bind.query;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Namespace;
@@ -36,6 +38,24 @@ public final class QueryBinder {
               .finish()
               .rows();
         });
+  }
+
+  /// A SELECT with the columns of [CursorKeys] behind its own.
+  public static BoundQuery ofCursor(QueryExpr query, Scope outer) {
+    try {
+      Scope scope = Ctes.define(query.with(), List.of(query), outer, Ctes.Steps.NONE).child();
+      return new SelectBinder(
+              query, (QueryBody.Select) query.body(), scope, RowLocks.NONE.and(query.locks()))
+          .withKeys()
+          .bind(true)
+          .finish();
+    } catch (SqlException e) {
+      if (!e.state().equals(SqlState.GROUPING_ERROR)) {
+        throw e;
+      }
+      // ORDER BY, which is bound after the keys, has the query's only aggregate.
+      return bind(query, outer).finish();
+    }
   }
 
   /// The query that is the statement itself, whose WITH may change rows.

@@ -9,6 +9,7 @@ import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.QueryBody;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +21,19 @@ final class SelectBinder {
   private final QueryBody.Select select;
   private final Scope own;
   private final RowLocks locks;
+  private boolean givesKeys;
 
   SelectBinder(QueryExpr query, QueryBody.Select select, Scope own, RowLocks locks) {
     this.query = query;
     this.select = select;
     this.own = own;
     this.locks = locks;
+  }
+
+  /// For a cursor.
+  SelectBinder withKeys() {
+    givesKeys = true;
+    return this;
   }
 
   /// @param needsResults false if it only matters whether there are rows
@@ -44,6 +52,10 @@ final class SelectBinder {
 
     Rows rows = from.rows().filter(condition(select.where(), scope.in(Clause.WHERE), "WHERE"));
     RexNode having = condition(select.having(), scope.in(Clause.HAVING), "HAVING");
+    if (givesKeys) {
+      outputs = new ArrayList<>(outputs);
+      outputs.addAll(CursorKeys.of(select, scope, from.names(), locks));
+    }
     TargetList targets = new TargetList(scope, outputs);
     Ordering ordering =
         new Ordering(

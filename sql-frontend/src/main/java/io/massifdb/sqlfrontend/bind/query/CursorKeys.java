@@ -1,0 +1,51 @@
+package io.massifdb.sqlfrontend.bind.query;
+
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.Namespace;
+import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.bind.scope.Value;
+import io.massifdb.sqlfrontend.tree.QueryBody;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The primary keys that the query of a cursor gives behind its columns, for WHERE CURRENT OF: that
+/// of its only table, or those of the tables that it locks.
+public final class CursorKeys {
+  /// Of each such column. No identifier has this character. Its origin names the table.
+  public static final String NAME = "\0key";
+
+  private CursorKeys() {}
+
+  /// None where a row of the result is not one row of a table.
+  static List<Output> of(QueryBody.Select select, Scope scope, Namespace from, RowLocks locks) {
+    if (select.distinct()
+        || !select.distinctOn().isEmpty()
+        || !select.groupBy().isEmpty()
+        || select.having() != null
+        || !scope.level().aggregates().isEmpty()) {
+      return List.of();
+    }
+    List<RangeEntry> sources =
+        Each.filter(
+            from.entries(), it -> from.entries().size() == 1 || locks.of(it.name()) != null);
+    List<Output> keys = new ArrayList<>();
+    for (RangeEntry entry : sources) {
+      TableDescriptor table = entry.table();
+      if (table == null
+          || table.isView()
+          || Each.filter(sources, it -> it.table() != null && it.table().id() == table.id()).size()
+              > 1) {
+        continue;
+      }
+      for (int id : table.primary().columnIds()) {
+        Column column = entry.columns().get(table.publicColumns().indexOf(table.column(id)));
+        keys.add(new Output(NAME, Value.of(column.read()), new Heading.Origin(table.id(), id)));
+      }
+    }
+    return keys;
+  }
+}
