@@ -32,6 +32,7 @@ class LocksMoveWithTheLeaseTest {
       holder.query("SELECT pg_advisory_lock(7)");
       holder.query("BEGIN");
       holder.query("SELECT v FROM t WHERE id = 2 FOR UPDATE");
+      holder.query("SELECT v FROM t WHERE id = 3 FOR KEY SHARE");
       for (int i = 0; i < 4; i++) {
         moveAllLeases();
         isLocked(other);
@@ -58,6 +59,9 @@ class LocksMoveWithTheLeaseTest {
             SqlException.class,
             refused -> assertThat(refused.state()).isEqualTo(SqlState.LOCK_NOT_AVAILABLE));
     assertThat(other.query("SELECT v FROM t WHERE id = 1 FOR UPDATE NOWAIT").rows()).hasSize(1);
+    String third = "SELECT v FROM t WHERE id = 3 FOR %s SKIP LOCKED";
+    assertThat(other.query(third.formatted("UPDATE")).rows()).isEmpty();
+    assertThat(other.query(third.formatted("NO KEY UPDATE")).rows()).hasSize(1);
     assertThat(tryAdvisory(other)).isEqualTo("f");
   }
 

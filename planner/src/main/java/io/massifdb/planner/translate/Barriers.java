@@ -5,6 +5,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.algebra.Leaks;
 import io.massifdb.planner.algebra.Trees;
+import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import java.util.List;
 import java.util.SortedSet;
@@ -26,18 +27,21 @@ public final class Barriers {
       Leaves leaves) {
     List<Expression> kept = Each.filter(conditions, Barriers::mayLeak);
     List<Expression> pushed = Each.filter(conditions, it -> !mayLeak(it));
-    if (first != null && kept.isEmpty() && !Each.any(first.values(), Barriers::mayLeak)) {
-      return translator.first(barrier.getInput(), needed, pushed, first);
-    }
     SortedSet<Integer> carried =
         RelTranslator.withColumns(
             RelTranslator.withColumns(needed, kept), first == null ? List.of() : first.values());
+    LateLocks locks = LateLocks.below(barrier, leaves);
     if (kept.isEmpty()) {
-      Piece rows = translator.translate(barrier.getInput(), carried, pushed);
-      return first == null ? rows : first.of(rows);
+      boolean orders = first != null && !Each.any(first.values(), Barriers::mayLeak);
+      Piece rows =
+          first != null && orders
+              ? translator.first(barrier.getInput(), needed, pushed, first)
+              : translator.translate(barrier.getInput(), carried, pushed);
+      if (locks.isEmpty() || locksOnlyItsRows(rows.plan())) {
+        return first == null || orders ? rows : first.of(rows);
+      }
     }
     // Only the rows that pass all conditions are locked.
-    LateLocks locks = LateLocks.below(barrier, leaves);
     Piece rows =
         RelTranslator.filtered(
             translator.translate(locks.rest(), locks.withKeys(carried), pushed), kept);
@@ -47,6 +51,18 @@ public final class Barriers {
     return first.limited(
         locks.above(
             new Piece(first.map(rows::map).sorted(rows.plan()), rows.positions(), rows.rows())));
+  }
+
+  /// A read by key locks before it tests, and would let a role hold up the rows of others.
+  private static boolean locksOnlyItsRows(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.IndexScan _ -> true;
+      case PhysicalPlan.PointGet get -> get.filter() == null;
+      case PhysicalPlan.Compute compute ->
+          compute.filter() == null && locksOnlyItsRows(compute.input());
+      case PhysicalPlan.Limit limit -> locksOnlyItsRows(limit.input());
+      default -> false;
+    };
   }
 
   private static boolean mayLeak(Expression condition) {

@@ -17,8 +17,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement of a routine with its plans: one for each combination of types that its variables
- * have had, as a trigger function's {@code NEW} has for each table. Confined to its session.
+ * A statement of a routine with its plans: one for each role and combination of types that its
+ * variables have had, as a trigger function's {@code NEW} has for each table. Confined to its
+ * session.
  */
 public final class NestedStatement {
   private static final int VARIANTS_MAX = 32;
@@ -99,9 +100,9 @@ public final class NestedStatement {
   PlannedStatement plan(Bindings bindings, SessionPlans plans) {
     for (int i = variants.size() - 1; i >= 0; i--) {
       Variant variant = variants.get(i);
-      if (variant.fits(bindings)) {
-        KeptPlan kept = variant.kept;
-        if (kept != null && plans.isCurrent(kept)) {
+      KeptPlan kept = variant.kept;
+      if (kept != null && plans.isOfCurrentRole(kept) && variant.fits(bindings)) {
+        if (plans.isCurrent(kept)) {
           return kept.plan();
         }
         variants.remove(i);

@@ -140,8 +140,16 @@ public final class SessionPlans {
         session.settings().version());
   }
 
+  /** SECURITY DEFINER changes the role, and with it the policies, without changing a setting. */
+  public boolean isOfCurrentRole(KeptPlan kept) {
+    return kept.role.equals(session.user().current());
+  }
+
   /** Whether the catalog, the search path, the role and the settings still give that plan. */
   public boolean isCurrent(KeptPlan kept) {
+    if (!isOfCurrentRole(kept)) {
+      return false;
+    }
     CatalogSnapshot catalog = transaction.catalog();
     long settings = session.settings().version();
     if (catalog == kept.catalog && settings == kept.settingsVersion) {
@@ -153,7 +161,6 @@ public final class SessionPlans {
                 && !transaction.hasOwnSchemaChanges()
                 && kept.plan().in(catalog) != null);
     if (!holds
-        || !kept.role.equals(session.user().current())
         || !kept.key
             .of(kept.plan())
             .equals(key(kept.key.sql(), kept.key.parameterTypes()).of(kept.plan()))) {

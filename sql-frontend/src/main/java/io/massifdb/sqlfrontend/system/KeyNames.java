@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
@@ -111,7 +112,9 @@ public final class KeyNames {
   /// A key of the index as `(7, 'a')`; a border may have fewer values than the index has columns.
   /// Null if the key has no values, lies elsewhere, or is not for this role to see.
   public @Nullable String values(TableDescriptor table, IndexDescriptor index, Key key) {
-    if (!span(table, index).contains(key) || !rights.may("select", table)) {
+    if (!span(table, index).contains(key)
+        || !rights.may("select", table)
+        || RowSecurity.restricts(table, rights)) {
       return null;
     }
     TableLayout layout = layouts.computeIfAbsent(table.id(), _ -> TableLayout.of(table, ""));

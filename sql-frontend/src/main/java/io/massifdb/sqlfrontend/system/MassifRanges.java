@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.codec.KeyCodec;
@@ -43,7 +44,9 @@ final class MassifRanges extends ListedTable {
     }
     TreeSet<String> prefixes = new TreeSet<>();
     for (Relation relation : rights.catalog().relations()) {
-      if (relation instanceof TableDescriptor table && rights.may("select", table)) {
+      if (relation instanceof TableDescriptor table
+          && rights.may("select", table)
+          && !RowSecurity.restricts(table, rights)) {
         prefixes.add(HexFormat.of().formatHex(KeyCodec.tablePrefix(table.id())));
       }
     }

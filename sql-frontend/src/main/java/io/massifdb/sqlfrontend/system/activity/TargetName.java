@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.system.activity;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
@@ -59,6 +60,7 @@ public record TargetName(
       if (index.span().contains(key)) {
         boolean mayRead =
             index.inverted() == null
+                && !RowSecurity.restricts(table, rights)
                 && index.keyOrdinals().stream()
                     .allMatch(
                         at -> rights.mayOnColumn("select", table, layout.columns().get(at).id()));
