@@ -39,6 +39,7 @@ public final class SessionUser {
     this.identity = identity;
     this.settings = settings;
     this.catalog = catalog;
+    settings.askForSuperuser(() -> rights().isUnrestricted());
     settings.fix(SESSION, login);
   }
 

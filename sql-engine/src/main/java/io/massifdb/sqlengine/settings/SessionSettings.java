@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionSettings {
   private final Map<String, String> startup = new HashMap<>();
   private final Map<String, String> values = new HashMap<>();
+  private BooleanSupplier superuser = () -> get("is_superuser").equals("on");
   private long version;
   private TextStyle textStyle = TextStyle.DEFAULT;
   private long textStyleVersion;
@@ -111,15 +113,24 @@ public final class SessionSettings {
         : String.join(", ", values);
   }
 
+  /** Unlike {@code is_superuser}, the answer follows rollbacks and SECURITY DEFINER. */
+  public void askForSuperuser(BooleanSupplier currentUser) {
+    superuser = currentUser;
+  }
+
+  private void requireAllowed(String name, @Nullable String value) {
+    if (key(name).equals("session_replication_role") && !superuser.getAsBoolean()) {
+      PostgresSetting.requireNoReplicaRole(name, value);
+    }
+  }
+
   /** The default or start-up value is taken for null. */
   public void set(String name, @Nullable String value, boolean local) {
     SettingDefinition definition = definition(name);
     if (definition == null && !name.contains(".")) {
       throw unknown(name);
     }
-    if (!get("is_superuser").equals("on")) {
-      PostgresSetting.requireNoReplicaRole(name, value);
-    }
+    requireAllowed(name, value);
     if (value != null && definition != null && !maySet(name)) {
       var _ = definition.normalise(value);
       return;
@@ -160,6 +171,7 @@ public final class SessionSettings {
           SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to set parameter \"" + name + "\"");
     }
     String value = given.isEmpty() ? get(name) : joined(name, given);
+    requireAllowed(name, value);
     if (definition != null) {
       var _ = definition.normalise(value);
     }
@@ -200,7 +212,7 @@ public final class SessionSettings {
 
   /** If not, {@link #set} only checks the value, and its caller warns. */
   public boolean maySet(String name) {
-    return !PostgresSetting.needsSuperuser(name) || get("is_superuser").equals("on");
+    return !PostgresSetting.needsSuperuser(name) || superuser.getAsBoolean();
   }
 
   public void resetAll() {

@@ -8,6 +8,8 @@ enum Form {
   INVERTED_INDEXES,
   /** A query and a change under generated policies. */
   POLICIES,
+  /** A function with a generated body, and a query that calls it. */
+  ROUTINES,
   /** Whole rows and their expansion, as in {@code (r).*}. */
   RECORDS,
   /** Calls of {@code nextval}, which are counted afterwards. */

@@ -44,6 +44,7 @@ final class FormGenerator {
           case SET_FUNCTIONS -> List.of(setFunction());
           case INVERTED_INDEXES -> new InvertedIndexForm(choices).statements();
           case POLICIES -> new PolicyForm(choices, queries, table, tables).statements();
+          case ROUTINES -> new RoutineForm(choices, queries, table, row).statements();
           case RECORDS -> records();
           case VOLATILE_CALLS ->
               List.of(
