@@ -36,6 +36,7 @@ class DumpTest {
     assertThat(statements(first))
         .contains(
             "(rain,sad)",
+            "ALTER TABLE public.orders ENABLE ROW LEVEL SECURITY;",
             "1\ta@x\tt\t{\"a\": 1}\t{x,y}",
             "happy\t2026-01-01",
             "1\t3\tfour",
@@ -101,6 +102,9 @@ class DumpTest {
           "CREATE SCHEMA other",
           "CREATE VIEW other.actives AS SELECT p.id, o.amount FROM people p, orders AS o WHERE"
               + " active",
+          "ALTER TABLE orders ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY",
+          "CREATE POLICY known ON orders AS RESTRICTIVE USING (person IN (SELECT id FROM people))",
+          "ALTER VIEW other.actives SET (security_barrier, security_invoker)",
           "COMMENT ON TABLE people IS 'those who order'",
           "INSERT INTO people (mail, meta, tags) VALUES ('a@x', '{\"a\": 1}', '{x,y}')",
           "INSERT INTO orders (person, amount) VALUES (1, 7.5)",

@@ -165,6 +165,30 @@ class RestoreTest {
   }
 
   @Test
+  void policiesHoldAfterARestore() throws SQLException {
+    run(
+        session,
+        "CREATE ROLE tenant",
+        "CREATE ROLE auditor",
+        "CREATE TABLE members (team int)",
+        "CREATE TABLE docs (team int)",
+        "CREATE FUNCTION odd(int) RETURNS boolean LANGUAGE sql RETURN $1 % 2 = 1",
+        "INSERT INTO members VALUES (1), (2); INSERT INTO docs VALUES (1), (2), (3)",
+        "GRANT SELECT ON members, docs TO tenant",
+        "ALTER TABLE docs ENABLE ROW LEVEL SECURITY",
+        "CREATE POLICY own ON docs USING (team IN (SELECT team FROM members) AND odd(team))",
+        "CREATE POLICY everything ON docs TO auditor USING (true)");
+    backUp("");
+    run(session, "DROP OWNED BY auditor", "DROP ROLE auditor");
+    refused("42704", "needs table", "RESTORE TABLE docs" + latest + " WITH into_db = 'massif'");
+    run(session, "RESTORE DATABASE " + database + latest + " WITH new_db_name = 'guarded'");
+    try (Connection copy = CLUSTER.connect(2, "massif", "guarded")) {
+      run(copy, "INSERT INTO members VALUES (5); INSERT INTO docs VALUES (5)", "SET ROLE tenant");
+      assertThat(rows(copy, "SELECT team FROM docs ORDER BY 1")).containsExactly("1", "5");
+    }
+  }
+
+  @Test
   void aTableNeedsWhatItRefersTo() throws SQLException {
     run(
         session,
