@@ -11,6 +11,7 @@ import io.massifdb.execution.operator.LimitOperator;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ProjectSetOperator;
 import io.massifdb.execution.operator.RecursionOperator;
+import io.massifdb.execution.operator.RowByRowOperator;
 import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.execution.operator.SetDifferenceOperator;
 import io.massifdb.execution.operator.UnionAllOperator;
@@ -165,6 +166,8 @@ public final class OperatorFactory {
       case SystemTableScan scan -> new SystemTableOperator(scan, context);
       case FunctionScan scan -> new FunctionScanOperator(scan, scope);
       case Values values -> new ValuesOperator(values, scope);
+      case Compute compute when RowByRowOperator.isNeededFor(compute) ->
+          new RowByRowOperator(compute, create(compute.input()), scope);
       case Compute compute -> new ComputeOperator(compute, create(compute.input()), scope);
       case ProjectSet project -> new ProjectSetOperator(project, create(project.input()), scope);
       case Aggregate aggregate ->

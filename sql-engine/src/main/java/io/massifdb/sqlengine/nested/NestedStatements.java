@@ -214,7 +214,10 @@ public final class NestedStatements {
     if (!(statement instanceof Statement.Notify)) { // equal notifications are sent once
       transaction.noteNestedEffect();
     }
-    invocation.beforeStatement();
+    if (!(statement instanceof Statement.SetTransaction
+        || statement instanceof Statement.SetVariable)) { // these may have to come before any query
+      invocation.beforeStatement();
+    }
     boolean holdsQuery =
         statement instanceof Statement.CreateTableAs || statement instanceof Statement.Explain;
     Arguments arguments =

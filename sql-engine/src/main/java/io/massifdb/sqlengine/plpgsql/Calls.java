@@ -33,15 +33,13 @@ record Calls(Frame frame, Sql sql) {
   }
 
   private @Nullable Datum call() {
-    return switch (frame.body.prepared(sql).statement.parsed().statement()) {
-      case Statement.Call call -> procedure(call);
-      case Object other when other instanceof AnonymousBlock block ->
-          frame
-              .runtime
-              .nested()
-              .<@Nullable Datum>directly(() -> frame.language.run(frame.language.parse(block)));
-      default -> throw new AssertionError(sql.text());
-    };
+    Statement.Call call = (Statement.Call) frame.body.prepared(sql).statement.parsed().statement();
+    AnonymousBlock block = AnonymousBlock.of(call);
+    if (block == null) {
+      return procedure(call);
+    }
+    Body body = frame.language.parse(block);
+    return frame.runtime.nested().<@Nullable Datum>directly(() -> frame.language.run(body));
   }
 
   private Datum procedure(Statement.Call call) {

@@ -15,6 +15,7 @@ import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.settings.ClusterSettingCommands;
 import io.massifdb.sqlengine.settings.SettingCommands;
 import io.massifdb.sqlengine.transaction.TransactionOpener;
+import io.massifdb.sqlfrontend.tree.AnonymousBlock;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -61,7 +62,7 @@ public final class StatementDescriber {
     if (parsed == null) {
       return List.of();
     }
-    if (parsed.statement() instanceof Statement.Call call) {
+    if (parsed.statement() instanceof Statement.Call call && AnonymousBlock.of(call) == null) {
       ParsedStatement query = CallCommand.query(call, parsed);
       opener.begin(query);
       return CallCommand.columns(plans.ofTree(query, new ArrayList<>(statement.parameterTypes())));

@@ -123,13 +123,14 @@ final class StatementParser {
       case "check" -> new RepairParser(this).checkTable();
       case "reindex" -> new RepairParser(this).reindex();
       case "call" -> new RoutineParser(this).call();
+      case "do" -> new RoutineParser(this).anonymousBlock().asCall();
       case "refresh" -> refresh();
       case "merge" -> new MergeParser(this).merge(null);
       case "reassign" -> {
         in.next();
         yield new UtilityParser(this).owned(true);
       }
-      case "do", "import", "security", "load" ->
+      case "import", "security", "load" ->
           throw new SqlException(
                   SqlState.FEATURE_NOT_SUPPORTED,
                   first.image.toUpperCase(java.util.Locale.ROOT) + " is not supported")
