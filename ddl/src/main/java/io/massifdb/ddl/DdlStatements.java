@@ -216,6 +216,9 @@ public final class DdlStatements {
             .withProperties(withOptions(TableProperties.NONE, statement));
     view = Definitions.resolved(view, context);
     if (existing.orElse(null) instanceof TableDescriptor replaced) {
+      for (ColumnDescriptor old : replaced.columns()) {
+        view = view.withColumn(old.id(), it -> it.withDefault(old.defaultSql()));
+      }
       view =
           view.withProperties(withOptions(replaced.properties(), statement))
               .withOwner(replaced.owner());

@@ -8,6 +8,7 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.type.TypeDrops;
 import io.massifdb.expression.SqlException;
@@ -71,12 +72,20 @@ public final class Dependencies {
       List<Definition> dependents =
           catalog.dependents(each.id()).stream()
               .filter(it -> it.owner().id() != relation.id() && !leaving.contains(it.owner().id()))
+              .filter(it -> !goesAlong(it, each))
               .toList();
       lines.addAll(Dependents.lines(dependents, describe(each)));
     }
     if (!lines.isEmpty()) {
       throw Dependents.refusal(describe(relation), lines);
     }
+  }
+
+  /** A constraint trigger is dropped with the table of its FROM. */
+  private static boolean goesAlong(Definition definition, Relation dropped) {
+    Trigger.Constraint constraint =
+        definition.kind() == Definition.Kind.TRIGGER ? definition.trigger().constraint() : null;
+    return constraint != null && constraint.referencedTableId() == dropped.id();
   }
 
   /** As messages about dependencies name it; there every routine is a function. */

@@ -6,6 +6,7 @@ import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.DescriptorFormatCodec;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
@@ -25,11 +26,21 @@ final class FormatCheck {
     }
     for (DescriptorChange change : after.changesSince(before)) {
       Descriptor changed = change.after();
-      if (changed != null && (DescriptorFormatCodec.needsNewest(changed) || namesNew(changed))) {
+      if (changed != null
+          && (DescriptorFormatCodec.needsNewest(changed)
+              || namesNew(changed)
+              || isViewWithDefault(changed))) {
         version.require(
             DescriptorFormatCodec.NEWEST, "this definition of \"" + changed.name() + "\"");
       }
     }
+  }
+
+  /** The last release would insert without it. */
+  private static boolean isViewWithDefault(Descriptor descriptor) {
+    return descriptor instanceof TableDescriptor table
+        && table.isView()
+        && table.columns().stream().anyMatch(it -> it.defaultSql() != null);
   }
 
   /** Views, defaults and checks name built-in functions and types in their text. */

@@ -277,10 +277,11 @@ public final class TableAlterations {
       case AlterAction.RenameColumn _,
           AlterAction.SetViewOptions _,
           AlterAction.RenameTo _,
+          AlterAction.SetDefault _,
           AlterAction.SetOwner _,
           AlterAction.SetSchema _ -> {}
       // Options of views restrict what may be seen or written, so none can be passed over.
-      case AlterAction.SetDefault _, AlterAction.Ignored _ ->
+      case AlterAction.Ignored _ ->
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED, "this form of ALTER VIEW is not supported");
       default ->

@@ -53,6 +53,7 @@ public final class InsertOperator extends WritingOperator {
 
   @Override
   void write(RowSpool rows) {
+    checkAtEndIfTriggered(plan.references());
     Conflict conflict = plan.conflict();
     ConflictResolver resolver =
         conflict == null

@@ -28,6 +28,7 @@ public final class UpdateOperator extends WritingOperator {
     super(plan, input, plan.returning(), context);
     this.stale = new StaleRows(table, context);
     this.targets = targets;
+    checkAtEndIfTriggered(plan.references());
     this.row = new Expressions(plan.row());
     this.constraints = new RowConstraints(table, plan.checks(), context);
     this.leaving = new LeavingKeys(table, plan.referenced(), context.data());

@@ -14,6 +14,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.ReferenceCheck;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,13 @@ abstract class WritingOperator implements MutationOperator {
 
   /// Writes what the input rows ask for.
   abstract void write(RowSpool rows);
+
+  /// The trigger of a later row may remove an earlier one, together with the key that it refers to.
+  final void checkAtEndIfTriggered(List<ReferenceCheck> checks) {
+    if (triggers.fireBeforeRows()) {
+      checks.forEach(it -> context.references().checkAtEnd(it.parent().tableId()));
+    }
+  }
 
   final void count(long rows) {
     affected += rows;

@@ -165,6 +165,23 @@ class RestoreTest {
   }
 
   @Test
+  void triggersAndDeferrableKeysHoldAfterARestore() throws SQLException {
+    run(
+        session,
+        "CREATE TABLE t (id int PRIMARY KEY, n int UNIQUE DEFERRABLE)",
+        "INSERT INTO t VALUES (1, 1)",
+        "CREATE FUNCTION doubled() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.n := 2 * NEW.n;"
+            + " RETURN NEW; END'",
+        "CREATE TRIGGER doubled BEFORE INSERT ON t FOR EACH ROW WHEN (NEW.n > 1) EXECUTE FUNCTION"
+            + " doubled()");
+    backUp("");
+    run(session, "DROP TABLE t", "DROP FUNCTION doubled", "RESTORE TABLE t" + latest);
+    assertThat(rows(session, "INSERT INTO t VALUES (2, 2) RETURNING n")).containsExactly("4");
+    run(session, "UPDATE t SET n = 5 - n");
+    refused("23505", "t_n_key", "INSERT INTO t VALUES (3, 1)");
+  }
+
+  @Test
   void policiesHoldAfterARestore() throws SQLException {
     run(
         session,

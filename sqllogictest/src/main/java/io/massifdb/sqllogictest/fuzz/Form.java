@@ -14,6 +14,8 @@ enum Form {
   RECORDS,
   /** Calls of {@code nextval}, which are counted afterwards. */
   VOLATILE_CALLS,
+  /** Changes of a table with triggers and a deferrable key. */
+  TRIGGERS,
   /** A view that is read after its tables were altered, renamed or dropped. */
   VIEWS_AND_DDL
 }

@@ -46,6 +46,7 @@ final class FormGenerator {
           case POLICIES -> new PolicyForm(choices, queries, table, tables).statements();
           case ROUTINES -> new RoutineForm(choices, queries, table, row).statements();
           case RECORDS -> records();
+          case TRIGGERS -> new TriggerForm(choices).statements();
           case VOLATILE_CALLS ->
               List.of(
                   sql("CREATE SEQUENCE s"),

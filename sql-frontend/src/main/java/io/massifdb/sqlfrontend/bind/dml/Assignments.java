@@ -91,7 +91,7 @@ final class Assignments {
       }
       RexNode converted =
           value == null
-              ? TableExpressions.defaultOf(column, binding)
+              ? target.defaultOf(column)
               : TableExpressions.assigned(value, column, binding);
       if (values.put(column.id(), converted) != null) {
         throw repeated(column, Errors.position(names.get(i)));

@@ -54,11 +54,7 @@ final class ConflictBinder {
   }
 
   BoundStatement.ConflictClause bind() {
-    if (table.isView()) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "ON CONFLICT is not supported on a view with an INSTEAD OF trigger");
-    }
+
     SqlIdentifier constraint = conflict.constraint();
     IndexDescriptor arbiter =
         constraint != null ? named(constraint) : conflict.target().isEmpty() ? null : inferred();

@@ -231,6 +231,32 @@ final class DmlTarget {
     return present;
   }
 
+  /// The default of a column of the table: that of the outermost view that gives it one.
+  RexNode defaultOf(ColumnDescriptor column) {
+    for (int i = views.size() - 1; i >= 0; i--) {
+      for (ColumnDescriptor shown : views.get(i).descriptor().columns()) {
+        if (shown.defaultSql() != null
+            && !column.isGenerated()
+            && shownId(i, shown.id()) == column.id()) {
+          return TableExpressions.defaultOf(shown, binding);
+        }
+      }
+    }
+    return TableExpressions.defaultOf(column, binding);
+  }
+
+  /// The id of the table's column that a column of one of the views shows; 0 for none.
+  private int shownId(int view, int columnId) {
+    List<Scope> scopes = input(scope).views();
+    int id = columnId;
+    for (int i = view; i >= 0 && id != 0; i--) {
+      Heading.Origin below =
+          views.get(i).columns(scopes.get(i)).get(views.get(i).descriptor().ordinal(id)).origin();
+      id = below == null ? 0 : below.columnId();
+    }
+    return id;
+  }
+
   /// Notes a privilege that no column has for itself.
   ///
   /// @param columnId as in [Access.OnRelation]

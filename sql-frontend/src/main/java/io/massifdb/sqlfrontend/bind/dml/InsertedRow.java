@@ -134,7 +134,7 @@ final class InsertedRow {
   }
 
   private RexNode defaultOf(ColumnDescriptor column) {
-    return defaults.computeIfAbsent(column.id(), _ -> TableExpressions.defaultOf(column, binding));
+    return defaults.computeIfAbsent(column.id(), _ -> target.defaultOf(column));
   }
 
   /// A value for each written column: the converted one, or the default.
