@@ -42,6 +42,7 @@ public record InvertedLayout(
   private static final int TERM_BYTES_MAX = 256;
 
   private static final byte GUARD = (byte) 0xff;
+  private static final byte CLAIM = (byte) 0xfe;
   static final KeyColumn TERM = new KeyColumn(SqlType.BYTEA, false, false);
 
   /// An indexed column.
@@ -49,6 +50,10 @@ public record InvertedLayout(
     /// Whether a value is its only term.
     public boolean isScalar() {
       return scheme instanceof ScalarTerms;
+    }
+
+    Part forExclusion() {
+      return new Part(columnId, ordinal, type, scheme.forExclusion());
     }
   }
 
@@ -82,7 +87,7 @@ public record InvertedLayout(
     byte[] guard = guardHead(row);
     if (guard != null) {
       int place = guardedPlace();
-      if (place < 0 || !addKeys(guard, parts.get(place), row, suffix, keys)) {
+      if (place < 0 || !addKeys(guard, parts.get(place).forExclusion(), row, suffix, keys)) {
         keys.add(new Key(join(start(guard), suffix)));
       }
     }
@@ -140,7 +145,9 @@ public record InvertedLayout(
   }
 
   /// Where the entries lie of all rows that the exclusion constraint may forbid beside this one.
-  public List<KeySpan> rivals(@Nullable Object[] row, EvaluationContext context) {
+  ///
+  /// @param narrow whether to take more spans so that they hold fewer other entries
+  public List<KeySpan> rivals(@Nullable Object[] row, boolean narrow, EvaluationContext context) {
     byte[] guard = guardHead(row);
     if (guard == null) {
       return List.of();
@@ -148,7 +155,7 @@ public record InvertedLayout(
     int place = guardedPlace();
     TermQuery query = TermQuery.ALL;
     if (place >= 0) {
-      Part part = parts.get(place);
+      Part part = narrow ? parts.get(place).forExclusion() : parts.get(place);
       TermScheme.Operator operator =
           new TermScheme.Operator(method.operators().get(place), part.type(), part.type(), true);
       query = part.scheme().query(operator, Objects.requireNonNull(row[part.ordinal()]), context);
@@ -158,6 +165,28 @@ public record InvertedLayout(
         overKeys(guard, query.equals(TermQuery.ALL) ? TermQuery.prefix(new byte[0]) : query),
         spans);
     return spans;
+  }
+
+  /// Keys of no entry, which the row shares only with rivals. The most common rival, one with the
+  /// same values, shares them all.
+  public List<Key> claims(@Nullable Object[] row) {
+    byte[] guard = guardHead(row);
+    if (guard == null) {
+      return List.of();
+    }
+    guard[0] = CLAIM;
+    int place = guardedPlace();
+    if (place < 0) {
+      return List.of(new Key(start(guard)));
+    }
+    Part part = parts.get(place);
+    List<Key> keys = new ArrayList<>();
+    part.scheme()
+        .claims(
+            Objects.requireNonNull(row[part.ordinal()]),
+            part.type(),
+            term -> keys.add(new Key(start(join(guard, term)))));
+    return keys;
   }
 
   /// Who satisfies n of m queries satisfies one of any m - n + 1.

@@ -35,7 +35,15 @@ import org.jspecify.annotations.Nullable;
 /// Checks rows against an exclusion constraint, many in one scan of its index. The scan sees the
 /// statement's own writes and is validated at the commit at every isolation level: of two
 /// transactions that write conflicting rows unseen by each other, only one commits.
+///
+/// Before that, the writer of a few rows locks their claims ([InvertedLayout#claims]) and deletes
+/// them. Who has waited for such a lock thus meets a newer version, goes on at a snapshot that has
+/// the other's row, and fails with 23P01 rather than 40001.
 public final class Exclusion {
+  /// More rows go without locks, which take memory, and without the narrow search, which takes
+  /// time.
+  private static final int FEW_MAX = 64;
+
   private final TableLayout table;
   private final IndexLayout index;
   private final InvertedLayout layout;
@@ -85,13 +93,30 @@ public final class Exclusion {
   }
 
   /// @throws SqlException 23P01
-  public void checkNoted() {
+  private void checkNoted() {
     check((row, rival) ->
         violation(
             "conflicting key value violates exclusion constraint",
             "Key %s conflicts with existing key %s.",
             row,
             rival));
+  }
+
+  /// As [#checkNoted], for a writer that can wait.
+  void claimAndCheckNoted() {
+    if (noted.size() <= FEW_MAX) {
+      lockClaims(noted).forEach(data::delete);
+    }
+    checkNoted();
+  }
+
+  private List<Key> lockClaims(List<@Nullable Object[]> rows) {
+    List<Key> claims =
+        rows.stream().flatMap(row -> layout.claims(row).stream()).distinct().sorted().toList();
+    if (!claims.isEmpty()) {
+      var _ = data.check(claims, Locking.EXCLUSIVE);
+    }
+    return claims;
   }
 
   /// As [#checkNoted], for rows that are older than the constraint.
@@ -165,7 +190,9 @@ public final class Exclusion {
   boolean forbids(@Nullable Object[] row) {
     boolean[] found = {false};
     if (index.includes(row)) {
-      forEachRival(Collections.singletonList(row), (_, rival) -> found[0] |= conflict(row, rival));
+      List<@Nullable Object[]> one = Collections.singletonList(row);
+      var _ = lockClaims(one);
+      forEachRival(one, (_, rival) -> found[0] |= conflict(row, rival));
     }
     return found[0];
   }
@@ -174,8 +201,10 @@ public final class Exclusion {
   private void forEachRival(
       List<@Nullable Object[]> rows, BiConsumer<@Nullable Object[], @Nullable Object[]> pairs) {
     List<Probe> probes = new ArrayList<>();
-    rows.forEach(
-        row -> layout.rivals(row, context).forEach(span -> probes.add(new Probe(span, row))));
+    rows.forEach(row ->
+        layout
+            .rivals(row, rows.size() <= FEW_MAX, context)
+            .forEach(span -> probes.add(new Probe(span, row))));
     if (probes.isEmpty()) {
       return;
     }

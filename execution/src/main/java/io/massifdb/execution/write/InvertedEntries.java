@@ -58,7 +58,7 @@ final class InvertedEntries {
 
   /// Call it when the rows that were added can be read.
   void check() {
-    exclusions.forEach(Exclusion::checkNoted);
+    exclusions.forEach(Exclusion::claimAndCheckNoted);
   }
 
   /// The keys that one version of a row has and the other lacks.

@@ -15,7 +15,7 @@ final class BuiltInClasses {
     Predicate<SqlType> jsonb = type -> type.kind() == TypeKind.JSONB;
     Predicate<SqlType> range = type -> isRange(type, false);
     Predicate<SqlType> network = NetworkTerms::accepts;
-    TermScheme ranges = new RangeTerms();
+    TermScheme ranges = new RangeTerms(false);
     TermScheme networks = new NetworkTerms();
     return List.of(
         new OperatorClass("jsonb_ops", "gin", true, "", "jsonb", jsonb, new JsonTerms(true)),

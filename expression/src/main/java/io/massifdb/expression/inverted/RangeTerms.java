@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /// An [Extent] for each range of a range or multirange, and the empty term for an empty one.
-final class RangeTerms implements TermScheme {
+///
+/// @param exact whether the extents are also kept in an [IntervalTree], and searched there
+record RangeTerms(boolean exact) implements TermScheme {
   private static final Set<String> OPERATORS =
       Set.of("&&", "@>", "<@", "=", "-|-", "<<", ">>", "&<", "&>");
   private static final byte[] EMPTY = {};
@@ -24,7 +26,22 @@ final class RangeTerms implements TermScheme {
     if (extents.isEmpty()) {
       terms.accept(EMPTY);
     }
-    extents.forEach(extent -> terms.accept(extent.term(0)));
+    for (Extent extent : extents) {
+      terms.accept(extent.term(0));
+      if (exact) {
+        IntervalTree.terms(extent, terms);
+      }
+    }
+  }
+
+  @Override
+  public TermScheme forExclusion() {
+    return new RangeTerms(true);
+  }
+
+  @Override
+  public void claims(Object value, SqlType type, Consumer<byte[]> terms) {
+    extents(value, type).stream().limit(RANGES_MAX).map(IntervalTree::forkTerm).forEach(terms);
   }
 
   /// Of an element too.
@@ -66,14 +83,18 @@ final class RangeTerms implements TermScheme {
     }
     Extent hull = new Extent(extents.getFirst().low(), extents.getLast().high());
     List<Extent> searched = extents.size() > RANGES_MAX ? List.of(hull) : extents;
-    TermQuery overlapping = TermQuery.or(searched.stream().map(it -> it.overlapping(0)).toList());
+    TermQuery overlapping = TermQuery.or(searched.stream().map(this::overlapping).toList());
     return switch (name) {
-      case "@>", "=" -> new Extent(hull.low(), hull.low()).overlapping(0);
+      case "@>", "=" -> overlapping(new Extent(hull.low(), hull.low()));
       case "<@" -> TermQuery.or(List.of(TermQuery.term(EMPTY), overlapping));
-      case "-|-" -> hull.widened().overlapping(0);
-      case "<<", "&<" -> hull.andBefore().overlapping(0);
-      case ">>", "&>" -> hull.andAfter().overlapping(0);
+      case "-|-" -> overlapping(hull.widened());
+      case "<<", "&<" -> overlapping(hull.andBefore());
+      case ">>", "&>" -> overlapping(hull.andAfter());
       default -> overlapping;
     };
+  }
+
+  private TermQuery overlapping(Extent extent) {
+    return exact ? IntervalTree.overlapping(extent) : extent.overlapping(0);
   }
 }

@@ -22,6 +22,16 @@ public interface TermScheme {
   /// The query for a supported operator whose other argument is not NULL.
   TermQuery query(Operator operator, Object operand, EvaluationContext context);
 
+  /// The scheme by which an exclusion constraint looks for conflicts. There each needless candidate
+  /// can make a concurrent transaction fail, so it may spend more to have fewer. It has this
+  /// scheme's terms too, by which many rows are checked faster.
+  default TermScheme forExclusion() {
+    return this;
+  }
+
+  /// Terms that only values which overlap have in common, for their writers to wait on.
+  default void claims(Object value, SqlType type, Consumer<byte[]> terms) {}
+
   /// The growing distances within which the nearest rows are looked for; none unless the operator
   /// is a distance that [#within] knows.
   default List<Double> radii(Operator distance) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What recorded answers cannot show of inverted indexes: plans, races, builds and restores. */
@@ -116,12 +117,43 @@ class InvertedIndexTest {
       fails(() -> run(other, "INSERT INTO t VALUES ('[4,9)')"), "23P01");
 
       run(one, begin, "INSERT INTO t VALUES ('[100,105)')");
-      run(other, begin, "INSERT INTO t VALUES ('[200,205)')");
+      run(other, begin, "INSERT INTO t VALUES ('[105,110)')");
       run(one, "COMMIT");
       run(other, "COMMIT");
       assertThat(rows(one, "SELECT r FROM t ORDER BY r"))
-          .containsExactly("[1,5)", "[100,105)", "[200,205)");
+          .containsExactly("[1,5)", "[100,105)", "[105,110)");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "READ COMMITTED, COMMIT, '', 23P01",
+    "SERIALIZABLE, COMMIT, '', 23P01",
+    "READ COMMITTED, COMMIT, ON CONFLICT DO NOTHING, 0",
+    "READ COMMITTED, ROLLBACK, '', 1"
+  })
+  void theSecondWriterOfARangeWaits(String level, String end, String clause, String outcome)
+      throws Exception {
+    String insert = "INSERT INTO t VALUES ('[1,5)') " + clause;
+    run(one, "CREATE TABLE t (r int4range, EXCLUDE USING gist (r WITH &&))", "BEGIN", insert);
+    run(other, "BEGIN ISOLATION LEVEL " + level, "SELECT 1");
+    try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+      Future<String> second =
+          thread.submit(() -> {
+            try {
+              return String.valueOf(rows(other, insert + " RETURNING r").size());
+            } catch (SQLException error) {
+              return error.getSQLState();
+            }
+          });
+      while (!second.isDone() && rows(one, "SELECT FROM pg_locks WHERE NOT granted").isEmpty()) {
+        Thread.sleep(10);
+      }
+      run(one, end);
+      assertThat(second.get()).isEqualTo(outcome);
+    }
+    run(other, "COMMIT");
+    assertThat(rows(one, "SELECT r FROM t")).containsExactly("[1,5)");
   }
 
   @Test
