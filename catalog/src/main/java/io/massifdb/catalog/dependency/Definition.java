@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public record Definition(Relation owner, Kind kind, int number, String text) {
   /// What the text defines.
   public enum Kind {
-    /// Of a view or a materialized view.
+    /// Of a view or a materialized view, or the standard body of a routine.
     QUERY,
     DEFAULT,
     GENERATED,
@@ -76,6 +76,9 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
         if (text != null) {
           all.add(new Definition(routine, Kind.PARAMETER_DEFAULT, i, text));
         }
+      }
+      if (routine.body().isResolved()) {
+        all.add(bodyOf(routine));
       }
       String needed = String.join(" ", Each.map(routine.requirements(), StoredText::relation));
       all.add(new Definition(routine, Kind.ROUTINE, 0, StoredText.resolved(needed)));
@@ -145,6 +148,15 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
         : null;
   }
 
+  /// Of a routine whose standard body is one query or expression.
+  public static Definition bodyOf(RoutineDescriptor routine) {
+    return new Definition(routine, Kind.QUERY, 0, routine.body().source());
+  }
+
+  public boolean isBody() {
+    return kind == Kind.QUERY && owner instanceof RoutineDescriptor;
+  }
+
   /// Of a view or a materialized view.
   public static Definition queryOf(TableDescriptor view) {
     return new Definition(view, Kind.QUERY, 0, requireNonNull(view.viewSql()));
@@ -205,6 +217,9 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
   private RoutineDescriptor replacedIn(RoutineDescriptor routine, String other) {
     if (kind == Kind.ROUTINE) {
       return routine;
+    }
+    if (isBody()) {
+      return routine.withBody(routine.body().resolved(other));
     }
     List<RoutineParameter> parameters = new ArrayList<>(routine.parameters());
     parameters.set(number, parameters.get(number).withDefault(other));

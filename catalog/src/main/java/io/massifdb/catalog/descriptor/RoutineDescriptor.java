@@ -185,6 +185,11 @@ public record RoutineDescriptor(
         comment);
   }
 
+  /// Of the same version.
+  public RoutineDescriptor withBody(RoutineBody newBody) {
+    return withDefinition(parameters, result, newBody);
+  }
+
   /// Of the same version, with what the function makes of each of its types.
   public RoutineDescriptor withTypes(UnaryOperator<SqlType> change) {
     AggregateParts parts = body.aggregate();

@@ -1,13 +1,15 @@
 package io.massifdb.catalog.routine;
 
+import io.massifdb.catalog.dependency.StoredText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// What a routine does.
 ///
-/// @param source of a standard body its statements, without BEGIN ATOMIC and END
-/// @param searchPath under which a standard body was written, and is always bound
-/// @param references the ids of what a standard body names
+/// @param source of a standard body its statements, without BEGIN ATOMIC and END. One query or
+///   expression has the stored form of a view's query; all else is as it was written
+/// @param searchPath under which a standard body that is kept as written is always bound
+/// @param references the ids of what such a body names
 /// @param aggregate null unless the routine is one
 public record RoutineBody(
     String language,
@@ -40,6 +42,21 @@ public record RoutineBody(
 
   public boolean isStandard() {
     return form != Form.STRING;
+  }
+
+  /// Whether the source refers to objects by their ids.
+  public boolean isResolved() {
+    return StoredText.isResolved(source);
+  }
+
+  /// Whether it is a standard body that needs its own search path.
+  public boolean keepsSearchPath() {
+    return isStandard() && !isResolved();
+  }
+
+  /// @param stored the source in the stored form
+  public RoutineBody resolved(String stored) {
+    return new RoutineBody(language, stored, form, List.of(), List.of(), null);
   }
 
   public RoutineBody withReferences(List<Long> ids) {

@@ -18,6 +18,8 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlfrontend.bind.SqlBodies;
 import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Create;
@@ -74,7 +76,21 @@ final class RoutineDefinition {
     Relation resolved =
         Definition.rewritten(
             routine, it -> it.kind() == Definition.Kind.ROUTINE ? it.text() : deparser.stored(it));
-    return store((RoutineDescriptor) resolved, create.orReplace(), context);
+    return store(
+        withResolvedBody((RoutineDescriptor) resolved, deparser), create.orReplace(), context);
+  }
+
+  /// A body that the deparser cannot print stays as it is, and so does a faulty one: the session's
+  /// check tells what is wrong with that.
+  private static RoutineDescriptor withResolvedBody(RoutineDescriptor routine, Deparser deparser) {
+    try {
+      return SqlBodies.isOneQuery(routine.body())
+          ? routine.withBody(routine.body().resolved(deparser.stored(Definition.bodyOf(routine))))
+          : routine;
+    } catch (SqlException _) {
+      Work.checkpoint();
+      return routine;
+    }
   }
 
   /// @param routine without an id yet

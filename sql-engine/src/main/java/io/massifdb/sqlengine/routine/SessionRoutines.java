@@ -200,7 +200,7 @@ public final class SessionRoutines implements RoutinePort {
 
   private static List<DefaultSetting> settings(RoutineDescriptor routine) {
     List<DefaultSetting> settings = routine.options().settings();
-    return routine.body().isStandard()
+    return routine.body().keepsSearchPath()
         ? DefaultSetting.with(
             settings,
             0,
@@ -234,7 +234,7 @@ public final class SessionRoutines implements RoutinePort {
         Language language = language(routine);
         RoutineBody body =
             session.settings().during(settings(routine), () -> checked(routine, language));
-        result = result.with(routine.withDefinition(routine.parameters(), routine.result(), body));
+        result = result.with(routine.withBody(body));
       }
     }
     return result;
@@ -242,7 +242,7 @@ public final class SessionRoutines implements RoutinePort {
 
   private static RoutineBody checked(RoutineDescriptor routine, Language language) {
     language.validate(routine);
-    return routine.body().isStandard()
+    return routine.body().keepsSearchPath()
         ? routine.body().withReferences(language.references(routine))
         : routine.body();
   }

@@ -23,6 +23,15 @@ public final class SqlBodies {
         body.form() == RoutineBody.Form.RETURN ? "SELECT " + body.source() : body.source());
   }
 
+  /// Whether it is a standard body that consists of one query or expression.
+  public static boolean isOneQuery(RoutineBody body) {
+    if (!body.isStandard()) {
+      return false;
+    }
+    List<ParsedStatement> statements = statements(body);
+    return statements.size() == 1 && statements.getFirst().statement() instanceof Statement.Query;
+  }
+
   /// Null unless the body is a SELECT of one expression without any clause.
   public static @Nullable Expr soleExpression(RoutineBody body) {
     List<ParsedStatement> statements = statements(body);

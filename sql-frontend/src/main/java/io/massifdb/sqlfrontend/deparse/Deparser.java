@@ -9,6 +9,8 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -20,15 +22,20 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.algebra.Clusters;
 import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.Binder;
+import io.massifdb.sqlfrontend.bind.SqlBodies;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Resolutions;
 import io.massifdb.sqlfrontend.deparse.Printed.Shape;
 import io.massifdb.sqlfrontend.lexer.Lexer;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.Node;
+import io.massifdb.sqlfrontend.tree.QueryBody;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Trees;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -162,6 +169,9 @@ public final class Deparser {
     Printer printer =
         new Printer(
             style, resolutions, layout, objects, new Literals(style, objects, spelling), retyped);
+    if (definition.isBody()) {
+      printer.parameters = parameters((RoutineDescriptor) definition.owner(), tree, style);
+    }
     if (definition.isOfPolicy()) {
       printer.entries.belongTo(definition.owner().name());
     }
@@ -178,9 +188,23 @@ public final class Deparser {
     }
   }
 
+  /// Beside a table, a parameter is named with its routine: a column of its name would win.
+  private static List<String> parameters(RoutineDescriptor routine, Node body, Style style) {
+    String prefix =
+        Trees.any(body, FromItem.class::isInstance) ? Printer.name(routine.name()) + "." : "";
+    List<String> texts = new ArrayList<>();
+    for (RoutineParameter input : routine.inputs()) {
+      texts.add(
+          style == Style.STORED || input.name().isEmpty()
+              ? "$" + (texts.size() + 1)
+              : prefix + Printer.name(input.name()));
+    }
+    return texts;
+  }
+
   /// A view's columns may have been named or renamed apart from its query.
   private static List<String> names(Definition query, Style style) {
-    return style == Style.STORED || query.kind() == Definition.Kind.TRIGGER
+    return style == Style.STORED || query.kind() == Definition.Kind.TRIGGER || query.isBody()
         ? List.of()
         : ((TableDescriptor) query.owner())
             .visibleColumns().stream().map(ColumnDescriptor::name).toList();
@@ -193,7 +217,7 @@ public final class Deparser {
             .database(context.databaseId())
             .map(DatabaseDescriptor::casts)
             .orElse(new UserCasts(List.of()));
-    Binder binder = new Binder(context, Clusters.create(), resolutions);
+    Binder binder = new Binder(contextOf(definition), Clusters.create(), resolutions);
     try {
       return casts.during(() -> bind(definition, binder));
     } catch (SqlException e) {
@@ -202,7 +226,31 @@ public final class Deparser {
     }
   }
 
+  private BindContext contextOf(Definition definition) {
+    if (!definition.isBody()) {
+      return context;
+    }
+    RoutineDescriptor routine =
+        CatalogRoutines.current((RoutineDescriptor) definition.owner(), context.catalog());
+    return context
+        .withParameterTypes(new ArrayList<>(routine.inputTypes()))
+        .withVariables(SqlBodies.variables(routine));
+  }
+
+  private static Node bindBody(RoutineBody body, Binder binder) {
+    Statement.Query query = (Statement.Query) SqlBodies.statements(body).getFirst().statement();
+    var _ = binder.bind(query);
+    return body.form() == RoutineBody.Form.RETURN
+            && query.node().body() instanceof QueryBody.Select select
+        ? select.targets().getFirst().value()
+        : query.node();
+  }
+
   private static Node bind(Definition definition, Binder binder) {
+    if (definition.isBody()) {
+      return bindBody(
+          ((RoutineDescriptor) definition.owner()).body().resolved(definition.text()), binder);
+    }
     if (definition.kind() == Definition.Kind.QUERY
         || definition.kind() == Definition.Kind.TRIGGER) {
       Statement.Query query = (Statement.Query) SqlParser.parseOne(definition.text()).statement();

@@ -72,9 +72,7 @@ final class ExpressionPrinter {
       case Expr.NamedArgument it ->
           new Printed(Printer.name(it.name()) + " => " + argument(it.value()), Shape.CLOSED);
       case Expr.Call it -> new CallPrinter(printer, conversions).print(it);
-      case Expr.Parameter it ->
-          throw new SqlException(
-              SqlState.UNDEFINED_PARAMETER, "there is no parameter $" + (it.index() + 1));
+      case Expr.Parameter it -> parameter(it.index());
       case Expr.Default _, Expr.AllFields _, Expr.WithField _ ->
           throw new AssertionError("the binder refuses it in a definition: " + expression);
     };
@@ -89,7 +87,18 @@ final class ExpressionPrinter {
     return conversions.shown(expression).text();
   }
 
+  private Printed parameter(int index) {
+    if (index >= printer.parameters.size()) {
+      throw new SqlException(SqlState.UNDEFINED_PARAMETER, "there is no parameter $" + (index + 1));
+    }
+    return new Printed(printer.parameters.get(index), Shape.NAME);
+  }
+
   private Printed name(Expr name) {
+    Expr meaning = printer.resolutions.meaning(name);
+    if (meaning != null) {
+      return print(meaning);
+    }
     RangeEntry entry = printer.resolutions.entryOf(name);
     if (entry != null) {
       String row = printer.entries.of(entry);
@@ -146,6 +155,9 @@ final class ExpressionPrinter {
 
   /// One item, or those of a star.
   List<Item> items(Expr expression) {
+    if (printer.resolutions.meaning(expression) instanceof Expr.AllFields fields) {
+      return items(fields);
+    }
     List<Attribute> columns = printer.resolutions.columns(expression);
     if (columns != null) {
       return columns.stream().map(this::column).toList();

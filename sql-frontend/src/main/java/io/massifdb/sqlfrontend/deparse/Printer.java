@@ -33,6 +33,9 @@ final class Printer {
   /// While a key is printed: the text for each name of a result that the key may read.
   Map<String, String> results = Map.of();
 
+  /// The texts of `$1`, `$2` … in the body of a routine.
+  List<String> parameters = List.of();
+
   Printer(
       Style style,
       Resolutions resolutions,

@@ -77,6 +77,7 @@ public final class ColumnNames {
     int position = name.position();
     Value variable = new VariableNames(scope).find(name.parts(), position, () -> isColumn(name));
     if (variable != null) {
+      new VariableNames(scope).note(name, name.parts(), false);
       return variable;
     }
     if (scope.clause() == Clause.DEFAULT) {
@@ -105,10 +106,13 @@ public final class ColumnNames {
       throw Errors.at(
           position, SqlState.UNDEFINED_COLUMN, "column \"" + last + "\" does not exist");
     }
+    String owner = required(qualifier, position).name();
+    Value computed = ComputedColumns.find(name, scope);
+    if (computed != null) {
+      return computed;
+    }
     throw Errors.at(
-        position,
-        SqlState.UNDEFINED_COLUMN,
-        "column " + required(qualifier, position).name() + "." + last + " does not exist");
+        position, SqlState.UNDEFINED_COLUMN, "column " + owner + "." + last + " does not exist");
   }
 
   private boolean isColumn(Expr.ColumnRef name) {
@@ -129,6 +133,7 @@ public final class ColumnNames {
   public List<Attribute> star(Expr.Star star) {
     Value variable = rowVariable(star);
     if (variable != null) {
+      new VariableNames(scope).note(star, star.qualifier(), true);
       return new VariableNames(scope).fields(variable);
     }
     if (star.qualifier().isEmpty() && scope.names().entries().isEmpty()) {
@@ -147,9 +152,11 @@ public final class ColumnNames {
   /// `t.*` as one value.
   Value wholeRow(Expr.Star star) {
     Value variable = rowVariable(star);
-    return variable != null
-        ? variable
-        : wholeRow(required(star.qualifier(), star.position()), star);
+    if (variable != null) {
+      new VariableNames(scope).note(star, star.qualifier(), false);
+      return variable;
+    }
+    return wholeRow(required(star.qualifier(), star.position()), star);
   }
 
   private Value wholeRow(RangeEntry entry, Expr name) {

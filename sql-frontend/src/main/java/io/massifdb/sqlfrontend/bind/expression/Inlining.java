@@ -101,7 +101,7 @@ final class Inlining {
             && Each.any(inputs, it -> it.type().kind() == TypeKind.RECORD))
         && result.kind() != TypeKind.VOID
         && result.kind() != TypeKind.RECORD
-        && (!body.isStandard() || body.searchPath().equals(binding.context().searchPath()))
+        && (!body.keepsSearchPath() || body.searchPath().equals(binding.context().searchPath()))
         && !binding.resolutions().areKept()
         && !binding.routines().isInlining(routine.id())
         && binding.routines().expansions() < EXPANSIONS_MAX;

@@ -58,6 +58,21 @@ final class VariableNames {
     return value;
   }
 
+  /// Tells the deparser which parameter, or field of one, a name of a variable means.
+  void note(Expr node, List<String> name, boolean expanded) {
+    if (binding.resolutions().areKept()) {
+      Variables.Found found = Objects.requireNonNull(variables.find(name));
+      Expr meaning = new Expr.Parameter(found.parameter(), node.position());
+      for (String field : name.subList(found.parts(), name.size())) {
+        meaning = new Expr.Field(meaning, field, node.position());
+      }
+      var _ = new ExpressionBinder(Scope.root(binding, binding.user())).bind(meaning);
+      binding
+          .resolutions()
+          .noteMeaning(node, expanded ? new Expr.AllFields(meaning, node.position()) : meaning);
+    }
+  }
+
   /// The fields of a row variable, as columns.
   List<Attribute> fields(Value variable) {
     List<Value> values = new RowValues(binding).fields(variable);

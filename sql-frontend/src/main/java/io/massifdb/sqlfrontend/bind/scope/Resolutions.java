@@ -29,6 +29,7 @@ public final class Resolutions {
   private final IdentityHashMap<FromItem, List<Merged>> merged = new IdentityHashMap<>();
 
   private final IdentityHashMap<Expr, RoutineDescriptor> routines = new IdentityHashMap<>();
+  private final IdentityHashMap<Expr, Expr> meanings = new IdentityHashMap<>();
   private final Set<Long> groupedKeys = new LinkedHashSet<>();
 
   public Resolutions() {
@@ -117,6 +118,15 @@ public final class Resolutions {
 
   public void noteRoutine(Expr call, RoutineDescriptor routine) {
     put(routines, call, routine);
+  }
+
+  /// What a name that means no column is short for: a parameter, or a call with a whole row.
+  public @Nullable Expr meaning(Expr name) {
+    return meanings.get(name);
+  }
+
+  public void noteMeaning(Expr name, Expr meaning) {
+    put(meanings, name, meaning);
   }
 
   /// The oids of the primary keys that let a grouped query read other columns of their tables.

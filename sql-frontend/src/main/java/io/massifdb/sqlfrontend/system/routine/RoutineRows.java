@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.system.routine;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.catalog.routine.RoutineBody;
@@ -69,7 +70,9 @@ public final class RoutineRows {
           .set("proparallel", letter(options.parallel()))
           .set("prorettype", routine.result().catalogOid())
           .set("prosrc", body.isStandard() ? "" : body.source())
-          .set("prosqlbody", body.isStandard() ? body.source() : null)
+          .set(
+              "prosqlbody",
+              body.isStandard() ? StoredText.replace(body.source(), it -> it.substring(1)) : null)
           .set(
               "proconfig",
               options.settings().isEmpty()

@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.system.routine;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.catalog.descriptor.Relation;
@@ -182,7 +184,11 @@ public final class RoutineTexts {
   }
 
   private String standardBody() {
-    String source = withSchemas(routine.body().source());
+    String source =
+        !routine.body().isResolved()
+            ? withSchemas(routine.body().source())
+            : requireNonNull(database.text(Definition.bodyOf(routine))).strip()
+                + (routine.body().form() == RoutineBody.Form.RETURN ? "" : ";");
     return routine.body().form() == RoutineBody.Form.RETURN
         ? "RETURN " + source
         : "BEGIN ATOMIC\n" + (source.isEmpty() ? "" : " " + source + "\n") + "END";

@@ -1,0 +1,40 @@
+package io.massifdb.sqlfrontend.bind.expression;
+
+import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.bind.scope.Value;
+import io.massifdb.sqlfrontend.tree.Expr;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// `t.f` as the call `f(t.*)`.
+final class ComputedColumns {
+  private ComputedColumns() {}
+
+  /// Null unless a user's function takes that row.
+  static @Nullable Value find(Expr.ColumnRef name, Scope scope) {
+    BindContext context = scope.binding().context();
+    List<String> function = List.of(name.parts().getLast());
+    if (CatalogRoutines.visible(
+            function, context.catalog(), context.databaseId(), context.searchPath())
+        .isEmpty()) {
+      return null;
+    }
+    Expr row = new Expr.Star(name.parts().subList(0, name.parts().size() - 1), name.position());
+    Expr call =
+        new Expr.Call(function, List.of(row), Set.of(), List.of(), null, null, name.position());
+    try {
+      scope.binding().resolutions().noteMeaning(name, call);
+      return new ExpressionBinder(scope).bind(call);
+    } catch (SqlException e) {
+      if (e.state().equals(SqlState.UNDEFINED_FUNCTION)) {
+        return null;
+      }
+      throw e;
+    }
+  }
+}
