@@ -160,6 +160,12 @@ record TriggerDefinition(TriggerChange.Create create, TableDescriptor table, Ddl
     }
     if (isNew
         && create.time() == Time.BEFORE
+        && name.getLast().equals("tableoid")
+        && table.column("tableoid").isEmpty()) {
+      throw unsupported("BEFORE trigger's WHEN condition cannot reference NEW system columns");
+    }
+    if (isNew
+        && create.time() == Time.BEFORE
         && table.visibleColumns().stream()
             .anyMatch(
                 it -> it.isGenerated() && (name.size() == 1 || it.name().equals(name.get(1))))) {

@@ -104,6 +104,22 @@ class TriggerLoadTest {
   }
 
   @Test
+  void explainAnalyzeListsTheCalls() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      run(
+          connection,
+          "CREATE TABLE timed (id int PRIMARY KEY, v int)",
+          "CREATE TRIGGER odd BEFORE INSERT ON timed FOR EACH ROW EXECUTE FUNCTION odd_only()");
+      assertThat(rows(connection, "EXPLAIN ANALYZE INSERT INTO timed VALUES (1), (2)"))
+          .anyMatch(it -> it.matches("Trigger odd: time=[0-9.]+ calls=2"));
+      assertThat(
+              rows(connection, "EXPLAIN (ANALYZE, FORMAT JSON) INSERT INTO timed VALUES (3)")
+                  .getFirst())
+          .contains("\"Triggers\": [{\"Trigger Name\": \"odd\", \"Relation\": \"timed\"");
+    }
+  }
+
+  @Test
   void theSecondWriterOfADeferrableKeyWaitsForTheFirst() throws SQLException {
     try (Connection first = CLUSTER.connect(0);
         Connection second = CLUSTER.connect(0)) {

@@ -189,7 +189,7 @@ public final class ReferentialActions {
         cursor.references().noteWritten();
         cursor.references().checkAtEnd(reference.parent().id());
       }
-      cursor.drain();
+      statements.triggers().asOwnerOf(reference.child(), cursor::drain);
       ReferenceEvents caused = cursor.references();
       // Deletions share a statement. Key changes do not: one may go on from where another ended.
       if (queue.isEmpty()

@@ -12,6 +12,7 @@ import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementKinds;
+import io.massifdb.sqlengine.trigger.TriggerTimes;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -94,21 +95,25 @@ public final class Explainer {
     if (summary) {
       times.add(Map.entry("Planning Time", planningMillis));
     }
+    TriggerTimes triggers = new TriggerTimes(this::nanos);
     if (explain.analyze()) {
       long begun = nanos();
       arguments.requireFor(inner);
-      executor.runProfiled(plan, arguments, profile, atEnd);
+      executor
+          .triggers()
+          .measuring(triggers, () -> executor.runProfiled(plan, arguments, profile, atEnd));
       times.add(Map.entry("Execution Time", (nanos() - begun) / 1e6));
     }
     Explanation explanation =
         Explanation.of(
             plan.plan(), Planner.estimator(services.planner().statistics()), profile::run, costs);
     if (json) {
-      return List.of(
-          explanation.json(
-              times.stream().map(it -> '"' + it.getKey() + "\": " + millis(it)).toList()));
+      List<String> members = new ArrayList<>(triggers.json());
+      times.forEach(it -> members.add('"' + it.getKey() + "\": " + millis(it)));
+      return List.of(explanation.json(members));
     }
     List<String> lines = new ArrayList<>(explanation.text());
+    lines.addAll(triggers.lines());
     times.forEach(it -> lines.add(it.getKey() + ": " + millis(it) + " ms"));
     return lines;
   }

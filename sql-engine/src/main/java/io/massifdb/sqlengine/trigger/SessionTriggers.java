@@ -28,6 +28,7 @@ public final class SessionTriggers implements TriggerSession {
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
   private final BusyTables busy = new BusyTables();
+  private @Nullable TriggerTimes times;
 
   /** How many statements have written, by the hash of the table. */
   private final long[] writes = new long[COUNTERS];
@@ -59,6 +60,43 @@ public final class SessionTriggers implements TriggerSession {
 
   @Override
   public @Nullable RecordValue call(TriggerCall call) {
+    TriggerTimes measured = times;
+    return measured == null
+        ? invoke(call)
+        : measured.<@Nullable RecordValue>measure(call.site(), () -> invoke(call));
+  }
+
+  /** Runs a statement, and notes what its triggers take. */
+  public void measuring(TriggerTimes into, Runnable statement) {
+    TriggerTimes before = times;
+    times = into;
+    try {
+      statement.run();
+    } finally {
+      times = before;
+    }
+  }
+
+  /**
+   * Runs the action of a foreign key: the BEFORE triggers that it fires act as the table's owner.
+   */
+  public void asOwnerOf(TableDescriptor table, Runnable action) {
+    if (table.triggers().list().isEmpty() || transaction.catalog().role(table.owner()).isEmpty()) {
+      action.run();
+      return;
+    }
+    var _ =
+        session
+            .user()
+            .as(
+                table.owner(),
+                () -> {
+                  action.run();
+                  return table;
+                });
+  }
+
+  private @Nullable RecordValue invoke(TriggerCall call) {
     int depth = session.statement().triggerDepth();
     session.statement().setTriggerDepth(depth + 1);
     busy.enter(call.site().table().tableId());
