@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.sqlfrontend.system.routine.SharedCatalogs;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,9 @@ public abstract class ListedTable implements SystemTable {
   @Override
   public final List<List<@Nullable Object>> rows(SystemContext context, List<Integer> ordinals) {
     RowSet rows = new RowSet(name(), columns(), ordinals);
-    fill(rows, new DatabaseView(context));
+    DatabaseView database = new DatabaseView(context);
+    fill(rows, database);
+    SharedCatalogs.fill(name(), rows, database);
     return rows.rows();
   }
 
