@@ -34,6 +34,8 @@ public enum WorkloadKind {
   HISTORY,
   /** Rows that refer to others, which change and go. */
   REFERENCES,
+  /** Writes through triggers and GIN indexes, and races under EXCLUDE. */
+  PARCELS,
   /** Transactions that outgrow the write buffer, with savepoints, rollbacks and readers. */
   LARGE,
   /** A table that is truncated and loaded again by ingestion. */
@@ -72,6 +74,7 @@ public enum WorkloadKind {
       case HISTORY -> new HistoryWorkload(isolation);
       case QUEUE -> new QueueWorkload(isolation);
       case REFERENCES -> new ReferenceWorkload(isolation);
+      case PARCELS -> new ParcelWorkload(isolation);
       case LARGE -> new LargeTransactionWorkload(random);
       case CHANGES -> new ChangeWorkload(isolation, random);
       case INGESTION -> new IngestionWorkload();
