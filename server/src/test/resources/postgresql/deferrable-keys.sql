@@ -105,3 +105,12 @@ INSERT INTO kv VALUES ('c',4),('d',4) ON CONFLICT DO NOTHING RETURNING k, xmax;
 UPDATE kv SET v = 0 WHERE k = 'd' RETURNING xmax = 0;
 DELETE FROM kv WHERE k = 'd' RETURNING xmax = 0;
 SELECT '1'::xid <> '2'::xid, '1'::xid <> 1;
+-- section: a new primary key among other changes
+CREATE TABLE task(rank int, id int, CONSTRAINT task_pkey PRIMARY KEY (rank, id));
+INSERT INTO task VALUES (1, 1), (1, 2);
+ALTER TABLE task DROP CONSTRAINT task_pkey, ALTER rank TYPE int2, ADD lane text NOT NULL DEFAULT '', ADD PRIMARY KEY (lane, rank);
+INSERT INTO task VALUES (1, 1);
+ALTER TABLE task DROP CONSTRAINT task_pkey, ALTER rank TYPE int2, ADD lane text NOT NULL DEFAULT '', ADD PRIMARY KEY (lane, rank, id);
+INSERT INTO task VALUES (1, 1);
+INSERT INTO task VALUES (1, 1, 'b');
+SELECT * FROM task ORDER BY lane, id;

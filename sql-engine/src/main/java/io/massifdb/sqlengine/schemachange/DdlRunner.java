@@ -103,12 +103,13 @@ public final class DdlRunner {
       case Statement.Truncate truncate -> truncateWithTriggers(truncate);
       case Statement.Alter alter when isSplit(alter) -> split(alter);
       case Statement statement ->
-          transaction.runDdl(() -> changeCatalog(statement, parsed.sql(), arguments));
+          transaction.runDdl(
+              () -> changeCatalog(statement, isAlone(statement), parsed.sql(), arguments));
     }
     writer.commandComplete(DdlTags.of(parsed.statement(), rowsWritten));
   }
 
-  private void changeCatalog(Statement statement, String sql, Arguments arguments) {
+  private void changeCatalog(Statement statement, boolean alone, String sql, Arguments arguments) {
     CatalogSnapshot before = withDefinitionsResolved();
     session.user().requireRole(before);
     DdlContext context = contexts.of(before);
@@ -117,6 +118,19 @@ public final class DdlRunner {
         DdlStatements.withDefaultGrants(
             Definitions.settled(dispatcher.change(statement, arguments, context), context),
             context);
+    if (statement instanceof Statement.Alter alter
+        && alter.actions().size() > 1
+        && RowRewrite.hasCompany(change)) {
+      // The rows are written anew for each action, all within this transaction.
+      for (Statement.AlterAction action : alter.actions()) {
+        changeCatalog(
+            new Statement.Alter(alter.kind(), alter.name(), alter.ifExists(), List.of(action)),
+            false,
+            sql,
+            arguments);
+      }
+      return;
+    }
     change = ReplicatedTables.settled(change, statement, before);
     ReplicationDdl.check(before, change.catalog(), services);
     if (statement instanceof Statement.Drop drop && drop.kind() == Statement.ObjectKind.DATABASE) {
@@ -141,14 +155,14 @@ public final class DdlRunner {
     change = IndexIds.madeUnique(before, change, context.newId());
     Set<Long> knownEmpty = new TreeSet<>();
     // A job has no session in which to call routines.
-    boolean inJob = isAlone(statement) && !indexesByRoutine(change);
+    boolean inJob = alone && !indexesByRoutine(change);
     Set<Long> own = fences.ownTables(before, change, knownEmpty, inJob);
     CatalogSnapshot after = IndexStates.publicWhereOwn(change, own);
     List<SchemaWork> work = new ArrayList<>(work(change, own, sql));
     List<SchemaWork.RetireIndex> dropped = new ArrayList<>();
     CatalogSnapshot retiring =
         IndexStates.retiring(fences.committed(before), before, after, dropped, sql);
-    if (isAlone(statement)) {
+    if (alone) {
       after = retiring;
       work.addAll(dropped);
     } else {

@@ -14,13 +14,17 @@ import java.util.List;
 /** Writes the rows of a table whose key changes, inside the transaction of the change. */
 record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
   /** What else computes rows would read columns that the rewritten ones no longer have. */
-  static void requireAlone(SchemaChange change) {
+  static boolean hasCompany(SchemaChange change) {
     boolean others =
         change.rewrites().size() > 1
             || !change.newValues().isEmpty()
             || !change.newDefaults().isEmpty()
             || !change.newIndexes().isEmpty();
-    if (!change.rewrites().isEmpty() && others) {
+    return !change.rewrites().isEmpty() && others;
+  }
+
+  static void requireAlone(SchemaChange change) {
+    if (hasCompany(change)) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "a change of the primary key must be in a statement of its own");
