@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The directories of the last release stay as they are until the upgrade is finalized. */
+/** The directories of earlier releases stay as they are until the upgrade is finalized. */
 @Timeout(120)
 class FinalizeTest {
-  private static final List<String> NEW_FEATURES =
+  private static final List<String> FEATURES_OF_5 =
       List.of(
           "SET CLUSTER SETTING gc.ttl = '9d'",
           "BACKUP INTO '%s'",
@@ -30,6 +30,37 @@ class FinalizeTest {
           "CREATE ROLE reader REPLICATION",
           "SELECT pg_create_logical_replication_slot('slot', 'pgoutput')");
 
+  private static final List<String> FEATURES_OF_6 =
+      List.of(
+          "CREATE FUNCTION one() RETURNS int LANGUAGE sql AS 'SELECT 1'",
+          "CREATE TRIGGER same BEFORE UPDATE ON notes FOR EACH ROW"
+              + " EXECUTE FUNCTION suppress_redundant_updates_trigger()",
+          "ALTER TABLE notes ENABLE ROW LEVEL SECURITY",
+          "ALTER TABLE notes ADD UNIQUE (title) DEFERRABLE",
+          "ALTER TABLE notes ADD during int4range",
+          "ALTER TABLE notes ADD author text COLLATE \"de-x-icu\"",
+          "ALTER TABLE notes ADD CHECK (to_tsvector('english', title) <> '')",
+          "CREATE INDEX ON notes USING gin (body)",
+          "CREATE TABLE events (day date) PARTITION BY RANGE (day)",
+          "CREATE EXTENSION hstore");
+
+  @Test
+  void definitionsThatTheLastReleaseWouldMisreadWait(@TempDir Path directory) throws Exception {
+    FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-5.zip"), directory);
+    try (FixtureCluster cluster = FixtureCluster.start(directory);
+        Connection session = cluster.connect(0, "massif");
+        Statement statement = session.createStatement()) {
+      statement.execute("CREATE TABLE notes (id int PRIMARY KEY, title text, body jsonb)");
+      FEATURES_OF_6.forEach(sql -> assertWaits(statement, sql));
+      assertThat(formats(directory)).containsExactly("5", "5", "5");
+
+      statement.execute("SET CLUSTER SETTING version = '6'");
+      for (String sql : FEATURES_OF_6) {
+        statement.execute(sql);
+      }
+    }
+  }
+
   @Test
   void nothingNewIsStoredBeforeAndAnOfflineNodeLearnsOfItAfterwards(@TempDir Path directory)
       throws Exception {
@@ -37,16 +68,8 @@ class FinalizeTest {
     try (FixtureCluster cluster = FixtureCluster.start(directory);
         Connection session = cluster.connect(0, "massif");
         Statement statement = session.createStatement()) {
-      for (String sql : NEW_FEATURES) {
-        assertThatThrownBy(
-                () ->
-                    statement.execute(
-                        sql.replace("%s", directory.resolve("backup").toUri().toString())),
-                sql)
-            .as(sql)
-            .isInstanceOfSatisfying(
-                SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("55000"))
-            .hasMessageContaining("massif node finalize");
+      for (String sql : FEATURES_OF_5) {
+        assertWaits(statement, sql.replace("%s", directory.resolve("backup").toUri().toString()));
       }
       assertThat(Objects.requireNonNull(cluster.node(1).node()).version().awaitsFinalizing())
           .isTrue();
@@ -64,6 +87,14 @@ class FinalizeTest {
       assertThat(Objects.requireNonNull(back.node()).settings().get(MemberSettings.DRAIN_TIMEOUT))
           .hasSeconds(9);
     }
+  }
+
+  private static void assertWaits(Statement statement, String sql) {
+    assertThatThrownBy(() -> statement.execute(sql), sql)
+        .as(sql)
+        .isInstanceOfSatisfying(
+            SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("55000"))
+        .hasMessageContaining("massif node finalize");
   }
 
   private static List<String> formats(Path directory) throws IOException {
