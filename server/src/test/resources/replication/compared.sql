@@ -68,6 +68,23 @@ CREATE TABLE s.copied AS SELECT g FROM generate_series(1, 3) g
 DROP TABLE s.later
 ALTER PUBLICATION p DROP TABLES IN SCHEMA s
 INSERT INTO s.copied VALUES (4)
+-- Partitions.
+CREATE TABLE whole (id int PRIMARY KEY, v text) PARTITION BY RANGE (id); CREATE TABLE low PARTITION OF whole FOR VALUES FROM (0) TO (10)
+CREATE TABLE high (v text, id int PRIMARY KEY); ALTER TABLE whole ATTACH PARTITION high DEFAULT
+ALTER PUBLICATION p ADD TABLE whole WHERE (id > 1)
+ALTER PUBLICATION p ADD TABLE whole
+SELECT tablename FROM pg_publication_tables ORDER BY 1
+INSERT INTO whole VALUES (1, 'a'), (11, 'b')
+UPDATE whole SET id = 12 WHERE id = 1
+TRUNCATE whole
+ALTER PUBLICATION p DROP TABLE whole; ALTER PUBLICATION p SET (publish_via_partition_root); ALTER PUBLICATION p ADD TABLE whole WHERE (id > 1)
+SELECT tablename FROM pg_publication_tables ORDER BY 1
+INSERT INTO whole VALUES (1, 'a'), (2, 'b'), (11, 'c')
+UPDATE high SET v = 'd'
+TRUNCATE low
+TRUNCATE whole
+ALTER PUBLICATION p SET (publish_via_partition_root = false)
+DROP TABLE whole
 -- Refusals.
 CREATE PUBLICATION p
 CREATE PUBLICATION q FOR TABLE nowhere

@@ -1,5 +1,7 @@
 package io.massifdb.ddl;
 
+import io.massifdb.ddl.partition.PartitionedTables;
+import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.SystemSchemas;
@@ -61,7 +63,7 @@ public final class DdlStatements {
   private DdlStatements() {}
 
   public static SchemaChange createTable(Statement.CreateTable statement, DdlContext context) {
-    return TableDefinition.create(ColumnTypes.resolved(statement, context), context);
+    return statement.partitions().equals(PartitionClauses.NONE) ? TableDefinition.create(ColumnTypes.resolved(statement, context), context) : PartitionedTables.create(statement, context);
   }
 
   public static SchemaChange defineType(Statement.DefineType statement, DdlContext context) {

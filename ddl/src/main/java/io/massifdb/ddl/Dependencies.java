@@ -1,5 +1,8 @@
 package io.massifdb.ddl;
 
+import io.massifdb.ddl.partition.PartitionUpkeep;
+import io.massifdb.catalog.partition.PartitionTree;
+import java.util.TreeSet;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -40,11 +43,17 @@ public final class Dependencies {
     CatalogSnapshot catalog = context.catalog();
     List<Relation> gone = new ArrayList<>(List.of(relation));
     gone.addAll(catalog.ownedSequences(relation.id()));
+    List<TableDescriptor> tables = relation instanceof TableDescriptor table ? PartitionTree.subtree(catalog, table) : List.of();
+    for (TableDescriptor partition : tables.stream().skip(1).toList()) {
+      gone.add(partition);
+      gone.addAll(catalog.ownedSequences(partition.id()));
+    }
     if (!cascade) {
       requireNoDependents(gone, leaving, catalog);
     }
     if (relation instanceof TableDescriptor table) {
-      catalog = withoutReferencesTo(table, 0, catalog);
+      for (TableDescriptor each : referencedThrough(gone, catalog)) { catalog = withoutReferencesTo(each, 0, catalog); }
+ catalog = PartitionUpkeep.unlinked(table, catalog);
     } else if (relation instanceof SequenceDescriptor sequence) {
       catalog = withoutOwned(sequence, catalog);
     }
@@ -59,19 +68,19 @@ public final class Dependencies {
   }
 
   /**
-   * @param gone a relation, and then the sequences that it owns
+   * @param gone a relation, and then its partitions and the sequences that they own
    */
   private static void requireNoDependents(
       List<Relation> gone, Set<Long> leaving, CatalogSnapshot catalog) {
     Relation relation = gone.getFirst();
-    if (relation instanceof TableDescriptor table) {
-      requireNoReferences(table, leaving, catalog);
-    }
+    Set<Long> all = new TreeSet<>(leaving);
+ gone.forEach(it -> all.add(it.id()));
+ for (TableDescriptor table : referencedThrough(gone, catalog)) { requireNoReferences(table, all, catalog); }
     List<String> lines = new ArrayList<>();
     for (Relation each : gone) {
       List<Definition> dependents =
           catalog.dependents(each.id()).stream()
-              .filter(it -> it.owner().id() != relation.id() && !leaving.contains(it.owner().id()))
+              .filter(it -> !all.contains(it.owner().id()))
               .filter(it -> !goesAlong(it, each))
               .toList();
       lines.addAll(Dependents.lines(dependents, describe(each)));
@@ -93,6 +102,15 @@ public final class Dependencies {
     return relation instanceof RoutineDescriptor routine
         ? "function " + routine.signature()
         : relation.kindName() + " " + relation.name();
+  }
+
+  /** The tables whose foreign keys may refer to rows of these: they, and those that they are partitions of. */
+  private static List<TableDescriptor> referencedThrough(List<Relation> gone, CatalogSnapshot catalog) {
+    List<TableDescriptor> tables = new ArrayList<>();
+    for (Relation each : gone) {
+      if (each instanceof TableDescriptor table) { tables.addAll(tables.isEmpty() ? PartitionTree.lineage(catalog, table) : List.of(table)); }
+    }
+    return tables;
   }
 
   /** An identity column keeps its sequence, CASCADE or not. */

@@ -1,5 +1,9 @@
 package io.massifdb.execution;
 
+import io.massifdb.execution.write.LeafWriters;
+import io.massifdb.execution.write.PartitionedWriteOperator;
+import io.massifdb.execution.operator.AppendOperator;
+import io.massifdb.execution.operator.scan.LockPartitionRowsOperator;
 import io.massifdb.execution.flow.BroadcastOperator;
 import io.massifdb.execution.flow.GatherOperator;
 import io.massifdb.execution.flow.ShuffledGatherOperator;
@@ -163,7 +167,10 @@ public final class OperatorFactory {
           new KeyLookupOperator(lookup, create(lookup.input()), context.data(), scope);
       case PhysicalPlan.LockRows lock ->
           new LockRowsOperator(lock, create(lock.input()), context.data(), scope);
-      case SystemTableScan scan -> new SystemTableOperator(scan, context);
+      case PhysicalPlan.LockPartitionRows lock -> new LockPartitionRowsOperator(lock, create(lock.input()), context.data(), scope);
+case PhysicalPlan.Append append -> new AppendOperator(append, this::create, scope);
+case PhysicalPlan.PartitionedWrite write -> partitionedWrite(write);
+case SystemTableScan scan -> new SystemTableOperator(scan, context);
       case FunctionScan scan -> new FunctionScanOperator(scan, scope);
       case Values values -> new ValuesOperator(values, scope);
       case Compute compute when RowByRowOperator.isNeededFor(compute) ->
@@ -272,6 +279,15 @@ public final class OperatorFactory {
       changed.track(plan.table());
     }
     return new InsertOperator(plan, create(plan.input()), update, changed, context);
+  }
+
+  private Operator partitionedWrite(PhysicalPlan.PartitionedWrite plan) {
+    if (enclosing != null) {
+      Object part = isInMerge() ? enclosing : plan;
+      plan.targets().forEach(target -> changed.addWriter(target.table(), part));
+      context.references().checkAtEnd(plan.table().tableId());
+    }
+    return new PartitionedWriteOperator(plan, create(plan.input()), new LeafWriters(this), changed, context);
   }
 
   private TargetRows targets(PhysicalPlan.Mutation plan) {

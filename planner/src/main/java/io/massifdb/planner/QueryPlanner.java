@@ -51,7 +51,7 @@ public final class QueryPlanner {
     this.catalog = catalog;
     this.cluster = cluster;
     this.estimator = new CardinalityEstimator(statistics);
-    this.leaves = new Leaves(catalog, estimator, settings, this::indexExpressions);
+    this.leaves = new Leaves(catalog, estimator, settings, this::indexExpressions, this);
     this.settings = settings;
     this.rex = new RexTranslator(cluster.getRexBuilder());
   }

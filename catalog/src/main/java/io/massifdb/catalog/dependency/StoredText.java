@@ -40,6 +40,9 @@ public final class StoredText {
     return text + RESOLVED;
   }
 
+  /// The text, to stand within another.
+  public static String withoutMark(String text) { return text.replace(RESOLVED, ""); }
+
   /// False for a text as its author wrote it.
   public static boolean isResolved(String text) {
     return text.endsWith(RESOLVED);

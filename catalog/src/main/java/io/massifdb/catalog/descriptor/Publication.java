@@ -10,13 +10,17 @@ import java.util.TreeSet;
 ///
 /// @param id its oid
 /// @param schemas those of FOR TABLES IN SCHEMA; a schema that was dropped may still be listed
+/// @param viaRoot whether rows of partitions are sent as those of the highest table above them that it includes
 public record Publication(
     long id,
     String name,
     String owner,
     boolean allTables,
     Set<Action> actions,
-    List<InSchema> schemas) {
+    List<InSchema> schemas, boolean viaRoot) {
+ public Publication(long id, String name, String owner, boolean allTables, Set<Action> actions, List<InSchema> schemas) { this(id, name, owner, allTables, actions, schemas, false); }
+
+
   /// The kinds of changes that the option `publish` chooses from.
   public enum Action {
     INSERT,
@@ -38,18 +42,19 @@ public record Publication(
   }
 
   public Publication withName(String newName) {
-    return new Publication(id, newName, owner, allTables, actions, schemas);
+    return new Publication(id, newName, owner, allTables, actions, schemas, viaRoot);
   }
 
   public Publication withOwner(String newOwner) {
-    return new Publication(id, name, newOwner, allTables, actions, schemas);
+    return new Publication(id, name, newOwner, allTables, actions, schemas, viaRoot);
   }
 
   public Publication withActions(Set<Action> newActions) {
-    return new Publication(id, name, owner, allTables, newActions, schemas);
+    return new Publication(id, name, owner, allTables, newActions, schemas, viaRoot);
   }
 
   public Publication withSchemas(List<InSchema> newSchemas) {
-    return new Publication(id, name, owner, allTables, actions, newSchemas);
-  }
+    return new Publication(id, name, owner, allTables, actions, newSchemas, viaRoot); }
+
+public Publication withViaRoot(boolean newViaRoot) { return new Publication(id, name, owner, allTables, actions, schemas, newViaRoot); }
 }

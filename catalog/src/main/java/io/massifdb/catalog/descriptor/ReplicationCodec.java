@@ -16,7 +16,7 @@ final class ReplicationCodec {
             .setId(publication.id())
             .setName(publication.name())
             .setOwner(publication.owner())
-            .setAllTables(publication.allTables());
+            .setAllTables(publication.allTables()).setViaRoot(publication.viaRoot());
     for (Publication.Action action : publication.actions()) {
       message.addActions(CatalogProto.Publication.Action.valueOf(action.name()));
     }
@@ -35,7 +35,7 @@ final class ReplicationCodec {
         Set.copyOf(map(message.getActionsList(), it -> Publication.Action.valueOf(it.name()))),
         map(
             message.getSchemasList(),
-            it -> new Publication.InSchema(it.getId(), it.getSchemaId())));
+            it -> new Publication.InSchema(it.getId(), it.getSchemaId())), message.getViaRoot());
   }
 
   static CatalogProto.Replication encode(TableReplication replication) {

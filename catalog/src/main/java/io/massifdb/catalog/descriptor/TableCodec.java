@@ -48,7 +48,8 @@ final class TableCodec {
     if (!properties.security().equals(RowSecurity.NONE)) {
       message.setSecurity(RowSecurityCodec.encode(properties.security()));
     }
-    if (!properties.zone().isInherited()) {
+    if (!table.partitioning().equals(Partitioning.NONE)) { message.setPartitions(PartitioningCodec.encode(table.partitioning())); }
+if (!properties.zone().isInherited()) {
       message.setZone(ZoneCodec.encode(properties.zone()));
     }
     if (!properties.replication().equals(TableReplication.NONE)) {
@@ -87,7 +88,7 @@ final class TableCodec {
             RowSecurityCodec.decode(table.getSecurity()),
             TriggerCodec.decode(table.getTriggers()),
             ReplicationCodec.decode(table.getReplication()),
-            ZoneCodec.decode(table.getZone())));
+            ZoneCodec.decode(table.getZone()), PartitioningCodec.decode(table.getPartitions())));
   }
 
   private static Column encodeColumn(ColumnDescriptor column) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param security its policies; of a view, how it hides rows
 /// @param replication its replica identity, and the publications that list it
 /// @param zone where its rows should lie
+/// @param partitioning its partitions, and whose partition it is
 public record TableProperties(
     OnCommit onCommit,
     boolean populated,
@@ -28,7 +29,7 @@ public record TableProperties(
     RowSecurity security,
     TableTriggers triggers,
     TableReplication replication,
-    ZoneConfiguration zone) {
+    ZoneConfiguration zone, Partitioning partitioning) {
   public static final TableProperties NONE =
       new TableProperties(
           OnCommit.KEEP,
@@ -39,7 +40,7 @@ public record TableProperties(
           RowSecurity.NONE,
           TableTriggers.NONE,
           TableReplication.NONE,
-          ZoneConfiguration.INHERITED);
+          ZoneConfiguration.INHERITED, Partitioning.NONE);
 
   /// Of a release before triggers.
   TableProperties(
@@ -59,7 +60,7 @@ public record TableProperties(
         RowSecurity.NONE,
         TableTriggers.NONE,
         replication,
-        zone);
+        zone, Partitioning.NONE);
   }
 
   public TableProperties {
@@ -114,7 +115,7 @@ public record TableProperties(
         security,
         triggers,
         replication,
-        zone);
+        zone, partitioning);
   }
 
   public TableProperties withSecurity(RowSecurity newSecurity) {
@@ -137,7 +138,9 @@ public record TableProperties(
     return edit(copy -> copy.privileges = newPrivileges);
   }
 
-  public TableProperties withZone(ZoneConfiguration newZone) {
+  public TableProperties withPartitioning(Partitioning newPartitioning) { return edit(copy -> copy.partitioning = newPartitioning); }
+
+public TableProperties withZone(ZoneConfiguration newZone) {
     return edit(copy -> copy.zone = newZone);
   }
 
@@ -160,7 +163,7 @@ public record TableProperties(
     RowSecurity security;
     TableTriggers triggers;
     TableReplication replication;
-    ZoneConfiguration zone;
+    ZoneConfiguration zone; Partitioning partitioning;
 
     Builder(TableProperties from) {
       onCommit = from.onCommit;
@@ -171,7 +174,7 @@ public record TableProperties(
       security = from.security;
       triggers = from.triggers;
       replication = from.replication;
-      zone = from.zone;
+      zone = from.zone; partitioning = from.partitioning;
     }
 
     TableProperties build() {
@@ -184,7 +187,7 @@ public record TableProperties(
           security,
           triggers,
           replication,
-          zone);
+          zone, partitioning);
     }
   }
 }

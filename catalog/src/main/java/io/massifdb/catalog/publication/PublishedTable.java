@@ -1,5 +1,6 @@
 package io.massifdb.catalog.publication;
 
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.Definition;
@@ -18,11 +19,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param columnIds the column list; empty for all columns
 /// @param filterSql null when every row is published
+/// @param sentAs the table itself, or one that it is a partition of
 public record PublishedTable(
     Publication publication,
     TableDescriptor table,
     List<Integer> columnIds,
-    @Nullable String filterSql) {
+    @Nullable String filterSql, TableDescriptor sentAs) {
 
   /// Views, materialized views and temporary tables are never published.
   public static boolean isPublishable(TableDescriptor table, CatalogSnapshot catalog) {
@@ -42,11 +44,11 @@ public record PublishedTable(
     return found;
   }
 
-  /// The tables of a publication.
+  /// The tables of a publication, as consumers know them.
   public static List<PublishedTable> in(
       Publication publication, long databaseId, CatalogSnapshot catalog) {
     return catalog.tables(databaseId).stream()
-        .flatMap(table -> of(publication, table, catalog).stream())
+        .flatMap(table -> of(publication, table, catalog).stream()).filter(it -> it.sentAs.id() == it.table.id() && (publication.viaRoot() || !it.table.isPartitioned()))
         .toList();
   }
 
@@ -71,14 +73,24 @@ public record PublishedTable(
     if (!isPublishable(table, catalog)) {
       return Optional.empty();
     }
-    if (publication.allTables() || publication.listsSchema(table.schemaId())) {
-      return Optional.of(new PublishedTable(publication, table, List.of(), null));
-    }
+    List<PublishedTable> listed = PartitionTree.lineage(catalog, table).stream().flatMap(it -> listed(publication, it).stream()).toList();
+    if (listed.isEmpty()) { return Optional.empty(); }
+    if (publication.viaRoot()) { return Optional.of(listed.getLast().over(table)); }
+    return Optional.of(listed.getFirst().table.id() == table.id() ? listed.getFirst() : new PublishedTable(publication, table, List.of(), null, table));
+  }
+
+  /// For a partition of this table, or the table itself.
+  private PublishedTable over(TableDescriptor partition) {
+    return new PublishedTable(publication, partition, PartitionTree.columnIds(table, columnIds, partition), filterSql == null ? null : PartitionTree.text(table, filterSql, partition), table);
+  }
+
+  private static Optional<PublishedTable> listed(Publication publication, TableDescriptor table) {
+    if (publication.allTables() || publication.listsSchema(table.schemaId())) { return Optional.of(new PublishedTable(publication, table, List.of(), null, table)); }
     return table
         .properties()
         .replication()
         .membership(publication.id())
-        .map(it -> new PublishedTable(publication, table, it.columnIds(), it.filterSql()));
+        .map(it -> new PublishedTable(publication, table, it.columnIds(), it.filterSql(), table));
   }
 
   /// A row filter in the form that the deparser takes: it is a condition like a check.
@@ -88,7 +100,7 @@ public record PublishedTable(
 
   /// The columns that are sent, in the table's order. Generated ones never are.
   public List<ColumnDescriptor> columns() {
-    return table.visibleColumns().stream()
+    return sentAs.visibleColumns().stream().map(it -> table.column(it.name()).orElseThrow())
         .filter(it -> !it.isGenerated() && (columnIds.isEmpty() || columnIds.contains(it.id())))
         .toList();
   }

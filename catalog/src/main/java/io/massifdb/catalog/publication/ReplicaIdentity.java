@@ -1,5 +1,6 @@
 package io.massifdb.catalog.publication;
 
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -45,7 +46,10 @@ public final class ReplicaIdentity {
   /// Refuses an UPDATE or a DELETE whose rows a consumer could not find.
   public static void require(
       Publication.Action action, TableDescriptor table, CatalogSnapshot catalog) {
-    boolean update = action == Publication.Action.UPDATE;
+    if (table.isPartitioned()) {
+ if (!PublishedTable.publications(table.databaseId(), catalog).isEmpty()) { PartitionTree.leaves(catalog, table).forEach(leaf -> require(action, leaf, catalog)); }
+ return; }
+boolean update = action == Publication.Action.UPDATE;
     for (PublishedTable published : PublishedTable.of(table, catalog)) {
       if (!published.publication().actions().contains(action)) {
         continue;

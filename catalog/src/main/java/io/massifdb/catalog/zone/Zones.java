@@ -1,5 +1,6 @@
 package io.massifdb.catalog.zone;
 
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A table inherits from its database, and that from the cluster's default, field by field.
+/// A partition inherits from its parent, another table from its database, and that from the cluster's default, field by field.
 public final class Zones {
   private Zones() {}
 
@@ -52,7 +53,8 @@ public final class Zones {
   public static @Nullable Descriptor parent(CatalogSnapshot catalog, Descriptor object) {
     return switch (object) {
       case ClusterDescriptor _ -> null;
-      case TableDescriptor table -> catalog.database(table.databaseId()).orElseThrow();
+      case TableDescriptor table when table.isPartition() -> PartitionTree.parent(catalog, table);
+case TableDescriptor table -> catalog.database(table.databaseId()).orElseThrow();
       default -> catalog.cluster();
     };
   }

@@ -1,5 +1,6 @@
 package io.massifdb.ddl.index;
 
+import io.massifdb.catalog.partition.PartitionTree;
 import static io.massifdb.ddl.DdlContext.last;
 import static java.util.Objects.requireNonNull;
 
@@ -75,7 +76,7 @@ public final class Reindexing {
         context.findIndex(name).orElseThrow(() -> DdlContext.undefinedTable(name));
     IndexDescriptor index = found.index();
     context.requireOwner("index", index.name(), found.table().owner());
-    if (index.id() == found.table().primary().id()) {
+    if (found.table().isPartitioned()) { rebuildParts(found.table(), index); } else if (index.id() == found.table().primary().id()) {
       notice("index \"" + index.name() + "\" holds the rows of its table and needs no rebuild");
     } else if (index.state().isPublic()) {
       rebuild(found.table(), List.of(index));
@@ -91,8 +92,7 @@ public final class Reindexing {
       return;
     }
     TableDescriptor table = context.table(name);
-    context.requireOwner(table);
-    rebuildAll(table);
+    context.requireOwner(table); PartitionTree.leaves(context.catalog(), table).forEach(this::rebuildAll);
   }
 
   private void schema(String name) {
@@ -124,8 +124,12 @@ public final class Reindexing {
     return CatalogNames.isTemporary(schema) && !context.searchPath().contains(schema);
   }
 
-  private void rebuildAll(TableDescriptor table) {
-    if (!table.publicIndexes().isEmpty()) {
+  private void rebuildParts(TableDescriptor table, IndexDescriptor index) {
+ if (!table.isPartitioned() && table.publicIndexes().contains(index)) { rebuild(table, List.of(index)); }
+ for (TableDescriptor child : PartitionTree.children(context.catalog(), table)) { PartitionTree.part(child, index.oid()).ifPresent(part -> rebuildParts(child, part)); } }
+
+ private void rebuildAll(TableDescriptor table) {
+    if (!table.publicIndexes().isEmpty() && !table.isPartitioned()) {
       rebuild(table, table.publicIndexes());
     }
   }

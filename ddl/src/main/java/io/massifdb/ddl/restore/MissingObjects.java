@@ -56,7 +56,7 @@ final class MissingObjects {
       chosen.put(
           relation.id(),
           switch (relation) {
-            case TableDescriptor table -> settleDefinitions(settleForeignKeys(table));
+            case TableDescriptor table -> settleDefinitions(settleForeignKeys(settleParent(table)));
             case SequenceDescriptor sequence -> settleOwner(sequence);
             case TypeDescriptor _, RoutineDescriptor _ -> settleDefinitions(relation);
           });
@@ -76,7 +76,12 @@ final class MissingObjects {
     }
   }
 
-  private TableDescriptor settleForeignKeys(TableDescriptor table) {
+  private TableDescriptor settleParent(TableDescriptor table) {
+ if (!table.isPartition() || chosen.containsKey(table.partitioning().parentId())) { return table; }
+ remarks.add(describe(table) + " is no partition any more: its parent is not restored");
+ return table.withPartitioning(table.partitioning().withParent(0)); }
+
+ private TableDescriptor settleForeignKeys(TableDescriptor table) {
     List<ForeignKey> kept = new ArrayList<>();
     for (ForeignKey key : table.foreignKeys()) {
       if (chosen.containsKey(key.referencedTableId())) {

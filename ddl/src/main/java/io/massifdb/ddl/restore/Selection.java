@@ -1,5 +1,6 @@
 package io.massifdb.ddl.restore;
 
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
@@ -27,7 +28,7 @@ import java.util.function.LongPredicate;
 
 /**
  * The objects that a restore takes out of a backup's catalog, under their old ids. Tables bring
- * their types, their routines and the sequences that they own. Databases and schemas are listed for
+ * their partitions, their types, their routines and the sequences that they own. Databases and schemas are listed for
  * every relation, also where the restore only adds to existing ones.
  *
  * @param source the backup's whole catalog
@@ -45,8 +46,10 @@ public record Selection(
     SortedMap<Long, Relation> relations = new TreeMap<>();
     List<String> remarks = new ArrayList<>();
     Set<Long> ids = Set.copyOf(request.targets().ids());
-    for (Relation relation : source.relations()) {
-      if (isAskedFor(relation, request, ids) && !isTemporary(relation.schemaId(), source)) {
+    Set<Long> withPartitions = new TreeSet<>(ids);
+ ids.forEach(id -> source.table(id).ifPresent(table -> PartitionTree.subtree(source, table).forEach(it -> withPartitions.add(it.id()))));
+for (Relation relation : source.relations()) {
+      if (isAskedFor(relation, request, withPartitions) && !isTemporary(relation.schemaId(), source)) {
         relations.put(relation.id(), withFinishedIndexes(relation, source, remarks));
       }
     }

@@ -1,5 +1,8 @@
 package io.massifdb.ddl.table;
 
+import io.massifdb.ddl.partition.PartitionAlterations;
+import io.massifdb.ddl.partition.PartitionIndexes;
+import io.massifdb.sqlfrontend.tree.Only;
 import static io.massifdb.ddl.DdlContext.last;
 import static java.util.stream.Collectors.toSet;
 
@@ -100,6 +103,7 @@ public final class TableAlterations {
     if (action instanceof AlterAction.Ignored) {
       return SchemaChange.of(context.catalog());
     }
+    if (action instanceof AlterAction.AttachPartition(var part, var bound) && bound == null) { return PartitionIndexes.attach(found.get(), part, context); }
     if (!(action instanceof AlterAction.RenameTo(var newName))) {
       throw unsupported(action);
     }
@@ -158,7 +162,7 @@ public final class TableAlterations {
     }
     context.requireOwner(found.get());
     return switch (found.get()) {
-      case TableDescriptor table -> table(table, action, context);
+      case TableDescriptor table -> PartitionAlterations.alter(table, action, statement.name() instanceof Only, TableAlterations::table, context);
       case SequenceDescriptor sequence -> sequence(sequence, action, context);
       case TypeDescriptor _, RoutineDescriptor _ ->
           throw new AssertionError("types have statements of their own");
@@ -240,7 +244,7 @@ public final class TableAlterations {
         yield SchemaChange.of(moved(table, target, context.catalog()));
       }
       case AlterAction.Ignored _ -> SchemaChange.of(context.catalog());
-      case AlterAction.SplitAt _, AlterAction.Unsplit _, AlterAction.SetLimits _ ->
+      case AlterAction.SplitAt _, AlterAction.AttachPartition _, AlterAction.DetachPartition _, AlterAction.Unsplit _, AlterAction.SetLimits _ ->
           throw unsupported(action);
     };
   }

@@ -169,16 +169,12 @@ final class TableCopies {
                 like.where(),
                 index.timing()));
       } else if (index.constraint()) {
-        List<SqlIdentifier> keys = columnNames(source, index.columnIds());
-        List<SqlIdentifier> stored = columnNames(source, index.storedColumnIds());
-        constraints.add(
-            index.primaryKey() || index.id() == source.primary().id()
+        constraints.add(key(source, index)); } } }
+
+ static TableConstraint key(TableDescriptor source, IndexDescriptor index) { List<SqlIdentifier> keys = columnNames(source, index.columnIds()); List<SqlIdentifier> stored = columnNames(source, index.storedColumnIds()); return index.primaryKey() || index.id() == source.primary().id()
                 ? new TableConstraint.PrimaryKey(null, keys, stored, index.timing())
                 : new TableConstraint.Unique(
-                    null, keys, stored, index.nullsNotDistinct(), index.timing()));
-      }
-    }
-  }
+                    null, keys, stored, index.nullsNotDistinct(), index.timing()); }
 
   /** The primary one included, if it was asked for. */
   private static List<IndexDescriptor> indexes(TableDescriptor source) {
@@ -208,7 +204,7 @@ final class TableCopies {
     return change;
   }
 
-  private Statement.CreateIndex index(TableDescriptor source, IndexDescriptor index) {
+  Statement.CreateIndex index(TableDescriptor source, IndexDescriptor index) {
     IndexMethod method = index.method();
     List<Statement.IndexElement> elements = new ArrayList<>();
     for (IndexColumn key : HashSharding.columns(source, index)) {

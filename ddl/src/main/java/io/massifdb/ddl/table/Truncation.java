@@ -1,5 +1,8 @@
 package io.massifdb.ddl.table;
 
+import io.massifdb.expression.collect.Each;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
@@ -25,13 +28,12 @@ public final class Truncation {
     for (SqlIdentifier name : statement.tables()) {
       TableDescriptor table = context.table(name);
       context.requirePrivilege("truncate", table);
-      if (!tables.contains(table)) {
-        tables.add(table);
-      }
+      if (name instanceof Only && table.isPartitioned()) { throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "cannot truncate only a partitioned table").withHint("Do not specify the ONLY keyword, or use TRUNCATE ONLY on the partitions directly."); }
+ add(table, tables, context);
     }
     for (int i = 0; i < tables.size(); i++) {
       TableDescriptor parent = tables.get(i);
-      for (TableDescriptor child : context.catalog().referencing(parent.id())) {
+      for (TableDescriptor child : referencing(parent, context.catalog())) {
         if (!tables.contains(child)) {
           if (!statement.cascade()) {
             throw new SqlException(
@@ -42,11 +44,15 @@ public final class Truncation {
                     .formatted(child.name()));
           }
           context.requirePrivilege("truncate", child);
-          tables.add(child);
-        }
-      }
-    }
-    return tables;
+          add(child, tables, context); } } } return tables; }
+
+  private static void add(TableDescriptor table, List<TableDescriptor> tables, DdlContext context) {
+    tables.addAll(Each.filter(PartitionTree.subtree(context.catalog(), table), it -> !tables.contains(it)));
+  }
+
+  /** A foreign key to a partitioned table refers to rows of each partition. */
+  private static List<TableDescriptor> referencing(TableDescriptor table, CatalogSnapshot catalog) {
+    return PartitionTree.lineage(catalog, table).stream().flatMap(it -> catalog.referencing(it.id()).stream()).toList();
   }
 
   /**

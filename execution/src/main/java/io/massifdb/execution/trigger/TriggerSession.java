@@ -24,9 +24,11 @@ public interface TriggerSession {
     work.run();
   }
 
-  /// A number that changes whenever a statement of the session begins to write to the table. It may
-  /// change for other tables too.
-  default long writesTo(long tableId) {
+  /// A number that grows whenever a statement of the session begins to write to a table.
+ default long writes() { return 0; }
+
+ /// What [#writes] was after the last such statement on this table, or at some later time.
+ default long lastWriteTo(long tableId) {
     return 0;
   }
 }

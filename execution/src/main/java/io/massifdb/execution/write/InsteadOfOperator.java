@@ -35,7 +35,7 @@ public final class InsteadOfOperator extends WritingOperator {
             switch (plan) {
               case PhysicalPlan.Insert insert -> insert.checks();
               case PhysicalPlan.Update update -> update.checks();
-              case PhysicalPlan.Delete _ -> List.of();
+              case PhysicalPlan.Delete _, PhysicalPlan.PartitionedWrite _ -> List.of();
             },
             context);
     this.newRow = row == null ? null : new Expressions(row);
@@ -48,7 +48,8 @@ public final class InsteadOfOperator extends WritingOperator {
           new InsteadOfOperator(it, Trigger.Event.INSERT, input, it.row(), it.returning(), context);
       case PhysicalPlan.Update it ->
           new InsteadOfOperator(it, Trigger.Event.UPDATE, input, it.row(), it.returning(), context);
-      case PhysicalPlan.Delete it ->
+      case PhysicalPlan.PartitionedWrite _ -> throw new AssertionError("a view has no partitions");
+case PhysicalPlan.Delete it ->
           new InsteadOfOperator(it, Trigger.Event.DELETE, input, null, it.returning(), context);
     };
   }

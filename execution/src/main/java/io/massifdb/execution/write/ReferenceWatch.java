@@ -189,7 +189,7 @@ final class ReferenceWatch {
         for (Vector value : values) {
           key.add(value.get(rows.row(i)));
         }
-        wanted.putIfAbsent(check.parent().keyOf(key), i);
+        wanted.putIfAbsent(check.keyOf(key), i);
       }
     }
     return wanted;

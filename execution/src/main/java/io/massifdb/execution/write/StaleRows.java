@@ -20,22 +20,20 @@ final class StaleRows {
 
   private final TableLayout table;
   private final ExecutionContext context;
-  private final long writesBefore;
+  
 
   StaleRows(TableLayout table, ExecutionContext context) {
     this.table = table;
     this.context = context;
-    this.writesBefore = writes();
+    
   }
 
-  private long writes() {
-    return context.references().session().writesTo(table.tableId());
-  }
+  private boolean mayBeStale() { return context.references().wasWrittenMeanwhile(table.tableId()); }
 
   /// @param rows each starts with the old table row
   /// @param verb `updated` or `deleted`
   void requireNone(Batch rows, String verb) {
-    if (writes() == writesBefore) {
+    if (!mayBeStale()) {
       return;
     }
     RowWrites source = new RowWrites(rows);
@@ -49,7 +47,7 @@ final class StaleRows {
   }
 
   void requireNone(List<@Nullable Object[]> rows, String verb) {
-    if (writes() == writesBefore) {
+    if (!mayBeStale()) {
       return;
     }
     List<Key> keys = rows.stream().map(table.primary()::key).toList();

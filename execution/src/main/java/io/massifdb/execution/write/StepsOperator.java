@@ -111,7 +111,8 @@ public final class StepsOperator implements MutationOperator {
     return switch (part) {
       case PhysicalPlan.Insert insert -> insert.conflict() != null;
       case PhysicalPlan.Update _, PhysicalPlan.Delete _ -> true;
-      case WithSteps steps -> steps.children().stream().anyMatch(StepsOperator::changesOldRows);
+      case PhysicalPlan.PartitionedWrite write -> changesOldRows(write.statement());
+case WithSteps steps -> steps.children().stream().anyMatch(StepsOperator::changesOldRows);
       default -> false;
     };
   }

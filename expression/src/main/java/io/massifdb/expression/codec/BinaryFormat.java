@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 /// PostgreSQL's binary wire forms (`typsend`, `typreceive`).
 public final class BinaryFormat {
   /// Days and µs from 1970 to 2000, where PostgreSQL counts from.
-  private static final long EPOCH_DAYS = 10_957;
+  static final long EPOCH_DAYS = 10_957;
 
-  private static final long EPOCH_MICROS = EPOCH_DAYS * DateTimes.MICROS_PER_DAY;
+  static final long EPOCH_MICROS = EPOCH_DAYS * DateTimes.MICROS_PER_DAY;
   private static final int POSITIVE = 0;
   private static final int NEGATIVE = 0x4000;
   private static final int NAN = 0xC000;

@@ -43,15 +43,12 @@ public final class PostgresHash {
         (arguments, _) -> (long) new PostgresHash(bytes(Arguments.text(arguments, 0)), 0).c);
     registry.strict(
         "hashtextextended(text,int8) int8",
-        (arguments, _) -> {
-          PostgresHash hash =
-              new PostgresHash(
-                  bytes(Arguments.text(arguments, 0)), Arguments.integer(arguments, 1));
-          return ((long) hash.b << 32) | (hash.c & 0xffff_ffffL);
-        });
+        (arguments, _) -> extended(bytes(Arguments.text(arguments, 0)), Arguments.integer(arguments, 1)));
   }
 
-  static int of(byte[] key) {
+  static long extended(byte[] key, long seed) { PostgresHash hash = new PostgresHash(key, seed); return ((long) hash.b << 32) | (hash.c & 0xffff_ffffL); }
+
+static int of(byte[] key) {
     return new PostgresHash(key, 0).c;
   }
 

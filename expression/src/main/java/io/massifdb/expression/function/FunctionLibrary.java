@@ -1,5 +1,6 @@
 package io.massifdb.expression.function;
 
+import io.massifdb.expression.codec.PartitionHash;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.aggregate.AggregateFunctions;
@@ -83,6 +84,7 @@ public final class FunctionLibrary {
     EnumFunctions.register(registry);
     AggregateFunctions.register(registry);
     registry.since(6);
+PartitionHash.register(registry);
     ComparisonFunctions.registerDataTypes(registry);
     BitFunctions.register(registry);
     RangeFunctions.register(registry);

@@ -1,5 +1,6 @@
 package io.massifdb.planner.dml;
 
+import io.massifdb.sqlfrontend.bind.CheckKind;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
@@ -231,7 +232,7 @@ public final class DmlPlanner {
   }
 
   /// From a public column's number to its ordinal in the layout.
-  private static IntUnaryOperator publicToLayout(
+  static IntUnaryOperator publicToLayout(
       TableDescriptor descriptor, TableLayout table, int offset) {
     List<Integer> ordinals =
         descriptor.publicColumns().stream().map(column -> table.ordinal(column.id())).toList();
@@ -247,7 +248,12 @@ public final class DmlPlanner {
     return column -> column < width ? own.applyAsInt(column) : joined + column - width;
   }
 
-  private List<RowCheck> checks(
+  private List<RowCheck> checks(TableDescriptor descriptor, TableLayout table, BoundStatement.NewRow row) {
+ List<RowCheck> checks = new ArrayList<>(ownChecks(descriptor, table, row));
+ checks.addAll(RowChecks.ofPartition(descriptor, table, "", CheckKind.PARTITION, queries));
+ return checks; }
+
+ List<RowCheck> ownChecks(
       TableDescriptor descriptor, TableLayout table, BoundStatement.NewRow row) {
     List<RowCheck> checks = new ArrayList<>();
     for (BoundStatement.Check check : row.checks()) {
@@ -256,7 +262,7 @@ public final class DmlPlanner {
     return checks;
   }
 
-  private List<GeneratedValue> generated(
+  List<GeneratedValue> generated(
       TableDescriptor descriptor, TableLayout table, BoundStatement.NewRow row) {
     List<GeneratedValue> values = new ArrayList<>();
     for (BoundStatement.Generated generated : row.generated()) {

@@ -1,5 +1,7 @@
 package io.massifdb.planner.dml;
 
+import io.massifdb.planner.plan.PartitionedKey;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
@@ -34,12 +36,12 @@ final class References {
       return List.of();
     }
     List<ReferenceCheck> checks = new ArrayList<>();
-    for (ForeignKey key : table.foreignKeys()) {
+    for (ForeignKey key : PartitionTree.foreignKeys(catalog, table)) {
       if (changed == null || key.columnIds().stream().anyMatch(changed::contains)) {
         // A referenced table that is gone takes its constraints with it.
         catalog
             .table(key.referencedTableId())
-            .flatMap(parent -> check(key, layout, parent))
+            .flatMap(parent -> check(key, layout, parent, catalog))
             .ifPresent(checks::add);
       }
     }
@@ -47,7 +49,7 @@ final class References {
   }
 
   private static Optional<ReferenceCheck> check(
-      ForeignKey key, TableLayout layout, TableDescriptor parent) {
+      ForeignKey key, TableLayout layout, TableDescriptor parent, CatalogSnapshot catalog) {
     return keyOf(parent, key)
         .map(index -> {
           IndexLayout target = TableLayout.of(parent, "").index(index.id());
@@ -70,7 +72,7 @@ final class References {
               key.timing().isDeferrable(),
               target,
               parent.name(),
-              key.referencedColumnIds().stream().map(id -> parent.column(id).name()).toList());
+              key.referencedColumnIds().stream().map(id -> parent.column(id).name()).toList(), parent.isPartitioned() ? new PartitionedKey(catalog, parent, index) : null);
         });
   }
 
@@ -103,16 +105,17 @@ final class References {
       return List.of();
     }
     List<ReferencedKey> found = new ArrayList<>();
-    for (TableDescriptor child : catalog.referencing(table.id())) {
+    // A key that refers to a partitioned table refers to the rows of its partitions.
+for (TableDescriptor whole : PartitionTree.lineage(catalog, table)) { for (TableDescriptor child : catalog.referencing(whole.id())) {
       for (ForeignKey key : child.foreignKeys()) {
-        if (key.referencedTableId() == table.id()
-            && (changed == null
-                || key.referencedColumnIds().stream().anyMatch(changed::contains))) {
+        if (key.referencedTableId() != whole.id()) { continue; }
+List<Integer> columns = PartitionTree.columnIds(whole, key.referencedColumnIds(), table);
+if (changed == null || columns.stream().anyMatch(changed::contains)) {
           found.add(
               new ReferencedKey(
                   key.oid(),
                   child.id(),
-                  key.referencedColumnIds().stream().map(layout::ordinal).toList()));
+                  columns.stream().map(layout::ordinal).toList())); }
         }
       }
     }

@@ -96,7 +96,10 @@ final class ExplainTree {
               + " on "
               + lookup.entries().tableName();
       case PhysicalPlan.LockRows lock -> "Lock Rows on " + lock.tableName();
-      case SystemTableScan scan -> "System Scan on " + scan.table();
+      case PhysicalPlan.LockPartitionRows lock -> "Lock Rows on " + lock.tableName();
+case PhysicalPlan.Append append -> "Append on " + append.tableName();
+case PhysicalPlan.PartitionedWrite write -> title(write.statement());
+case SystemTableScan scan -> "System Scan on " + scan.table();
       case FunctionScan scan -> "Function Scan on " + RoutineFunctions.shownName(scan.function());
       case Values values -> values.rows().isEmpty() ? "Empty Result" : "Values Scan";
       case Compute compute -> compute.projections() == null ? "Filter" : "Project";

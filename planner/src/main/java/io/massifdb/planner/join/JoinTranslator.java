@@ -58,7 +58,7 @@ public final class JoinTranslator {
       PlannerSettings settings) {
     this.translator = translator;
     this.leaves = leaves;
-    this.joins = new JoinBuilder(estimator, settings);
+    this.joins = new JoinBuilder(estimator, settings, leaves.partitionLookups());
     this.order = new JoinOrder(joins, estimator, settings.joinReorderLimit());
   }
 

@@ -61,7 +61,7 @@ final class Keys implements BuiltInMetadata.ColumnUniqueness.Handler {
   }
 
   private static boolean isKey(@Nullable TableDescriptor table, ImmutableBitSet columns) {
-    if (table == null || columns.isEmpty()) {
+    if (table == null || columns.isEmpty() || (table.isPartitioned() && table.hasImplicitKey())) {
       return false;
     }
     List<ColumnDescriptor> all = table.publicColumns();

@@ -1,5 +1,8 @@
 package io.massifdb.planner.plan;
 
+import io.massifdb.catalog.descriptor.Partitioning;
+import java.util.Map;
+import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
@@ -145,6 +148,23 @@ public sealed interface PhysicalPlan {
     public List<OutputColumn> columns() {
       return input.columns();
     }
+  }
+
+  /// The rows of a partitioned table: those of the inputs, one for each leaf, that the values of a run leave.
+  ///
+  /// @param single whether a run reads one input at most
+  record Append(List<OutputColumn> columns, String tableName, List<PhysicalPlan> inputs, PartitionChoice choice, boolean single) implements PhysicalPlan {
+    @Override
+    public List<PhysicalPlan> children() { return inputs; }
+  }
+
+  /// As [LockRows], for the rows of a partitioned table.
+  ///
+  /// @param tableOid the input's column that tells the leaf of a row
+  /// @param partitions by the id of the leaf; each has this node's input
+  record LockPartitionRows(PhysicalPlan input, String tableName, int tableOid, Map<Long, LockRows> partitions) implements Unary {
+    @Override
+    public List<OutputColumn> columns() { return input.columns(); }
   }
 
   /// A table of the catalogue, computed at the gateway.
@@ -602,6 +622,33 @@ public sealed interface PhysicalPlan {
     }
   }
 
+  /// Changes rows of a partitioned table, in its leaves.
+  ///
+  /// @param statement as it would be if the table stored rows
+  /// @param moves whether an updated row may belong to another leaf
+/// @param firesRowTriggers whether one of the targets has triggers
+  /// @param targets by the numbers of the routing
+  /// @param leaves those numbers, by the id of the leaf
+  record PartitionedWrite(Mutation statement, Routing routing, boolean moves, boolean firesRowTriggers, List<PartitionTarget> targets, Map<Long, Integer> leaves) implements Unary, Mutation {
+    @Override
+    public List<OutputColumn> columns() { return statement.columns(); }
+
+    @Override
+    public PhysicalPlan input() { return statement.input(); }
+
+@Override
+public WriteDuties duties() { return statement.duties(); }
+
+    @Override
+    public TableLayout table() { return statement.table(); }
+
+    @Override
+    public @Nullable List<Expression> returning() { return statement.returning(); }
+
+    /// The place in the table row of the column that tells its leaf.
+    public int tableOid() { return Each.map(table().columns(), TableColumn::name).indexOf(Partitioning.TABLE_OID); }
+  }
+
   /// Steps whose rows are kept, then the body, which reads them ([StoredScan]). All of them see the
   /// data as it was before.
   record WithSteps(List<Step> steps, PhysicalPlan body, Outcome outcome) implements PhysicalPlan {
@@ -709,6 +756,9 @@ public sealed interface PhysicalPlan {
   sealed interface Mutation extends PhysicalPlan {
     TableLayout table();
 
+/// Null when it gives only a count.
+@Nullable List<Expression> returning();
+
     PhysicalPlan input();
 
     WriteDuties duties();
@@ -720,7 +770,7 @@ public sealed interface PhysicalPlan {
       case Mutation _ -> false;
       case IndexScan scan -> !scan.locking().locks();
       case PointGet get -> !get.locking().locks();
-      case KeyLookup _, LockRows _ -> false;
+      case KeyLookup _, LockRows _, LockPartitionRows _ -> false;
       default -> Each.all(children(), PhysicalPlan::isReadOnly);
     };
   }

@@ -1,5 +1,7 @@
 package io.massifdb.planner.plan;
 
+import org.jspecify.annotations.Nullable;
+import io.massifdb.kvapi.Key;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.expression.Expression;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.List;
 /// @param columns ordinals of the referencing columns, in the constraint's order
 /// @param values over the new table row: the key of `parent`, in its order and of its types
 /// @param parentColumns names of the referenced columns, for messages
+/// @param partitions null unless the referenced table is partitioned
 public record ReferenceCheck(
     long keyOid,
     String name,
@@ -19,10 +22,13 @@ public record ReferenceCheck(
     boolean deferrable,
     IndexLayout parent,
     String parentName,
-    List<String> parentColumns) {
+    List<String> parentColumns, @Nullable PartitionedKey partitions) {
   public ReferenceCheck {
     columns = List.copyOf(columns);
     values = List.copyOf(values);
     parentColumns = List.copyOf(parentColumns);
   }
+
+  /// The key of the entry that these values refer to.
+  public Key keyOf(List<? extends @Nullable Object> key) { return partitions == null ? parent.keyOf(key) : partitions.keyOf(key); }
 }

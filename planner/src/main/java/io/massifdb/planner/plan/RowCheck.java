@@ -1,5 +1,6 @@
 package io.massifdb.planner.plan;
 
+import java.util.function.UnaryOperator;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.bind.CheckKind;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A condition over a new table row, which must not be false.
 ///
-/// @param name of the constraint or the view; for a policy the message of the error
+/// @param name of the constraint or the view; for a policy or a routed row the message of the error
 /// @param query null unless the condition has sub-queries; then it decides, and `condition` is
 ///   false
 public record RowCheck(String name, Expression condition, CheckKind kind, @Nullable Query query) {
@@ -21,14 +22,17 @@ public record RowCheck(String name, Expression condition, CheckKind kind, @Nulla
   }
 
   /// The same check over renumbered columns.
-  public RowCheck mapColumns(IntUnaryOperator places) {
+ public RowCheck mapColumns(IntUnaryOperator places) { return map(it -> ExpressionTree.mapColumns(it, places)); }
+
+ /// With what the function makes of the expressions over the table row.
+ public RowCheck map(UnaryOperator<Expression> change) {
     return new RowCheck(
         name,
-        ExpressionTree.mapColumns(condition, places),
+        change.apply(condition),
         kind,
         query == null
             ? null
             : new Query(
-                Each.map(query.row(), it -> ExpressionTree.mapColumns(it, places)), query.plan()));
+                Each.map(query.row(), change), query.plan()));
   }
 }

@@ -1,5 +1,7 @@
 package io.massifdb.planner.plan;
 
+import io.massifdb.expression.collect.Each;
+import java.util.function.Predicate;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.type.SqlType;
@@ -36,6 +38,9 @@ public record WriteDuties(
   public boolean isEmpty() {
     return triggers.isEmpty() && !ofView && keys.isEmpty();
   }
+
+  /// With some of the triggers.
+  public WriteDuties only(Predicate<Trigger> kept) { return new WriteDuties(Each.filter(triggers, it -> kept.test(it.trigger())), rowType, ofView, keys); }
 
   /// Whether a trigger may set columns that the statement does not.
   public boolean mayChangeRows() {

@@ -1,5 +1,9 @@
 package io.massifdb.planner.translate;
 
+import io.massifdb.expression.collect.Each;
+import io.massifdb.planner.partition.PartitionReads;
+import io.massifdb.catalog.partition.PartitionTree;
+import java.util.TreeSet;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
@@ -27,6 +31,12 @@ final class LateLocks {
   /// @param key columns of the top node
   private record Lock(TableLayout table, List<Expression> key, Locking locking) {}
 
+  /// @param shown for a column of the table that of the top node
+  private record PartitionsLock(TableDescriptor table, List<TableDescriptor> leaves, IntUnaryOperator shown, Locking locking) {
+    List<Integer> key() { return Each.map(PartitionTree.identity(table, leaves), shown::applyAsInt); }
+  }
+
+  private final List<PartitionsLock> inPartitions = new ArrayList<>();
   private final Leaves leaves;
   private final List<Lock> locks = new ArrayList<>();
   private final RelNode rest;
@@ -46,7 +56,7 @@ final class LateLocks {
   }
 
   boolean isEmpty() {
-    return locks.isEmpty();
+    return locks.isEmpty() && inPartitions.isEmpty();
   }
 
   /// The top node, which no longer takes these locks.
@@ -55,8 +65,9 @@ final class LateLocks {
   }
 
   SortedSet<Integer> withKeys(SortedSet<Integer> needed) {
-    return RelTranslator.withColumns(
-        needed, locks.stream().flatMap(lock -> lock.key().stream()).toList());
+    SortedSet<Integer> all = new TreeSet<>(needed);
+inPartitions.forEach(lock -> all.addAll(lock.key()));
+return RelTranslator.withColumns(all, locks.stream().flatMap(lock -> lock.key().stream()).toList());
   }
 
   Piece above(Piece rows) {
@@ -70,7 +81,8 @@ final class LateLocks {
               rows.map(lock.key()),
               lock.locking());
     }
-    return new Piece(plan, rows.positions(), rows.rows());
+    for (PartitionsLock lock : inPartitions) { plan = PartitionReads.locked(plan, lock.table(), lock.leaves(), column -> rows.position(lock.shown().applyAsInt(column)), lock.locking(), leaves.queries()); }
+return new Piece(plan, rows.positions(), rows.rows());
   }
 
   /// @param shown for a column of the node that of the top node, or [Piece#ABSENT]
@@ -113,7 +125,13 @@ final class LateLocks {
 
   private RelNode deferred(LockingScan scan, IntUnaryOperator shown) {
     TableDescriptor table = scan.getTable().unwrapOrThrow(TableDescriptor.class);
-    List<Expression> key = new ArrayList<>();
+    if (table.isPartitioned()) {
+ PartitionsLock lock = new PartitionsLock(table, PartitionTree.leaves(leaves.queries().catalog(), table), shown, Locking.of(scan.lock()));
+ if (lock.key().contains(Piece.ABSENT)) { return scan; }
+ inPartitions.add(lock);
+ return scan.deferred();
+}
+List<Expression> key = new ArrayList<>();
     for (int id : table.primary().columnIds()) {
       int column = shown.applyAsInt(table.publicColumns().indexOf(table.column(id)));
       if (column == Piece.ABSENT) {

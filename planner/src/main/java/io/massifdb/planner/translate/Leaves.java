@@ -1,5 +1,9 @@
 package io.massifdb.planner.translate;
 
+import java.util.stream.Stream;
+import io.massifdb.planner.partition.PartitionReads;
+import io.massifdb.planner.QueryPlanner;
+import io.massifdb.planner.partition.PartitionLookups;
 import com.google.common.collect.MapMaker;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -61,6 +65,8 @@ public final class Leaves {
   private final CatalogSnapshot catalog;
   private final CardinalityEstimator estimator;
   private final AccessPaths accessPaths;
+private final QueryPlanner queries;
+private final PartitionLookups partitionLookups = new PartitionLookups();
 
   private final Function<TableDescriptor, Map<Integer, Expression>> indexExpressions;
 
@@ -68,7 +74,7 @@ public final class Leaves {
       CatalogSnapshot catalog,
       CardinalityEstimator estimator,
       PlannerSettings settings,
-      Function<TableDescriptor, Map<Integer, Expression>> indexExpressions) {
+      Function<TableDescriptor, Map<Integer, Expression>> indexExpressions, QueryPlanner queries) { this.queries = queries;
     this.indexExpressions = indexExpressions;
     this.catalog = catalog;
     this.estimator = estimator;
@@ -126,14 +132,28 @@ public final class Leaves {
       List<Expression> conditions,
       @Nullable FirstRows first) {
     TableDescriptor descriptor = scan.getTable().unwrapOrThrow(TableDescriptor.class);
+    Locking locking = scan instanceof LockingScan locked && !locked.isDeferred() ? Locking.of(locked.lock()) : Locking.NONE;
+    if (!descriptor.isPartitioned()) { return stored(descriptor, needed, conditions, locking, first, scan instanceof LockingScan); }
+    PartitionReads partitions = new PartitionReads(queries, descriptor, (leaf, columns, tests, locks, some) -> stored(leaf, columns, tests, locks, some, false));
+    Piece piece = partitions.read(needed, conditions, locking, first);
+    if (first == null && !locking.locks()) {
+      List<Integer> shown = List.copyOf(needed);
+      partitionLookups.add(piece.plan(), new PartitionLookups.Read(() -> scan.getCluster().createCorrel().getId(), scan instanceof LockingScan ? CONFLICT_COST : 0,
+          more -> partitions.read(needed, Stream.concat(conditions.stream(), more.stream().map(it -> ExpressionTree.mapColumns(it, shown::get))).toList(), locking, null)));
+    }
+    return piece;
+  }
+
+  public PartitionLookups partitionLookups() { return partitionLookups; }
+
+  QueryPlanner queries() { return queries; }
+
+  /// @param toBeLocked here or by a node above
+  private Piece stored(TableDescriptor descriptor, SortedSet<Integer> needed, List<Expression> conditions, Locking locking, @Nullable FirstRows first, boolean toBeLocked) {
     TableLayout layout = layout(descriptor);
     List<ColumnDescriptor> columns = descriptor.publicColumns();
     int[] ordinals = new int[columns.size()];
     Arrays.setAll(ordinals, i -> layout.ordinal(columns.get(i).id()));
-    Locking locking =
-        scan instanceof LockingScan locked && !locked.isDeferred()
-            ? Locking.of(locked.lock())
-            : Locking.NONE;
     Map<Integer, Expression> generated =
         IndexExpressions.isNeeded(
                 descriptor, conditions.isEmpty() && first != null ? first.values() : conditions)
@@ -159,7 +179,7 @@ public final class Leaves {
     AccessPaths.Planned planned = accessPaths.plan(read);
     PhysicalPlan plan = planned.plan();
     double conflicts =
-        scan instanceof LockingScan && !(plan instanceof PhysicalPlan.PointGet) ? CONFLICT_COST : 0;
+        toBeLocked && !(plan instanceof PhysicalPlan.PointGet) ? CONFLICT_COST : 0;
     SortedMap<Integer, Integer> shown = new TreeMap<>();
     needed.forEach(column -> shown.put(column, ordinals[column]));
     LookupTarget lookup =

@@ -36,7 +36,9 @@ public enum WorkloadKind {
   REFERENCES,
   /** Writes through triggers and GIN indexes, and races under EXCLUDE. */
   PARCELS,
-  /** Transactions that outgrow the write buffer, with savepoints, rollbacks and readers. */
+  /** Rows that move between partitions which come and go, with a trigger and an inverted index. */
+PARTITIONS,
+/** Transactions that outgrow the write buffer, with savepoints, rollbacks and readers. */
   LARGE,
   /** A table that is truncated and loaded again by ingestion. */
   INGESTION,
@@ -76,6 +78,7 @@ public enum WorkloadKind {
       case REFERENCES -> new ReferenceWorkload(isolation);
       case PARCELS -> new ParcelWorkload(isolation);
       case LARGE -> new LargeTransactionWorkload(random);
+      case PARTITIONS -> new PartitionWorkload(isolation);
       case CHANGES -> new ChangeWorkload(isolation, random);
       case INGESTION -> new IngestionWorkload();
       case SEQUENCES -> new SequenceWorkload(isolation, random);

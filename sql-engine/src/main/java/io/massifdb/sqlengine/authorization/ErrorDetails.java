@@ -38,13 +38,15 @@ public final class ErrorDetails {
     return context == null ? hidden : hidden.withContext(context);
   }
 
-  private static boolean showsValues(SqlException error, String detail) {
+  private static boolean showsRow(String detail) { return detail.startsWith("Failing row") || detail.startsWith("Partition key of the failing row"); }
+
+private static boolean showsValues(SqlException error, String detail) {
     boolean ofConstraint =
         error.state().code().startsWith("23")
             || error.state().equals(SqlState.WITH_CHECK_OPTION_VIOLATION);
     // Only the table's owner builds an index, which is what finds a key "duplicated".
     return ofConstraint
-        && (detail.startsWith("Failing row") || detail.startsWith("Key ("))
+        && (showsRow(detail) || detail.startsWith("Key ("))
         && !detail.endsWith(" is duplicated.")
         && !error.message().startsWith("could not create exclusion");
   }
@@ -61,7 +63,7 @@ public final class ErrorDetails {
     if (table == null) {
       return false;
     }
-    if (detail.startsWith("Failing row")) {
+    if (showsRow(detail)) {
       return mayRead(
           table, table.visibleColumns().stream().map(ColumnDescriptor::id).toList(), rights);
     }

@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.backend;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlfrontend.bind.Access;
@@ -46,6 +47,9 @@ public enum TableMode {
         return changes ? ROW_EXCLUSIVE : ROW_SHARE;
       }
     }
-    return ACCESS_SHARE;
-  }
+    return writesToLeaf(plan.plan(), table) ? ROW_EXCLUSIVE : ACCESS_SHARE; }
+
+ private static boolean writesToLeaf(PhysicalPlan plan, long table) {
+   return plan instanceof PhysicalPlan.PartitionedWrite write ? write.leaves().containsKey(table) : plan instanceof PhysicalPlan.WithSteps && Each.any(plan.children(), it -> writesToLeaf(it, table));
+ }
 }

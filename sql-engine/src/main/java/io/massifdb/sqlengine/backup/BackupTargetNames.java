@@ -1,5 +1,8 @@
 package io.massifdb.sqlengine.backup;
 
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
+import java.util.stream.Stream;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
@@ -39,8 +42,7 @@ public final class BackupTargetNames {
           new BackupScope(
               BackupScope.Kind.TABLES,
               targets.names().stream()
-                  .flatMap(name -> names.relations(name).stream())
-                  .map(Relation::id)
+                  .flatMap(name -> names.relations(name).stream()).flatMap(it -> it instanceof TableDescriptor table ? PartitionTree.subtree(catalog, table).stream() : Stream.of(it)).map(Relation::id).distinct()
                   .toList());
     };
   }

@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.constraint;
 
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -72,7 +73,7 @@ public final class CheckTableCommand {
     this.attempts = attempts;
     this.resources = resources;
     this.executor = executor;
-    this.tables = statement.tables().stream().map(this::ownedTable).distinct().toList();
+    this.tables = statement.tables().stream().map(this::ownedTable).flatMap(it -> PartitionTree.leaves(transaction.catalog(), it).stream()).distinct().toList();
   }
 
   private boolean isSystem(List<String> parts) {
@@ -129,7 +130,7 @@ public final class CheckTableCommand {
     Set<Long> read = new TreeSet<>();
     for (TableDescriptor table : tables) {
       read.add(table.id());
-      table.foreignKeys().forEach(key -> read.add(key.referencedTableId()));
+      PartitionTree.foreignKeys(transaction.catalog(), table).forEach(key -> read.add(key.referencedTableId()));
     }
     transaction.noteUse(read);
     transaction.touch(read, session.interruption()::check);

@@ -1,5 +1,8 @@
 package io.massifdb.sqlengine.constraint;
 
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.partition.PartitionConstraint;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -23,12 +26,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the rows of a table that violate NOT NULL, CHECK or a foreign key, or that hold an outdated
+ * Finds the rows of a table that violate NOT NULL, CHECK, the bounds of a partition or a foreign key, or that hold an outdated
  * value of an index expression. Each constraint is one query.
  */
 public final class ConstraintCheck {
   private final TableDescriptor table;
   private final CatalogSnapshot catalog;
+private final List<ForeignKey> foreignKeys;
   private final Queries queries;
   private final RowText text;
   private final Consumer<Problem> report;
@@ -49,8 +53,8 @@ public final class ConstraintCheck {
     this.text = new RowText(TableLayout.of(table, ""), evaluation);
     this.report = report;
     CatalogSnapshot bare = catalog.with(bare(table));
-    for (ForeignKey key : table.foreignKeys()) {
-      bare = bare.with(bare(catalog.table(key.referencedTableId()).orElseThrow()));
+    this.foreignKeys = PartitionTree.foreignKeys(catalog, table);
+for (ForeignKey key : foreignKeys) { for (TableDescriptor leaf : PartitionTree.leaves(catalog, catalog.table(key.referencedTableId()).orElseThrow())) { bare = bare.with(bare(leaf)); }
     }
     this.catalog = bare;
   }
@@ -86,7 +90,9 @@ public final class ConstraintCheck {
         find(Kind.CHECK_VIOLATION, check.name(), condition, check.columnIds());
       }
     }
-    for (ForeignKey key : table.foreignKeys()) {
+    String bounds = PartitionConstraint.of(catalog, table);
+ if (bounds != null) { find(Kind.CHECK_VIOLATION, "partition constraint", "NOT (" + bounds + ")", StoredText.ownColumns(bounds)); }
+ for (ForeignKey key : foreignKeys) {
       if (key.validated()) {
         find(Kind.FOREIGN_KEY_VIOLATION, key.name(), lacksParent(key), key.columnIds());
       }

@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.constraint;
 
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.execution.trigger.StatementTriggers;
@@ -80,7 +82,13 @@ public final class DeferredChecks {
     }
   }
 
-  /** The oids of all constraints of the name: different tables may have one each. */
+  /** A key of a partitioned table is checked as the keys of its partitions. */
+ private void addWithParts(TableDescriptor table, IndexDescriptor key, Map<Long, ForeignKey.Timing> found) {
+   found.put(key.oid(), key.timing());
+   for (TableDescriptor child : PartitionTree.children(transaction.catalog(), table)) { PartitionTree.part(child, key.oid()).ifPresent(part -> addWithParts(child, part, found)); }
+ }
+
+ /** The oids of all constraints of the name: different tables may have one each. */
   private Set<Long> constraints(String name, boolean toDeferred) {
     Map<Long, ForeignKey.Timing> found = new TreeMap<>();
     for (TableDescriptor table : transaction.catalog().tables(databaseId)) {
@@ -91,7 +99,7 @@ public final class DeferredChecks {
         table.foreignKeys().stream()
             .filter(it -> it.name().equals(name))
             .forEach(it -> found.put(it.oid(), it.timing()));
-        table.index(name).ifPresent(it -> found.put(it.oid(), it.timing()));
+        table.index(name).ifPresent(it -> addWithParts(table, it, found));
       }
       table
           .triggers()

@@ -89,13 +89,11 @@ public final class CopyRunner {
           null,
           "Use INSERT statements instead.");
     }
-    if (!(plan.plan() instanceof PhysicalPlan.Insert insert)) {
-      throw new AssertionError("an INSERT is planned as " + plan.plan());
-    }
+    
     session.progress().beginCopy(table.id(), true);
     CopyIn started =
         new CopyIn(
-            new TableLoad(executor, insert),
+            new TableLoad(executor, plan),
             target,
             options,
             executor.evaluation(List.of()),
@@ -154,7 +152,8 @@ public final class CopyRunner {
             null,
             "Try the COPY (SELECT ...) TO variant.");
       }
-      List<String> names =
+      if (table.isPartitioned()) { throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "cannot copy from partitioned table \"" + table.name() + "\"", null, "Try the COPY (SELECT ...) TO variant."); }
+List<String> names =
           columns(copy, table).stream().map(column -> Names.quoted(column.name())).toList();
       sql =
           "SELECT "

@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.copy;
 
+import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.bulk.BatchInserter;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class TableLoad implements AutoCloseable {
   private final PlanExecutor executor;
   private final BatchInserter inserter;
-  private final Set<Long> tables = new TreeSet<>();
+  private final PlannedStatement statement;
   private final @Nullable ExecutionContext ingesting;
 
   /** References that the batches left open: a row may refer to one of a later batch. */
@@ -32,15 +33,13 @@ public final class TableLoad implements AutoCloseable {
   private long rows;
 
   /**
-   * @param plan of {@code INSERT INTO table (columns) VALUES ($1, $2 ...)}
+   * @param statement of {@code INSERT INTO table (columns) VALUES ($1, $2 ...)}
    */
-  public TableLoad(PlanExecutor executor, PhysicalPlan.Insert plan) {
+  public TableLoad(PlanExecutor executor, PlannedStatement statement) { this.statement = statement;
     this.executor = executor;
-    this.inserter = new BatchInserter(plan);
+    this.inserter = new BatchInserter((PhysicalPlan.Mutation) statement.plan());
     this.unchecked = new ReferenceEvents(executor.triggers());
-    tables.add(plan.table().tableId());
-    plan.references().forEach(reference -> tables.add(reference.parent().tableId()));
-    ingesting = executor.bulk().mayIngest(plan) ? executor.beginInsert(plan, tables) : null;
+    ingesting = statement.plan() instanceof PhysicalPlan.Insert insert && executor.bulk().mayIngest(insert) ? executor.beginInsert(statement) : null;
   }
 
   /** The columns of the batch are the plan's parameters. */
@@ -54,7 +53,7 @@ public final class TableLoad implements AutoCloseable {
   void add(
       Batch batch, @Nullable BiFunction<SqlException, RejectedRows.Place, SqlException> locate) {
     ExecutionContext context =
-        (ingesting == null ? executor.beginInsert(inserter.plan(), tables) : ingesting)
+        (ingesting == null ? executor.beginInsert(statement) : ingesting)
             .withReferences(new ReferenceEvents(executor.triggers(), unchecked.triggers()));
     try (ReferenceEvents events = context.references()) {
       events.checkAtEnd(inserter.plan().table().tableId());

@@ -154,7 +154,8 @@ public final class PlanExecutor {
 
   public static String tagOf(PhysicalPlan plan) {
     return switch (plan) {
-      case PhysicalPlan.Insert _ -> "INSERT";
+      case PhysicalPlan.PartitionedWrite write -> tagOf(write.statement());
+case PhysicalPlan.Insert _ -> "INSERT";
       case PhysicalPlan.Update _ -> "UPDATE";
       case PhysicalPlan.Delete _ -> "DELETE";
       default -> "SELECT FOR UPDATE";
@@ -223,9 +224,10 @@ public final class PlanExecutor {
   }
 
   /** Begins a statement that inserts; its data access is a {@link BulkLoad} where that may be. */
-  public ExecutionContext beginInsert(PhysicalPlan.Insert insert, Set<Long> tables) {
-    return beginInsert(insert, tables, evaluation(List.of()), false);
-  }
+  public ExecutionContext beginInsert(PlannedStatement plan) {
+ if (plan.plan() instanceof PhysicalPlan.Insert insert) { return beginInsert(insert, plan.tables(), evaluation(List.of()), false); }
+ beginStatement(plan);
+ return context(evaluation(List.of()), null, false); }
 
   private ExecutionContext beginInsert(
       PhysicalPlan.Insert insert, Set<Long> tables, EvaluationContext evaluation, boolean guards) {

@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.schemachange;
 
+import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -131,7 +132,8 @@ public final class DdlRunner {
       }
       return;
     }
-    change = ReplicatedTables.settled(change, statement, before);
+    change = Definitions.settled(PartitionUpkeep.settled(change, statement, context), context);
+change = ReplicatedTables.settled(change, statement, before);
     ReplicationDdl.check(before, change.catalog(), services);
     if (statement instanceof Statement.Drop drop && drop.kind() == Statement.ObjectKind.DATABASE) {
       databaseUse.end(before, change.catalog(), drop.cascade());
@@ -154,6 +156,7 @@ public final class DdlRunner {
     RowRewrite.requireAlone(change);
     change = IndexIds.madeUnique(before, change, context.newId());
     Set<Long> knownEmpty = new TreeSet<>();
+boolean alone = isAlone(statement) && !PartitionUpkeep.spansTree(before, change.catalog());
     // A job has no session in which to call routines.
     boolean inJob = alone && !indexesByRoutine(change);
     Set<Long> own = fences.ownTables(before, change, knownEmpty, inJob);

@@ -80,8 +80,8 @@ final class RowCopy {
                 .withChecks(List.of())
                 .withForeignKeys(List.of())
                 .withTriggers(TableTriggers.NONE));
-    PhysicalPlan insert = executor.plans().under(unchecked, sql, types).plan();
-    try (TableLoad load = new TableLoad(executor, (PhysicalPlan.Insert) insert);
+    PlannedStatement insert = executor.plans().under(unchecked, sql, types);
+    try (TableLoad load = new TableLoad(executor, insert);
         ResultCursor rows =
             executor.open(query, executor.evaluation(List.of()), /* guards= */ true)) {
       for (Batch batch = rows.next(); batch != null; batch = rows.next()) {

@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.statistics;
 
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
@@ -38,13 +39,13 @@ public final class AnalyzeCommand {
     List<TableDescriptor> tables = new ArrayList<>();
     for (SqlIdentifier name : analyze.tables()) {
       if (!isSystemTable(name)) {
-        tables.add(session.searchPath().table(name));
+        tables.addAll(PartitionTree.subtree(catalog, session.searchPath().table(name)));
       }
     }
     if (analyze.tables().isEmpty()) {
       tables.addAll(catalog.tables(session.databaseId()));
     }
-    tables.removeIf(TableDescriptor::isView);
+    tables.removeIf(table -> table.isView() || table.isPartitioned());
     Rights rights = session.user().rights();
     List<Long> analyzed = new ArrayList<>();
     for (TableDescriptor table : tables) {

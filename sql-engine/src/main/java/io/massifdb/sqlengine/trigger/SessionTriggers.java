@@ -30,8 +30,10 @@ public final class SessionTriggers implements TriggerSession {
   private final BusyTables busy = new BusyTables();
   private @Nullable TriggerTimes times;
 
-  /** How many statements have written, by the hash of the table. */
-  private final long[] writes = new long[COUNTERS];
+  /** The count of writes at the last one to a table, by the hash of the table. */
+  private final long[] lastWrites = new long[COUNTERS];
+
+private long writes;
 
   public SessionTriggers(
       SessionContext session, SessionTransaction transaction, PlanExecutor executor) {
@@ -48,14 +50,16 @@ public final class SessionTriggers implements TriggerSession {
   public void statementBegins(Set<Long> tables, TableMode.ByTable modes) {
     for (long table : tables) {
       if (modes.of(table) != TableMode.ACCESS_SHARE) {
-        writes[Math.floorMod(table, COUNTERS)]++;
+        lastWrites[Math.floorMod(table, COUNTERS)] = ++writes;
       }
     }
   }
 
   @Override
-  public long writesTo(long tableId) {
-    return writes[Math.floorMod(tableId, COUNTERS)];
+  public long writes() { return writes; }
+
+@Override
+public long lastWriteTo(long tableId) { return lastWrites[Math.floorMod(tableId, COUNTERS)];
   }
 
   @Override

@@ -3,7 +3,11 @@ package io.massifdb.sqlfrontend.bind;
 /// What asks a new row to satisfy a condition.
 public enum CheckKind {
   CONSTRAINT,
-  /// WITH CHECK OPTION.
+  /// The bounds of a partition that the statement names.
+PARTITION,
+/// The bounds of the partition that a row was routed to before it changed.
+ROUTED,
+/// WITH CHECK OPTION.
   VIEW,
   /// A policy, of the row that INSERT proposes or UPDATE makes.
   POLICY,

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.deparse;
 
+import io.massifdb.expression.text.TextFormat;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.Definition;
@@ -103,6 +104,9 @@ public final class Deparser {
   public String shown(Definition definition, Style style, int width) {
     return show(definition, style, width).text();
   }
+
+  /// A value as the session writes it.
+  public String shown(Object value, SqlType type) { return TextFormat.format(value, type, session); }
 
   /// As the key of an index: in parentheses unless it looks like a call.
   public String indexKey(Definition definition, Style style) {

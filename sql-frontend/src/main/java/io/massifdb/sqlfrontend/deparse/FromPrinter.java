@@ -62,7 +62,8 @@ final class FromPrinter {
               ? printer.objects.ofSystemTable(stored.schema(), own)
               : printer.objects.of(relation, printer.ctes.contains(own));
     }
-    String name = requireNonNull(entries.of(item));
+    source = item.only() ? "ONLY " + source : source;
+String name = requireNonNull(entries.of(item));
     String columns = entry.table() == null ? columnList(item) : tableColumns(item, entry);
     boolean implied = name.equals(own) && columns.isEmpty() && !EntryNames.hasAlias(item);
     return implied ? source : source + " " + Printer.name(name) + columns;

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.sqlfrontend.tree.Only;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -115,8 +116,7 @@ final class AlterParser {
 
   private Statement table(ObjectKind kind) throws ParseException {
     boolean ifExists = statements.ifExists();
-    in.accept(ONLY);
-    SqlIdentifier name = statements.name();
+    SqlIdentifier name = Only.when(in.accept(ONLY), statements.name());
     in.accept(STAR);
     ZoneParser zones = new ZoneParser(statements);
     if (zones.isAhead()) {
@@ -179,7 +179,10 @@ final class AlterParser {
         in.expect(TO);
         yield new AlterAction.SetOwner(new RoleParser(statements).role());
       }
-      case "split" -> new AlterAction.SplitAt(points());
+      case "attach" -> new PartitionParser(statements).attach();
+case "detach" -> new PartitionParser(statements).detach();
+case "inherit" -> throw in.unsupported("INHERIT", first);
+case "split" -> new AlterAction.SplitAt(points());
       case "unsplit" -> new AlterAction.Unsplit(in.accept("all") ? List.of() : points());
       case "set" -> set(first);
       case "validate" -> {

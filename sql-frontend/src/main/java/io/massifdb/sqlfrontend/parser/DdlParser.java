@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.sqlfrontend.tree.Only;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.catalog.descriptor.IndexMethod;
@@ -134,8 +135,7 @@ final class DdlParser {
     boolean ifNotExists = statements.ifNotExists();
     SqlIdentifier name = in.at(ON) ? null : in.SimpleIdentifier();
     in.expect(ON);
-    in.accept(ONLY);
-    SqlIdentifier table = statements.name();
+    SqlIdentifier table = Only.when(in.accept(ONLY), statements.name());
     String method = in.accept(USING) ? statements.word() : "btree";
     List<IndexElement> elements = indexElements(IndexMethod.isInverted(method));
     List<SqlIdentifier> include = List.of();

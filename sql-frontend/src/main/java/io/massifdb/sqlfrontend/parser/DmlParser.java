@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.sqlfrontend.tree.Only;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.sqlfrontend.lexer.SqlToken;
@@ -121,8 +122,7 @@ final class DmlParser {
   }
 
   SqlIdentifier target() throws ParseException {
-    in.accept(ONLY);
-    SqlIdentifier table = statements.name();
+    SqlIdentifier table = Only.when(in.accept(ONLY), statements.name());
     in.accept(STAR);
     return table;
   }

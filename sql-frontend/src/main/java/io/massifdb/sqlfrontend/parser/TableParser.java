@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.expression.Expression;
+import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -42,20 +44,18 @@ final class TableParser {
     if (!columnsAhead && !in.word(1, "partition")) {
       return createTableAs(name, ifNotExists, temporary, false);
     }
-    if (in.accept("partition")) {
-      throw in.unsupported("PARTITION OF", in.peek(0));
-    }
-    in.expect(LPAREN);
+    SqlIdentifier parent = in.accept("partition", "of") ? statements.name() : null;
+boolean listed = parent == null || in.at(LPAREN);
+if (listed) { in.expect(LPAREN); }
     List<ColumnDefinition> columns = new ArrayList<>();
     List<TableConstraint> constraints = new ArrayList<>();
     List<TableLike> likes = new ArrayList<>();
-    while (!in.at(RPAREN)) {
-      if (in.accept(LIKE)) {
+    while (listed && !in.at(RPAREN)) { if (parent == null && in.accept(LIKE)) {
         likes.add(like(columns.size()));
       } else if (constraintAhead()) {
         constraints.add(tableConstraint());
       } else {
-        ColumnDefinition column = column();
+        ColumnDefinition column = parent == null ? column() : columnOptions();
         columns.add(column);
         constraints.addAll(column.constraints());
       }
@@ -66,10 +66,12 @@ final class TableParser {
         throw in.syntaxError(in.peek(1));
       }
     }
-    in.expect(RPAREN);
-    Map<String, String> options = tail();
+    if (listed) { in.expect(RPAREN); }
+ PartitionParser partitions = new PartitionParser(statements);
+ PartitionClauses clauses = new PartitionClauses(parent == null ? null : new PartitionClauses.Of(parent, partitions.bound()), partitions.by());
+ Map<String, String> options = tail();
     return new Statement.CreateTable(
-        name, ifNotExists, temporary, onCommit, columns, constraints, likes, options);
+        name, ifNotExists, temporary, onCommit, columns, constraints, likes, options, clauses);
   }
 
   /// LIKE has been read.
@@ -103,8 +105,7 @@ final class TableParser {
 
   private Map<String, String> tail() throws ParseException {
     Map<String, String> options = Map.of();
-    if (in.word(1, "inherits") || in.word(1, "partition")) {
-      throw in.unsupported(in.word(1, "inherits") ? "INHERITS" : "PARTITION BY", in.peek(1));
+    if (in.word(1, "inherits")) { throw in.unsupported("INHERITS", in.peek(1));
     }
     if (in.accept(USING)) {
       statements.ignored.accessMethod();
@@ -191,12 +192,20 @@ final class TableParser {
     SqlIdentifier name = in.SimpleIdentifier();
     TypeNames.Read type = TypeNames.read(in);
     ColumnState state = new ColumnState(name, type.type(), type.serial());
-    while (constraint(state)) {
+    return column(state); }
+
+  /// What a partition says of a column that it has from its parent.
+  private ColumnDefinition columnOptions() throws ParseException {
+    SqlIdentifier name = in.SimpleIdentifier();
+    if (in.accept(WITH)) { in.expect("options"); }
+    return column(new ColumnState(name, SqlType.UNKNOWN, false));
+  }
+
+  private ColumnDefinition column(ColumnState state) throws ParseException {
+  while (constraint(state)) {
       // Everything happens in the condition.
     }
-    return new ColumnDefinition(
-        name,
-        state.type,
+    return new ColumnDefinition(state.name, state.type,
         state.serial,
         state.filling,
         state.sequence,

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.sqlfrontend.tree.Only;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.expression.ignored.Ignored;
@@ -52,8 +53,7 @@ final class UtilityParser {
     in.accept(TABLE);
     List<SqlIdentifier> tables = new ArrayList<>();
     do {
-      in.accept(ONLY);
-      tables.add(statements.name());
+      tables.add(Only.when(in.accept(ONLY), statements.name()));
       in.accept(STAR);
     } while (in.accept(COMMA));
     boolean restart = in.accept("restart", "identity");
@@ -137,8 +137,7 @@ final class UtilityParser {
     in.accept(TABLE);
     List<SqlIdentifier> tables = new ArrayList<>();
     do {
-      in.accept(ONLY);
-      tables.add(statements.name());
+      tables.add(Only.when(in.accept(ONLY), statements.name()));
       in.accept(STAR);
     } while (in.accept(COMMA));
     StringBuilder mode = new StringBuilder();

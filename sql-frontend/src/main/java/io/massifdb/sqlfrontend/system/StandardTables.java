@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
+import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.system.activity.MassifContention;
 import io.massifdb.sqlfrontend.system.activity.MassifLockWaits;
@@ -85,7 +86,8 @@ final class StandardTables {
     tables.addAll(computed());
     tables.addAll(StatisticsViews.all());
     tables.addAll(PublicationCatalog.tables());
-    tables.addAll(fixed());
+    tables.addAll(PartitionCatalog.tables());
+tables.addAll(fixed());
     tables.addAll(information());
     EMPTY.forEach(name -> tables.add(new EmptyTable(name)));
     EMPTY_INFORMATION.forEach(
@@ -203,11 +205,11 @@ final class StandardTables {
           "pg_foreign_data_wrapper",
           "pg_foreign_server",
           "pg_foreign_table",
-          "pg_inherits",
+          
           "pg_init_privs",
           "pg_largeobject",
           "pg_parameter_acl",
-          "pg_partitioned_table",
+          
           "pg_prepared_xacts",
           "pg_replication_origin",
           "pg_rules",

@@ -13,7 +13,9 @@ public sealed interface FromItem extends Node {
   record Alias(String name, List<String> columns, List<SqlType> types) {}
 
   /// A table, a view or a CTE.
-  record Table(List<String> name, @Nullable Alias alias, int position) implements FromItem {}
+  ///
+/// @param only without the rows of partitions
+record Table(List<String> name, @Nullable Alias alias, int position, boolean only) implements FromItem { public Table(List<String> name, @Nullable Alias alias, int position) { this(name, alias, position, false); } }
 
   record Derived(QueryExpr query, boolean lateral, Alias alias, int position) implements FromItem {}
 

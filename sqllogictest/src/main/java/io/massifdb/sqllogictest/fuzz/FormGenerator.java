@@ -47,6 +47,7 @@ final class FormGenerator {
           case ROUTINES -> new RoutineForm(choices, queries, table, row).statements();
           case RECORDS -> records();
           case TRIGGERS -> new TriggerForm(choices).statements();
+          case PARTITIONS -> new PartitionForm(choices, queries, table).statements();
           case VOLATILE_CALLS ->
               List.of(
                   sql("CREATE SEQUENCE s"),

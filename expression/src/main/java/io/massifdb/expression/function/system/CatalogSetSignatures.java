@@ -65,10 +65,7 @@ public final class CatalogSetSignatures {
           }
           return at < name.length() ? name.substring(at, at + 1) : "";
         });
-    // There are no partitions.
-    registry
-        .rows("pg_partition_ancestors(regclass) regclass", (_, _) -> Collections.emptyIterator())
-        .with(Flag.STABLE, Flag.GATEWAY_ONLY);
+    
   }
 
   /// The elements with their numbers.

@@ -156,7 +156,7 @@ public final class Decoder implements AutoCloseable {
         .forEach((id, shape) -> {
           PublishedSchema.Move move = before.moveTo(shape);
           moves.put(id, move);
-          if (move == PublishedSchema.Move.TRUNCATED) {
+          if (move == PublishedSchema.Move.TRUNCATED && before.announcesTruncate(shape, after)) {
             transaction.truncate(shape);
           } else if (move == PublishedSchema.Move.REWRITTEN) {
             TableShape older = requireNonNull(before.tables().get(id));

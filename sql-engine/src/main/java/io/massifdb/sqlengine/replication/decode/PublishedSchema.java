@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.replication.decode;
 
+import io.massifdb.catalog.partition.PartitionTree;
+import java.util.Comparator;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -31,10 +33,10 @@ record PublishedSchema(CatalogSnapshot catalog, Map<Long, TableShape> tables) {
       List<PublishedTable> sources =
           PublishedTable.of(table, later).stream()
               .filter(it -> publications.contains(it.publication().name()))
-              .toList();
-      if (!sources.isEmpty()) {
+              .sorted(Comparator.comparingInt(it -> PartitionTree.ancestors(later, it.sentAs()).size())).toList();
+ if (!sources.isEmpty() && !table.isPartitioned()) {
         TableShape known = tables.get(table.id());
-        String schema = later.schema(table.schemaId()).orElseThrow().name();
+        String schema = later.schema(sources.getFirst().sentAs().schemaId()).orElseThrow().name();
         shapes.put(
             table.id(),
             known != null && known.isMadeOf(sources, schema)
@@ -43,6 +45,12 @@ record PublishedSchema(CatalogSnapshot catalog, Map<Long, TableShape> tables) {
       }
     }
     return new PublishedSchema(later, shapes);
+  }
+
+  /** Whether a TRUNCATE is sent for the table. One that is sent as its root speaks for all partitions, once, and only if all were emptied. */
+  boolean announcesTruncate(TableShape shape, PublishedSchema after) {
+    List<TableDescriptor> leaves = PartitionTree.leaves(after.catalog, shape.table().descriptor());
+    return leaves.getFirst().id() == shape.descriptor().id() && leaves.stream().map(it -> after.tables.get(it.id())).allMatch(it -> it != null && moveTo(it) == Move.TRUNCATED);
   }
 
   List<KeySpan> spans() {

@@ -51,9 +51,10 @@ final class TableShape {
       Messages messages) {
     this.sources = sources;
     this.descriptor = sources.getFirst().table();
-    String schema = catalog.schema(descriptor.schemaId()).orElseThrow().name();
+    TableDescriptor sentAs = sources.getFirst().sentAs();
+String schema = catalog.schema(sentAs.schemaId()).orElseThrow().name();
     List<ColumnDescriptor> columns = sources.getFirst().columns();
-    if (sources.stream().anyMatch(it -> !it.columns().equals(columns))) {
+    if (sources.stream().anyMatch(it -> it.sentAs().id() == sentAs.id() && !it.columns().equals(columns))) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "cannot use different column lists for table \"%s.%s\" in different publications"
@@ -61,7 +62,7 @@ final class TableShape {
     }
     this.layout = TableLayout.of(descriptor, schema);
     this.table =
-        new Messages.Table(descriptor, schema, columns, ReplicaIdentity.columnIds(descriptor));
+        new Messages.Table(sentAs, schema, columns, ReplicaIdentity.columnIds(descriptor));
     this.description = messages.describe(table, catalog);
     this.ordinals = columns.stream().mapToInt(it -> descriptor.ordinal(it.id())).toArray();
     for (Publication.Action action : Publication.Action.values()) {

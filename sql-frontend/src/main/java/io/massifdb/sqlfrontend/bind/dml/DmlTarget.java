@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
+import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Publication;
@@ -55,6 +56,9 @@ final class DmlTarget {
 
   private final TableDescriptor named;
   private final String namedSchema;
+
+/// ONLY a partitioned table, which has no rows of its own.
+private final boolean empty;
   private final WritePolicies policies;
   private TableDescriptor table;
   private String schema;
@@ -67,7 +71,7 @@ final class DmlTarget {
     this.access = scope.access();
     RelationLookup.Found found = RelationLookup.find(name.names, Errors.position(name), scope);
     this.named = changeable(found, name);
-    this.namedSchema = found.schema();
+    this.namedSchema = found.schema(); this.empty = name instanceof Only && named.isPartitioned();
     this.table = named;
     this.schema = namedSchema;
     this.alias = alias == null ? named.name() : alias.getSimple();
@@ -175,7 +179,7 @@ final class DmlTarget {
 
   /// The row with the conditions of the command's policies, and of the views.
   Source visible(Row row, Policy.Command command) {
-    Rows rows = policies.visible(row.rows(), command);
+    Rows rows = policies.visible(empty ? row.rows().filter(binding.rex().makeLiteral(false)) : row.rows(), command);
     for (int i = 0; i < views.size(); i++) {
       RexNode condition = views.get(i).condition(row.views().get(i));
       rows = condition == null ? rows : rows.filter(condition);

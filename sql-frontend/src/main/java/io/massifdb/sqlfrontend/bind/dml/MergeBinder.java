@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -115,7 +116,7 @@ final class MergeBinder {
     List<BoundStatement.Step> steps = new ArrayList<>();
     steps.add(
         new BoundStatement.Step(
-            name, new BoundStatement.Select(rows), new BoundStatement.Once(width, keys)));
+            name, new BoundStatement.Select(rows), new BoundStatement.Once(width, table.isPartitioned() ? PartitionTree.identity(table, PartitionTree.leaves(binding.context().catalog(), table)) : keys)));
     List<BoundStatement> changes = changes(name, rows.columns(), width);
     BoundStatement last = changes.removeLast();
     changes.forEach(it -> steps.add(new BoundStatement.Step(name + "." + steps.size(), it, null)));

@@ -104,7 +104,7 @@ public final class TableExpressions {
         row.project(values, headings.stream().map(Heading::name).toList()), headings);
   }
 
-  static BoundStatement.NewRow newRow(TableDescriptor table, Binding binding) {
+  public static BoundStatement.NewRow newRow(TableDescriptor table, Binding binding) {
     Scope scope = Scope.root(binding, AccessLog.NONE);
     List<BoundStatement.Generated> generated = new ArrayList<>();
     for (ColumnDescriptor column : table.columns()) {

@@ -1,5 +1,9 @@
 package io.massifdb.sqlfrontend.system.function;
 
+import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
+import io.massifdb.sqlfrontend.system.partition.PartitionTexts;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogNames;
@@ -91,7 +95,9 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
     return switch (function) {
       case "massif_ranges_of" -> RelationRanges.of(oid(arguments, 0), database);
       case "pg_get_publication_tables" -> PublicationCatalog.tablesOf(text(arguments, 0), database);
-      case "pg_get_keywords" -> CatalogSets.keywords();
+      case "pg_partition_tree" -> PartitionCatalog.tree(oid(arguments, 0), database);
+case "pg_partition_ancestors" -> Each.map(PartitionCatalog.ancestors(oid(arguments, 0), database), it -> new RecordValue(List.of(SqlType.of(TypeKind.REGCLASS)), List.of(it)));
+case "pg_get_keywords" -> CatalogSets.keywords();
       case "pg_stat_statements" -> StatisticsFunctions.statements(flag(arguments, 0), database);
       case "pg_options_to_table" ->
           CatalogSets.options((ArrayValue) requireNonNull(arguments.getFirst()));
@@ -123,13 +129,14 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
               .flatMap(ReplicaIdentity::index)
               .map(it -> it.oid())
               .orElse(null);
-      case "pg_get_ruledef" -> rule(oid(arguments, 0));
+      case "pg_get_partkeydef" -> PartitionTexts.key(oid(arguments, 0), database);
+case "pg_get_partition_constraintdef" -> PartitionTexts.constraint(oid(arguments, 0), database);
+case "pg_get_ruledef" -> rule(oid(arguments, 0));
       // Their objects do not exist here, so that every oid is an unknown one.
       case "pg_get_triggerdef",
           "pg_get_functiondef",
           "pg_get_function_sqlbody",
-          "pg_get_partkeydef",
-          "pg_get_partition_constraintdef",
+          
           "pg_get_statisticsobjdef_columns" ->
           null;
       default -> throw unsupported(function);
@@ -142,7 +149,8 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
           description(oid(arguments, 0), 0, arguments.size() > 1 ? text(arguments, 1) : "");
       case "col_description" -> description(oid(arguments, 0), (int) oid(arguments, 1), "pg_class");
       case "shobj_description" -> null;
-      case "acldefault" -> AclItems.defaults(text(arguments, 0), oid(arguments, 1), database);
+      case "pg_partition_root" -> PartitionCatalog.ancestors(oid(arguments, 0), database).reversed().stream().findFirst().orElse(null);
+case "acldefault" -> AclItems.defaults(text(arguments, 0), oid(arguments, 1), database);
       case "pg_relation_size" ->
           sizes.fork(oid(arguments, 0), arguments.size() > 1 ? text(arguments, 1) : "main");
       case "pg_table_size" -> sizes.relation(oid(arguments, 0));
@@ -253,6 +261,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   }
 
   private @Nullable String expressions(String tree, boolean pretty) {
+if (PartitionTexts.isBound(tree)) { return PartitionTexts.bound(tree, database); }
     List<String> texts =
         NodeTrees.definitions(tree, database).stream()
             .map(it -> definitions.expression(it, pretty))

@@ -38,7 +38,7 @@ public final class ObjectDefinitions {
     }
     text.append("INDEX ")
         .append(Quoting.identifier(found.index().name()))
-        .append(" ON ")
+        .append(found.table().isPartitioned() ? " ON ONLY " : " ON ")
         .append(relationName(found.table(), pretty))
         .append(' ')
         .append(keys(found, false, pretty));

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.value.ArrayValue;
@@ -64,6 +65,7 @@ public final class PgAttribute extends ListedTable {
   private static void add(
       RowSet rows, RelationView relation, Attribute attribute, DatabaseView database) {
     TypeCatalog.PgType type = TypeCatalog.of(attribute.type());
+boolean inherited = relation.index() == null && PartitionCatalog.parent(relation) != 0;
     rows.add()
         .set("attrelid", relation.oid())
         .set("attname", attribute.name())
@@ -80,8 +82,7 @@ public final class PgAttribute extends ListedTable {
         .set("attnotnull", attribute.required())
         .set("atthasdef", attribute.value() != null)
         .set("attidentity", attribute.identity())
-        .set("attgenerated", attribute.isGenerated() ? "s" : "")
-        .set("attislocal", true)
+        .set("attgenerated", attribute.isGenerated() ? "s" : "").set("attislocal", !inherited).set("attinhcount", inherited ? 1 : 0)
         .set(
             "attcollation",
             database.collations().oid(attribute.type(), collation(relation, attribute, type)))

@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.RowSecurity;
@@ -69,6 +71,7 @@ public final class PgClass extends ListedTable {
                       ? "d"
                       : "n");
       row.set("relacl", acl(relation, database));
+PartitionCatalog.describe(row, relation);
       if (index != null) {
         row.set("reloptions", AccessMethods.options(index));
       }
@@ -137,15 +140,12 @@ public final class PgClass extends ListedTable {
   /// PostgreSQL checks foreign keys by triggers, and psql asks for references only of tables that
   /// have some.
   static boolean hasTriggers(TableDescriptor table, DatabaseView database) {
-    if (!table.foreignKeys().isEmpty() || !table.triggers().list().isEmpty()) {
-      return true;
-    }
-    return !database.catalog().referencing(table.id()).isEmpty();
+    return !table.triggers().list().isEmpty() || PartitionTree.lineage(database.catalog(), table).stream().anyMatch(it -> !it.foreignKeys().isEmpty() || !database.catalog().referencing(it.id()).isEmpty());
   }
 
   private static double rowCount(RelationView relation, DatabaseView database) {
     return switch (relation.kind()) {
-      case TABLE -> relation.isSystem() ? -1 : database.state().estimatedRows(relation.oid());
+      case TABLE -> relation.isSystem() ? -1 : PartitionCatalog.estimatedRows(relation.oid(), database);
       case MATERIALIZED_VIEW -> database.state().estimatedRows(relation.oid());
       case SEQUENCE -> 1;
       case VIEW, COMPOSITE_TYPE -> -1;

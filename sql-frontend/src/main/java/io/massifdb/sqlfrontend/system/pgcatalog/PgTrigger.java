@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.catalog.partition.PartitionTree;
+import org.jspecify.annotations.Nullable;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -24,16 +26,17 @@ public final class PgTrigger extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     for (TableDescriptor table : database.tables()) {
-      table.triggers().list().forEach(trigger -> add(rows, table, trigger));
+      TableDescriptor parent = PartitionTree.parent(database.catalog(), table);
+table.triggers().list().forEach(trigger -> add(rows, table, trigger, parent));
     }
   }
 
-  private static void add(RowSet rows, TableDescriptor table, Trigger trigger) {
+  private static void add(RowSet rows, TableDescriptor table, Trigger trigger, @Nullable TableDescriptor parent) {
     Trigger.Constraint constraint = trigger.constraint();
     List<String> arguments = trigger.action().arguments();
     rows.add()
         .set("oid", trigger.oid())
-        .set("tgrelid", table.id())
+        .set("tgrelid", table.id()).set("tgparentid", parent == null ? 0 : PartitionTree.original(parent, trigger).map(Trigger::oid).orElse(0L))
         .set("tgname", trigger.name())
         .set("tgfoid", trigger.action().functionOid())
         .set("tgtype", type(trigger))

@@ -1,0 +1,46 @@
+package io.massifdb.catalog.descriptor;
+
+import io.massifdb.expression.codec.RowColumn;
+import java.util.Collections;
+import io.massifdb.expression.codec.RowCodec;
+import java.util.List;
+import java.util.HexFormat;
+import io.massifdb.expression.type.SqlType;
+import org.jspecify.annotations.Nullable;
+import io.massifdb.expression.codec.RowLayout;
+
+/// Which rows of its parent a partition holds.
+public sealed interface PartitionBound {
+  /// Those that no other partition takes.
+  record Default() implements PartitionBound {}
+
+  record In(List<Value> values) implements PartitionBound {}
+
+  /// @param to the first key that is outside
+  record Range(List<Value> from, List<Value> to) implements PartitionBound {}
+
+  record Hash(int modulus, int remainder) implements PartitionBound {}
+
+  /// In their order.
+  enum Limit { MINVALUE, VALUE, MAXVALUE }
+
+  /// A value of a key column. It is kept as a row keeps it, so that it outlasts the renaming of an
+  /// enum's label.
+  ///
+  /// @param row in hexadecimal, a row of that one column
+  record Value(Limit limit, String row) {
+    public static Value of(@Nullable Object datum, SqlType type) {
+      byte[] row = RowCodec.encode(layout(type), Collections.singletonList(datum));
+      return new Value(Limit.VALUE, HexFormat.of().formatHex(row));
+    }
+
+    /// Null for NULL and for the limits.
+    public @Nullable Object datum(SqlType type) {
+      return limit == Limit.VALUE ? RowCodec.decode(layout(type), HexFormat.of().parseHex(row))[0] : null;
+    }
+
+    private static RowLayout layout(SqlType type) {
+      return new RowLayout(List.of(new RowColumn(1, type)));
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.massifdb.execution.write;
+
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.execution.OperatorFactory;
+import org.jspecify.annotations.Nullable;
+import io.massifdb.planner.plan.Distribution;
+import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.execution.operator.Operator;
+import java.util.IdentityHashMap;
+
+/// Runs the plans of a partitioned table's leaves, each as often as there are rows for it.
+public final class LeafWriters {
+  private final OperatorFactory factory;
+
+  /// Made when they are first needed: of hundreds of partitions a statement may write to one.
+  private final IdentityHashMap<PhysicalPlan, Operator> operators = new IdentityHashMap<>();
+
+  private @Nullable Batch pending;
+
+  public LeafWriters(OperatorFactory factory) {
+    this.factory = factory;
+  }
+
+  /// Returns what the plan returns for the rows, in their order.
+  Batch run(PhysicalPlan plan, Batch rows) {
+    BatchBuilder returned = new BatchBuilder(plan.types());
+    pending = rows;
+    try (Operator operator = operators.computeIfAbsent(plan, this::create)) {
+      operator.open();
+      for (Batch batch = operator.next(); batch != null; batch = operator.next()) {
+        for (int i = 0; i < batch.size(); i++) {
+          returned.append(batch.columns(), batch.row(i));
+        }
+      }
+    }
+    return returned.take();
+  }
+
+  private Operator create(PhysicalPlan plan) {
+    factory.give(Distribution.stages(plan).getLast(), new Pending());
+    return factory.create(plan);
+  }
+
+  private final class Pending implements Operator {
+    @Override
+    public void open() {}
+
+    @Override
+    public @Nullable Batch next() {
+      Batch rows = pending;
+      pending = null;
+      return rows;
+    }
+
+    @Override
+    public void close() {}
+  }
+}

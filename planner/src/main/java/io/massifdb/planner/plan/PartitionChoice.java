@@ -1,0 +1,30 @@
+package io.massifdb.planner.plan;
+
+import java.util.Objects;
+import io.massifdb.catalog.partition.PartitionScheme;
+import java.util.List;
+import java.util.Map;
+
+/// Which inputs of a [PhysicalPlan.Append] are read.
+public sealed interface PartitionChoice {
+  /// Adds the numbers of the inputs that the values leave, in the order of their bounds.
+  void addTo(List<Integer> inputs, Pruning.Values values);
+
+  /// A table that stores rows.
+  record Input(int number) implements PartitionChoice {
+    @Override
+    public void addTo(List<Integer> inputs, Pruning.Values values) {
+      inputs.add(number);
+    }
+  }
+
+  /// A partitioned table.
+  ///
+  /// @param partitions by their numbers in the scheme; without those that constants have ruled out
+  record Among(PartitionScheme scheme, Pruning pruning, Map<Integer, PartitionChoice> partitions) implements PartitionChoice {
+    @Override
+    public void addTo(List<Integer> inputs, Pruning.Values values) {
+      pruning.partitions(scheme, values).stream().mapToObj(partitions::get).filter(Objects::nonNull).forEach(it -> it.addTo(inputs, values));
+    }
+  }
+}

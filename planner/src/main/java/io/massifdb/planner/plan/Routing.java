@@ -1,0 +1,17 @@
+package io.massifdb.planner.plan;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.catalog.partition.PartitionScheme;
+import java.util.List;
+
+/// The way from a partitioned table down to the leaves, which are numbered from 0.
+public sealed interface Routing {
+  /// A table that stores rows.
+  record Target(int number) implements Routing {}
+
+  /// A partitioned table.
+  ///
+  /// @param keys over the row of the table at the top
+  /// @param partitions in the order of the scheme's
+  record Level(String schemaName, String tableName, PartitionScheme scheme, List<Expression> keys, List<String> keyNames, List<Routing> partitions) implements Routing {}
+}

@@ -1,0 +1,122 @@
+package io.massifdb.simulation.workload;
+
+import io.massifdb.testkit.SeededRandom;
+import io.massifdb.testkit.history.Fate;
+import java.util.List;
+
+/**
+ * Items move between the partitions of their lanes, while one lane's partition is made and dissolved
+ * into the default partition. A trigger keeps a census, and an inverted index finds items by lane.
+ * In every snapshot each item is there once, and census and index agree with the rows.
+ */
+final class PartitionWorkload implements Workload {
+  private static final int ITEMS = 8;
+  private static final int LANES = 4;
+
+  private static final String DISAGREEMENTS =
+      """
+      SELECT 'item', id FROM generate_series(1, %d) id
+        WHERE (SELECT count(*) FROM items i WHERE i.id = id.id) <> 1
+      UNION ALL SELECT 'census', lane FROM census c
+        WHERE n <> (SELECT count(*) FROM items i WHERE i.lane = c.lane)
+      UNION ALL SELECT 'index', lane FROM census
+        WHERE lane = 2 AND n <> (SELECT count(*) FROM items WHERE tags @> ARRAY[2])
+      """
+          .formatted(ITEMS);
+
+  private static final List<String> CARVE_OUT =
+      List.of(
+          "ALTER TABLE items DETACH PARTITION items_rest",
+          "CREATE TABLE items_2 (tags INT[], lane INT NOT NULL, id INT NOT NULL)",
+          "WITH taken AS (DELETE FROM items_rest WHERE lane = 2 RETURNING *)"
+              + " INSERT INTO items_2 SELECT tags, lane, id FROM taken",
+          "ALTER TABLE items ATTACH PARTITION items_2 FOR VALUES IN (2)",
+          "ALTER TABLE items ATTACH PARTITION items_rest DEFAULT");
+
+  private static final List<String> DISSOLVE =
+      List.of(
+          "ALTER TABLE items DETACH PARTITION items_2",
+          "UPDATE census SET n = 0 WHERE lane = 2",
+          "INSERT INTO items SELECT id, lane, tags FROM items_2",
+          "DROP TABLE items_2");
+
+  private final Isolation isolation;
+
+  PartitionWorkload(Isolation isolation) {
+    this.isolation = isolation;
+  }
+
+  @Override
+  public List<String> setup() {
+    return List.of(
+        "CREATE TABLE IF NOT EXISTS census (lane INT PRIMARY KEY, n INT NOT NULL)",
+        "INSERT INTO census SELECT generate_series(0, " + (LANES - 1) + "), 0 ON CONFLICT DO NOTHING",
+        "CREATE TABLE IF NOT EXISTS items (id INT, lane INT, tags INT[], PRIMARY KEY (id, lane))"
+            + " PARTITION BY LIST (lane)",
+        "CREATE INDEX IF NOT EXISTS items_tags ON items USING gin (tags)",
+        "CREATE TABLE IF NOT EXISTS items_0 PARTITION OF items FOR VALUES IN (0)",
+        "CREATE TABLE IF NOT EXISTS items_rest PARTITION OF items DEFAULT",
+        """
+        CREATE OR REPLACE FUNCTION count_items() RETURNS trigger LANGUAGE plpgsql AS $$
+        BEGIN
+          UPDATE census SET n = n - 1 WHERE lane = old.lane;
+          UPDATE census SET n = n + 1 WHERE lane = new.lane;
+          RETURN NULL;
+        END $$""",
+        "CREATE OR REPLACE TRIGGER counted AFTER INSERT OR UPDATE OR DELETE ON items"
+            + " FOR EACH ROW EXECUTE FUNCTION count_items()",
+        "INSERT INTO items SELECT generate_series(1, " + ITEMS + "), 0, '{0}' ON CONFLICT DO NOTHING");
+  }
+
+  @Override
+  public String split(SeededRandom random) {
+    return "ALTER TABLE items_rest SPLIT AT VALUES (" + random.nextInt(ITEMS) + ")";
+  }
+
+  @Override
+  public void act(Actor actor) {
+    if (actor.random().chance(0.25)) {
+      var _ = finish(actor);
+    } else if (actor.random().chance(0.1)) {
+      List<String> steps = actor.random().chance(0.5) ? CARVE_OUT : DISSOLVE;
+      var _ =
+          actor
+              .tolerating("42P01", "42P07")
+              .transact(
+                  isolation.begin(),
+                  () -> {
+                    steps.forEach(actor::query);
+                    return true;
+                  });
+      var _ = actor.tolerating();
+    } else {
+      var _ = actor.transact(isolation.begin(), () -> move(actor));
+    }
+  }
+
+  private static boolean move(Actor actor) {
+    do {
+      actor.expectTag(
+          "UPDATE 1",
+          "UPDATE items SET lane = $1::int, tags = ARRAY[$1::int] WHERE id = $2",
+          actor.random().nextInt(LANES),
+          1 + actor.random().nextInt(ITEMS));
+    } while (actor.random().chance(0.3));
+    return true;
+  }
+
+  @Override
+  public boolean finish(Actor actor) {
+    return actor.alone(PartitionWorkload::expectNone, DISAGREEMENTS) == Fate.COMMITTED
+        && actor.alone(PartitionWorkload::expectNone, "CHECK TABLE items") == Fate.COMMITTED;
+  }
+
+  private static void expectNone(Connection.Answer problems) {
+    if (!problems.rows().isEmpty()) {
+      throw new InvariantViolation("partitions are at odds: " + problems.rows());
+    }
+  }
+
+  @Override
+  public void judge() {}
+}

@@ -1,0 +1,14 @@
+package io.massifdb.sqlfrontend.tree;
+
+import org.apache.calcite.sql.SqlIdentifier;
+
+/// The name of a table behind ONLY, which leaves its partitions out.
+public final class Only extends SqlIdentifier {
+  private Only(SqlIdentifier name) {
+    super(name.names, name.getParserPosition());
+  }
+
+  public static SqlIdentifier when(boolean only, SqlIdentifier name) {
+    return only ? new Only(name) : name;
+  }
+}

@@ -1,0 +1,31 @@
+package io.massifdb.sqlfrontend.tree;
+
+import org.apache.calcite.sql.SqlIdentifier;
+import java.util.List;
+import io.massifdb.catalog.descriptor.Partitioning;
+import org.jspecify.annotations.Nullable;
+
+/// What CREATE TABLE says of partitions.
+///
+/// @param of null without PARTITION OF
+/// @param by null without PARTITION BY
+public record PartitionClauses(@Nullable Of of, @Nullable By by) {
+  public static final PartitionClauses NONE = new PartitionClauses(null, null);
+
+  /// The statement's columns have no type then; they say more about those of the parent.
+  public record Of(SqlIdentifier parent, Bound bound) {}
+
+  public record By(Partitioning.Strategy strategy, List<Statement.IndexElement> keys) {}
+
+  /// FOR VALUES or DEFAULT.
+  public sealed interface Bound {
+    record Default() implements Bound {}
+
+    record In(List<Statement.Expression> values) implements Bound {}
+
+    /// MINVALUE and MAXVALUE look like columns.
+    record Range(List<Statement.Expression> from, List<Statement.Expression> to) implements Bound {}
+
+    record Hash(long modulus, long remainder) implements Bound {}
+  }
+}
