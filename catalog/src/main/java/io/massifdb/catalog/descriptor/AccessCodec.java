@@ -92,6 +92,15 @@ final class AccessCodec {
 
   static Schema encode(SchemaDescriptor schema) {
     return Schema.newBuilder()
+        .addAllCollations(
+            map(
+                schema.collations(),
+                it ->
+                    Schema.NamedCollator.newBuilder()
+                        .setId(it.id())
+                        .setCollator(TypeCodec.encodeCollation(it.collation()))
+                        .setOwnerId(it.ownerId())
+                        .build()))
         .setDatabaseId(schema.databaseId())
         .setOwner(schema.owner())
         .addAllPrivileges(encodeGrants(schema.privileges()))
@@ -106,7 +115,12 @@ final class AccessCodec {
         stored.getName(),
         schema.getOwner(),
         decodeGrants(schema.getPrivilegesList()),
-        stored.getVersion());
+        stored.getVersion(),
+        map(
+            schema.getCollationsList(),
+            it ->
+                new DefinedCollation(
+                    it.getId(), TypeCodec.decodeCollation(it.getCollator()), it.getOwnerId())));
   }
 
   static Role encode(RoleDescriptor role) {

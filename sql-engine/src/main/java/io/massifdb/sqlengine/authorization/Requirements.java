@@ -329,7 +329,11 @@ final class Requirements {
       case TypeChange.CreateCollation it -> create(it.name(), false);
       case TypeChange.SetCollationOwner it -> {
         ownCollation(it.name());
-        context.requireMember(context.roleName(it.owner()));
+        String owner = context.roleName(it.owner());
+        context.requireMember(owner);
+        CollationDefinitions.find(it.name(), context)
+            .filter(found -> !owner.equals(found.owner(catalog)))
+            .ifPresent(found -> createIn(found.schema(), Rights.of(catalog, owner, false)));
       }
       case TypeChange.DropCollations it -> it.names().forEach(this::ownCollation);
       case TypeChange.CreateCast it -> new CastOwnership(context).create(it);

@@ -31,6 +31,7 @@ import io.massifdb.sqlfrontend.system.pgcatalog.PgAuthMembers;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgAuthid;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgCast;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgClass;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgCollation;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgConstraint;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgCursors;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgDatabase;
@@ -160,7 +161,7 @@ tables.addAll(fixed());
         PgOpclass.families(),
         new FixedTable("pg_amop"),
         new FixedTable("pg_am"),
-        new FixedTable("pg_collation"),
+        new PgCollation(),
         new FixedTable("pg_range"),
         new FixedTable("pg_extension"),
         new FixedTable("pg_language"),
