@@ -1,0 +1,127 @@
+package io.massifdb.catalog;
+
+import io.massifdb.expression.search.Configuration;
+import io.massifdb.expression.search.Configurations;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.extension.DefinedConfiguration;
+import io.massifdb.expression.search.Dictionary;
+import io.massifdb.expression.extension.Extension;
+import io.massifdb.catalog.extension.Installations;
+import io.massifdb.catalog.extension.InstalledExtension;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.expression.type.SqlType;
+import java.util.stream.Stream;
+import io.massifdb.expression.function.Function;
+
+/// Says which extensions a database has, and what their objects are called there.
+public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
+
+  public Installations installations() {
+    return catalog.database(databaseId).map(DatabaseDescriptor::installations).orElse(Installations.NONE);
+  }
+
+  /// Where its objects are; null unless it is installed.
+  public @Nullable String schema(Extension extension) {
+    InstalledExtension installed = installations().find(extension);
+    return installed == null ? null : schemaName(installed.schemaId());
+  }
+
+  public String schemaName(long id) {
+    return catalog.schema(id).map(SchemaDescriptor::name).orElse(SystemSchemas.PG_CATALOG);
+  }
+
+  /// Whether a name means the extension's object. Stored definitions say `pg_catalog`, which always
+  /// does, so that they outlast a move of the extension and a restore without it.
+  ///
+  /// @param schema null for a name without one
+  public boolean provides(Extension extension, @Nullable String schema) {
+    String own = schema(extension);
+    return SystemSchemas.PG_CATALOG.equals(schema) || (own != null && (schema == null || schema.equals(own)));
+  }
+
+  /// Whether a call that names this schema, or none, can mean the function of the library.
+  public boolean provides(Function function, @Nullable String schema) {
+    Extension owner = Extension.of(function);
+    if (owner == null) {
+      return schema == null
+          || SystemSchemas.isSystem(schema)
+          || (function.name().equals("gen_random_uuid") && provides(Extension.PGCRYPTO, schema));
+    }
+    return provides(owner, schema)
+        || (Extension.alwaysKnownFunctions().contains(function.name())
+            && schema(owner) == null
+            && (schema == null || schema.equals(SystemSchemas.PUBLIC)))
+        || (schema != null && SystemSchemas.isSystem(schema));
+  }
+
+  /// What stands before the name of one of its objects: nothing, or its schema and a dot.
+  public String qualifier(Extension extension, List<String> searchPath) {
+    String schema = Objects.requireNonNullElse(schema(extension), SystemSchemas.PUBLIC);
+    return CatalogNames.withImplicit(searchPath).contains(schema) ? "" : Quoting.identifier(schema) + ".";
+  }
+
+  /// The extensions whose types a type is made of.
+  public static Stream<Extension> of(SqlType type) {
+    RowType row = (type.isArray() ? type.elementType() : type).row();
+    return row != null ? row.types().stream().flatMap(CatalogExtensions::of) : Stream.ofNullable(Extension.of(type));
+  }
+
+  /// The configuration of a user's that a name means.
+  public @Nullable DefinedConfiguration configuration(List<String> name, List<String> searchPath) {
+    List<String> parts = CatalogNames.withoutDatabase(name, catalog, databaseId);
+    for (String schema : parts.size() == 1 ? searchPath : parts.subList(0, 1)) {
+      for (DefinedConfiguration each : installations().configurations()) {
+        if (each.name().equals(parts.getLast()) && schemaName(each.schemaId()).equals(schema)) {
+          return each;
+        }
+      }
+    }
+    return null;
+  }
+
+  public @Nullable DefinedConfiguration configuration(long oid) {
+    return installations().configurations().stream().filter(it -> it.oid() == oid).findFirst().orElse(null);
+  }
+
+  /// The oid of the configuration, built in or a user's, that a name means.
+  public @Nullable Long configurationOid(List<String> name, List<String> searchPath) {
+    Configuration builtIn = Configurations.find(String.join(".", name));
+    DefinedConfiguration defined = configuration(name, searchPath);
+    return builtIn != null ? Long.valueOf(builtIn.oid()) : defined != null ? Long.valueOf(defined.oid()) : null;
+  }
+
+  /// With its schema unless the search path finds it.
+  public @Nullable String configurationName(long oid, List<String> searchPath) {
+    DefinedConfiguration defined = configuration(oid);
+    if (defined == null) {
+      Configuration builtIn = Configurations.find(oid);
+      return builtIn == null ? null : builtIn.name();
+    }
+    boolean visible = Long.valueOf(oid).equals(configurationOid(List.of(defined.name()), searchPath));
+    return (visible ? "" : Quoting.identifier(schemaName(defined.schemaId())) + ".") + Quoting.identifier(defined.name());
+  }
+
+  /// The dictionary that a name means.
+  public @Nullable Dictionary dictionary(List<String> name) {
+    Dictionary found = Configurations.dictionary(name.getLast());
+    String schema = name.size() > 1 ? name.get(name.size() - 2) : null;
+    boolean there =
+        found instanceof Dictionary.Unaccenting
+            ? provides(Extension.UNACCENT, schema)
+            : schema == null || schema.equals(SystemSchemas.PG_CATALOG);
+    return there ? found : null;
+  }
+
+  public @Nullable String dictionaryName(long oid, List<String> searchPath) {
+    return Configurations.dictionaries().stream()
+        .filter(it -> it.oid() == oid)
+        .map(it -> (it instanceof Dictionary.Unaccenting ? qualifier(Extension.UNACCENT, searchPath) : "") + it.name())
+        .findFirst()
+        .orElse(null);
+  }
+}

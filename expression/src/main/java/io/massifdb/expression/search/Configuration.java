@@ -1,0 +1,84 @@
+package io.massifdb.expression.search;
+
+import java.util.ArrayList;
+import java.util.function.Consumer;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import io.massifdb.expression.search.TsQuery.Operator;
+import io.massifdb.expression.search.TsQuery.Term;
+
+/// A text search configuration: the dictionaries that are asked for each kind of token.
+public record Configuration(long oid, String name, Map<TokenKind, List<Dictionary>> mapping) {
+
+  /// What became of a token.
+  ///
+  /// @param lexeme empty for a stop word, which takes a position too
+  record Analysis(Dictionary dictionary, String lexeme) {}
+
+  public List<Dictionary> dictionaries(TokenKind kind) {
+    return mapping.getOrDefault(kind, List.of());
+  }
+
+  /// Null for a token that is passed over.
+  @Nullable Analysis analyze(DocumentParser.Token token) {
+    String text = token.text();
+    if (text.length() > TsVector.WORD_BYTES_MAX / 3 && text.getBytes(UTF_8).length > TsVector.WORD_BYTES_MAX) {
+      return null;
+    }
+    for (Dictionary dictionary : dictionaries(token.kind())) {
+      String lexeme = dictionary.lexize(text);
+      if (lexeme != null && dictionary instanceof Dictionary.Unaccenting) {
+        text = lexeme;
+      } else if (lexeme != null) {
+        return new Analysis(dictionary, lexeme);
+      }
+    }
+    return null;
+  }
+
+  /// Hands on one lexeme for each position.
+  private void lexemes(String text, Consumer<String> lexemes) {
+    DocumentParser.parse(text, token -> {
+      Analysis analysis = analyze(token);
+      if (analysis != null) {
+        lexemes.accept(analysis.lexeme());
+      }
+    });
+  }
+
+  /// Of texts with a position between them, so that no phrase spans two.
+  TsVector vector(List<String> texts) {
+    TsVector.Builder vector = new TsVector.Builder();
+    int[] place = {0};
+    for (String text : texts) {
+      boolean[] any = {false};
+      lexemes(text, lexeme -> {
+        place[0]++;
+        if (!lexeme.isEmpty()) {
+          vector.add(lexeme, List.of(new TsVector.Position(place[0], 0)));
+          any[0] = true;
+        }
+      });
+      place[0] += any[0] ? 1 : 0;
+    }
+    return vector.build();
+  }
+
+  /// The lexemes of the term's text, each with its marks, joined by AND or as a phrase.
+  TsQuery query(Term written, Operator operator) {
+    List<String> lexemes = new ArrayList<>();
+    lexemes(written.word(), lexemes::add);
+    TsQuery query = TsQuery.EMPTY;
+    int distance = 0;
+    for (String lexeme : lexemes) {
+      distance = operator == Operator.PHRASE ? Math.min(distance + 1, TsQuery.DISTANCE_MAX) : 0;
+      if (!lexeme.isEmpty()) {
+        query = TsQuery.join(operator, query, new Term(lexeme, written.weights(), written.prefix()), distance);
+        distance = 0;
+      }
+    }
+    return query;
+  }
+}

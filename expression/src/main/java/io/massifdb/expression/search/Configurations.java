@@ -1,0 +1,128 @@
+package io.massifdb.expression.search;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumMap;
+import io.massifdb.expression.eval.EvaluationContext;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.type.TypeKind;
+import static java.util.Objects.requireNonNull;
+import org.tartarus.snowball.SnowballStemmer;
+
+/// The built-in configurations and dictionaries, under the oids that PostgreSQL 15 gives them.
+/// Columns store these oids, so they never change.
+public final class Configurations {
+  public static final String SETTING = "default_text_search_config";
+  public static final String DEFAULT = "pg_catalog.english";
+  public static final Dictionary SIMPLE = new Dictionary.Simple(3765, "simple");
+  public static final Dictionary UNACCENT = new Dictionary.Unaccenting(8040, "unaccent");
+
+  private static final long FIRST_SNOWBALL_OID = 13_151;
+  private static final String LANGUAGES =
+      "arabic armenian basque catalan danish dutch english finnish french german greek hindi"
+          + " hungarian indonesian irish italian lithuanian nepali norwegian portuguese romanian"
+          + " russian serbian spanish swedish tamil turkish yiddish";
+  private static final Map<Long, Dictionary> DICTIONARIES = new LinkedHashMap<>();
+  private static final Map<Long, Configuration> ALL = new LinkedHashMap<>();
+
+  static {
+    DICTIONARIES.put(SIMPLE.oid(), SIMPLE);
+    add(3748, "simple", SIMPLE, SIMPLE);
+    long oid = FIRST_SNOWBALL_OID;
+    for (String language : LANGUAGES.split(" ", -1)) {
+      Dictionary stems = new Dictionary.Snowball(oid, language, () -> stemmer(language));
+      DICTIONARIES.put(oid, stems);
+      // Words in Latin letters are taken for English in these.
+      boolean english = language.equals("russian") || language.equals("hindi");
+      add(oid + 1, language, stems, english ? requireNonNull(dictionary("english_stem")) : stems);
+      oid += 2;
+    }
+    DICTIONARIES.put(UNACCENT.oid(), UNACCENT);
+  }
+
+  private Configurations() {}
+
+  private static void add(long oid, String name, Dictionary words, Dictionary asciiWords) {
+    Map<TokenKind, List<Dictionary>> mapping = new EnumMap<>(TokenKind.class);
+    for (TokenKind kind : TokenKind.values()) {
+      if (kind.isIndexed()) {
+        Dictionary dictionary = kind.alias().contains("ascii") ? asciiWords : kind.isOfLetters() ? words : SIMPLE;
+        mapping.put(kind, List.of(dictionary));
+      }
+    }
+    ALL.put(oid, new Configuration(oid, name, mapping));
+  }
+
+  /// By name, so that only the languages in use are loaded.
+  private static SnowballStemmer stemmer(String language) {
+    String name = Character.toUpperCase(language.charAt(0)) + language.substring(1);
+    try {
+      return Class.forName("org.tartarus.snowball.ext." + name + "Stemmer")
+          .asSubclass(SnowballStemmer.class)
+          .getConstructor()
+          .newInstance();
+    } catch (ReflectiveOperationException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  public static Collection<Configuration> all() {
+    return Collections.unmodifiableCollection(ALL.values());
+  }
+
+  public static Collection<Dictionary> dictionaries() {
+    return Collections.unmodifiableCollection(DICTIONARIES.values());
+  }
+
+  public static @Nullable Configuration find(long oid) {
+    return ALL.get(oid);
+  }
+
+  /// By a name, alone or in `pg_catalog`.
+  public static @Nullable Configuration find(String name) {
+    String own = name.toLowerCase(Locale.ROOT).replaceFirst("^pg_catalog\\.", "");
+    return all().stream().filter(it -> it.name().equals(own)).findFirst().orElse(null);
+  }
+
+  public static @Nullable Dictionary dictionary(String name) {
+    return dictionaries().stream().filter(it -> it.name().equals(name)).findFirst().orElse(null);
+  }
+
+  public static Dictionary dictionary(long oid) {
+    Dictionary found = DICTIONARIES.get(oid);
+    if (found == null) {
+      throw missing("dictionary", oid);
+    }
+    return found;
+  }
+
+  static Configuration of(long oid, EvaluationContext context) {
+    Configuration found = ALL.get(oid);
+    found = found != null ? found : context.catalog().searchConfiguration(oid);
+    if (found == null) {
+      throw missing("configuration", oid);
+    }
+    return found;
+  }
+
+  static Configuration current(EvaluationContext context) {
+    String name = Objects.requireNonNullElse(context.setting(SETTING), DEFAULT);
+    return name.equals(DEFAULT)
+        ? of(13_164, context)
+        : of((Long) TextParser.parse(name, SqlType.of(TypeKind.REGCONFIG), context), context);
+  }
+
+  private static SqlException missing(String kind, long oid) {
+    return new SqlException(
+        SqlState.UNDEFINED_OBJECT, "text search " + kind + " with OID " + oid + " does not exist");
+  }
+}

@@ -1,0 +1,144 @@
+package io.massifdb.expression.search;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.nio.ByteBuffer;
+import io.massifdb.expression.codec.ByteWriter;
+import java.util.Collections;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.memory.Headroom;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import java.util.TreeMap;
+import static java.nio.charset.StandardCharsets.UTF_8;
+/// A document as its distinct lexemes, in the order of their code points. The datum's bytes compare
+/// as PostgreSQL compares vectors; `docs/formats/search.md` has their layout.
+public record TsVector(List<Lexeme> lexemes) {
+  static final int POSITION_MAX = 16_383;
+  static final int POSITIONS_MAX = 256;
+  static final int WORD_BYTES_MAX = 2046;
+  private static final int BYTES_MAX = (1 << 20) - 1;
+
+  /// @param weight 3 for A down to 0 for D
+  public record Position(int place, int weight) {}
+
+  /// @param positions ascending; empty when they were stripped
+  public record Lexeme(String word, List<Position> positions) {}
+
+  /// Collects lexemes in any order.
+  static final class Builder {
+    private final Map<String, NavigableMap<Integer, Integer>> words =
+        new TreeMap<>(TsVector::compare);
+
+    void add(String word, List<Position> positions) {
+      Headroom.requireNext(words.size());
+      NavigableMap<Integer, Integer> weights = words.computeIfAbsent(word, _ -> new TreeMap<>());
+      for (Position position : positions) {
+        weights.merge(Math.min(position.place(), POSITION_MAX), position.weight(), Math::max);
+        if (weights.size() > POSITIONS_MAX) {
+          weights.pollLastEntry();
+        }
+      }
+    }
+
+    TsVector build() {
+      List<Lexeme> lexemes = new ArrayList<>();
+      words.forEach((word, weights) -> {
+        List<Position> positions = new ArrayList<>();
+        weights.forEach((place, weight) -> positions.add(new Position(place, weight)));
+        lexemes.add(new Lexeme(word, positions));
+      });
+      return new TsVector(lexemes);
+    }
+  }
+
+  /// By code points, as the bytes of UTF-8 compare.
+  static int compare(String left, String right) {
+    for (int i = 0; i < Math.min(left.length(), right.length()); i++) {
+      if (left.charAt(i) != right.charAt(i)) {
+        return Integer.compare(left.codePointAt(i), right.codePointAt(i));
+      }
+    }
+    return left.length() - right.length();
+  }
+
+  /// The lexemes that a term of a query stands for.
+  List<Lexeme> find(TsQuery.Term term) {
+    int found =
+        Collections.binarySearch(
+            lexemes, new Lexeme(term.word(), List.of()), (x, y) -> compare(x.word(), y.word()));
+    int from = found < 0 ? -found - 1 : found;
+    int to = from;
+    while (to < lexemes.size() && term.covers(lexemes.get(to).word())) {
+      to++;
+    }
+    return lexemes.subList(from, to);
+  }
+
+  /// With the other's positions behind the own.
+  TsVector concat(TsVector other) {
+    Builder both = new Builder();
+    lexemes.forEach(it -> both.add(it.word(), it.positions()));
+    int shift =
+        lexemes.stream().flatMap(it -> it.positions().stream()).mapToInt(Position::place).max().orElse(0);
+    for (Lexeme lexeme : other.lexemes) {
+      both.add(lexeme.word(), Each.map(lexeme.positions(), it -> new Position(it.place() + shift, it.weight())));
+    }
+    return both.build();
+  }
+
+  byte[] datum() {
+    ByteWriter out = new ByteWriter(8 + 16 * lexemes.size());
+    out.writeInt(0);
+    out.writeInt(lexemes.size());
+    int size = 0;
+    for (Lexeme lexeme : lexemes) {
+      byte[] word = lexeme.word().getBytes(UTF_8);
+      int count = lexeme.positions().size();
+      out.writeByte(count == 0 ? 1 : 0);
+      out.writeBytes(word);
+      out.writeByte(0);
+      size += word.length;
+      if (count > 0) {
+        size += size % 2 + 2 + 2 * count;
+        out.writeByte(POSITIONS_MAX - count);
+        lexeme.positions().forEach(it -> out.writeShort(~(it.place() << 2 | it.weight())));
+      }
+    }
+    if (size > BYTES_MAX) {
+      throw new SqlException(
+          SqlState.PROGRAM_LIMIT_EXCEEDED,
+          "string is too long for tsvector (%d bytes, max %d bytes)".formatted(size, BYTES_MAX));
+    }
+    return ByteBuffer.wrap(out.toBytes()).putInt(size + 4 * lexemes.size()).array();
+  }
+
+  public static TsVector of(byte[] datum) {
+    ByteBuffer in = ByteBuffer.wrap(datum).position(4);
+    List<Lexeme> lexemes = new ArrayList<>();
+    for (int count = in.getInt(); count > 0; count--) {
+      boolean stripped = in.get() == 1;
+      String word = terminated(in);
+      Position[] positions = new Position[stripped ? 0 : POSITIONS_MAX - (in.get() & 0xff)];
+      for (int i = 0; i < positions.length; i++) {
+        int packed = ~in.getShort() & 0xffff;
+        positions[i] = new Position(packed >> 2, packed & 3);
+      }
+      lexemes.add(new Lexeme(word, Arrays.asList(positions)));
+    }
+    return new TsVector(lexemes);
+  }
+
+  static String terminated(ByteBuffer in) {
+    int start = in.position();
+    int end = start;
+    while (in.get(end) != 0) {
+      end++;
+    }
+    in.position(end + 1);
+    return new String(in.array(), start, end - start, UTF_8);
+  }
+}
