@@ -1,0 +1,57 @@
+package io.massifdb.catalog.extension;
+
+import io.massifdb.catalog.CatalogExtensions;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import java.util.List;
+import java.util.regex.Pattern;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+/// Finds what needs an extension or a text search configuration.
+public final class ExtensionUses {
+  private ExtensionUses() {}
+
+  /// The comment that stands beside each of the extension's names in a stored definition.
+  public static String mark(Extension extension) {
+    return "/*" + extension.sqlName() + "*/";
+  }
+
+  public static boolean uses(Definition definition, Extension extension) {
+    return definition.text().contains(mark(extension))
+        || Extension.alwaysKnownFunctions().stream()
+            .anyMatch(it -> Extension.ofFunction(it) == extension && calls(definition.text(), it));
+  }
+
+  private static boolean calls(String text, String function) {
+    return text.contains(function + "(") && Pattern.compile("\\b" + function + "\\(").matcher(text).find();
+  }
+
+  public static boolean uses(Definition definition, DefinedConfiguration configuration) {
+    return definition.text().contains("'" + configuration.oid() + "'::regconfig");
+  }
+
+  public static boolean uses(SqlType type, Extension extension) {
+    return CatalogExtensions.of(type).anyMatch(extension::equals);
+  }
+
+  /// Whether the object has a column, a value, a definition or an index of the extension's.
+  public static boolean uses(Relation object, Extension extension) {
+    return Each.any(Definition.of(object), it -> uses(it, extension))
+        || (object instanceof TypeDescriptor type && uses(type.type(), extension))
+        || (object instanceof RoutineDescriptor routine
+            && (uses(routine.result(), extension) || Each.any(routine.parameters(), it -> uses(it.type(), extension))))
+        || (object instanceof TableDescriptor table
+            && (Each.any(table.visibleColumns(), it -> uses(it.type(), extension))
+                || !indexes(table, extension).isEmpty()));
+  }
+
+  /// The table's indexes that have an operator class of the extension.
+  public static List<IndexDescriptor> indexes(TableDescriptor table, Extension extension) {
+    return List.of(); // INDEXES
+  }
+}

@@ -1,0 +1,186 @@
+package io.massifdb.ddl.extension;
+
+import io.massifdb.ddl.Cascades;
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.expression.extension.Extension;
+import io.massifdb.sqlfrontend.tree.ExtensionChange;
+import io.massifdb.catalog.extension.Installations;
+import io.massifdb.catalog.extension.InstalledExtension;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import java.util.Set;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.catalog.SystemSchemas;
+import static java.util.Objects.requireNonNull;
+/// CREATE, ALTER, DROP and COMMENT ON EXTENSION. All are trusted, in PostgreSQL's term: whoever may
+/// create in the database may install one. It then belongs to the database's owner.
+public final class Extensions {
+  private Extensions() {}
+
+  /// @param storable whether the cluster's format version has extensions
+  public static SchemaChange define(ExtensionChange change, boolean storable, DdlContext context) {
+    return switch (change) {
+      case ExtensionChange.Create it -> create(it, storable, context);
+      case ExtensionChange.Update it -> update(it, context);
+      case ExtensionChange.Move it -> move(it, context);
+      case ExtensionChange.Drop it -> drop(it, context);
+      case ExtensionChange.CreateConfiguration it -> SearchConfigurations.create(it, context);
+      case ExtensionChange.AlterConfiguration it -> SearchConfigurations.alter(it, context);
+      case ExtensionChange.DropConfigurations it -> SearchConfigurations.drop(it, context);
+    };
+  }
+
+  static SchemaChange store(Installations installations, DdlContext context) {
+    return SchemaChange.of(context.catalog().with(context.database().withInstallations(installations)));
+  }
+
+  private static SchemaChange install(InstalledExtension extension, DdlContext context) {
+    return store(context.database().installations().with(extension), context);
+  }
+
+  private static SchemaChange create(ExtensionChange.Create create, boolean storable, DdlContext context) {
+    Extension extension = create.extension();
+    boolean lenient = extension.isAlwaysAccepted();
+    if (extension.isPermanent() || context.database().installations().find(extension) != null) {
+      String text = "extension \"" + extension.sqlName() + "\" already exists";
+      if (create.ifNotExists() || lenient) {
+        return SchemaChange.nothing(context.catalog(), "42710", text + ", skipping");
+      }
+      throw new SqlException(SqlState.DUPLICATE_OBJECT, text);
+    }
+    if (lenient && (!storable || !context.rights().may("create", context.database()))) {
+      return unchanged("CREATE", extension, context);
+    }
+    if (!context.rights().may("create", context.database())) {
+      throw new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to create extension \"" + extension.sqlName() + "\"")
+          .withHint("Must have CREATE privilege on current database to create this extension.");
+    }
+    requireVersion(extension, create.version());
+    String schema = create.schema();
+    if (schema == null) {
+      schema =
+          context.searchPath().stream()
+              .filter(it -> !CatalogNames.isTemporary(it))
+              .findFirst()
+              .orElseThrow(() -> new SqlException(SqlState.INVALID_SCHEMA_NAME, "no schema has been selected to create in"));
+    }
+    return install(new InstalledExtension(extension, schemaId(schema, extension, context), extension.comment()), context);
+  }
+
+  private static SchemaChange unchanged(String verb, Extension extension, DdlContext context) {
+    return SchemaChange.nothing(
+        context.catalog(),
+        "00000",
+        "%s EXTENSION %s has no effect: its functions are built in".formatted(verb, extension.sqlName()));
+  }
+
+  /// An earlier version is served by the present one, which has all that it had.
+  private static void requireVersion(Extension extension, @Nullable String version) {
+    if (version != null
+        && !extension.isAlwaysAccepted()
+        && !(version.matches("1\\.[0-9]") && version.compareTo(extension.version()) <= 0)) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "extension \"%s\" has no installation script nor update path for version \"%s\"".formatted(extension.sqlName(), version));
+    }
+  }
+
+  private static long schemaId(String name, Extension extension, DdlContext context) {
+    if (name.equals(SystemSchemas.PG_CATALOG)) {
+      return 0;
+    }
+    SchemaDescriptor schema = context.schemaNamed(name);
+    if (CatalogNames.isTemporary(name)) {
+      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "an extension in a temporary schema is not supported");
+    }
+    for (Relation other : context.catalog().relationsIn(schema.id())) {
+      SqlType type = SqlType.fromName(other.name());
+      if (type != null && Extension.of(type) == extension && !(other instanceof RoutineDescriptor)) {
+        throw new SqlException(SqlState.DUPLICATE_OBJECT, "type \"" + other.name() + "\" already exists");
+      }
+    }
+    return schema.id();
+  }
+
+  private static @Nullable InstalledExtension find(String name, DdlContext context) {
+    Extension extension = Extension.named(name);
+    return extension == null ? null : context.database().installations().find(extension);
+  }
+
+  /// Null for one that is there without having been installed.
+  private static @Nullable InstalledExtension existing(String name, DdlContext context) {
+    InstalledExtension found = find(name, context);
+    Extension known = Extension.named(name);
+    if (found == null && !name.equals("massif") && (known == null || !known.isAlwaysAccepted())) {
+      throw new SqlException(SqlState.UNDEFINED_OBJECT, "extension \"" + name + "\" does not exist");
+    }
+    return found;
+  }
+
+  private static void requireOwner(String name, DdlContext context) {
+    if (!context.rights().may("create", context.database())) {
+      context.requireOwner("extension", name, context.database().owner());
+    }
+  }
+
+  private static SchemaChange update(ExtensionChange.Update update, DdlContext context) {
+    InstalledExtension found = existing(update.name(), context);
+    requireOwner(update.name(), context);
+    if (found != null) {
+      requireVersion(found.extension(), update.version());
+    }
+    return SchemaChange.nothing(
+        context.catalog(), "00000", "the newest version of extension \"" + update.name() + "\" is already installed");
+  }
+
+  private static SchemaChange move(ExtensionChange.Move move, DdlContext context) {
+    InstalledExtension found = existing(move.name(), context);
+    requireOwner(move.name(), context);
+    if (found == null) {
+      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "extension \"" + move.name() + "\" does not support SET SCHEMA");
+    }
+    return install(
+        new InstalledExtension(found.extension(), schemaId(move.schema(), found.extension(), context), found.comment()), context);
+  }
+
+  /// Dumps repeat an extension's own comment, and are restored by any role.
+  public static SchemaChange comment(String name, @Nullable String text, DdlContext context) {
+    InstalledExtension found = existing(name, context);
+    if (found == null || Objects.equals(text, found.comment())) {
+      return SchemaChange.of(context.catalog());
+    }
+    requireOwner(name, context);
+    return install(new InstalledExtension(found.extension(), found.schemaId(), text), context);
+  }
+
+  private static SchemaChange drop(ExtensionChange.Drop drop, DdlContext context) {
+    SchemaChange change = SchemaChange.of(context.catalog());
+    for (String name : drop.names()) {
+      change = change.then(drop(name, drop, context.with(change.catalog())));
+    }
+    return drop.cascade() ? Cascades.told(change, Set.of(), context) : change;
+  }
+
+  private static SchemaChange drop(String name, ExtensionChange.Drop drop, DdlContext context) {
+    if (name.equals("massif")) {
+      throw new SqlException(
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST, "cannot drop extension massif because it is required by the database system");
+    }
+    if (drop.ifExists() && find(name, context) == null) {
+      return SchemaChange.nothing(context.catalog(), "00000", "extension \"" + name + "\" does not exist, skipping");
+    }
+    InstalledExtension found = existing(name, context);
+    if (found == null) {
+      return unchanged("DROP", requireNonNull(Extension.named(name)), context);
+    }
+    requireOwner(name, context);
+    return ExtensionDrops.without(found.extension(), drop.cascade(), context);
+  }
+}

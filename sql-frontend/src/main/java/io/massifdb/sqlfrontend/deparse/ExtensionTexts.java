@@ -1,0 +1,96 @@
+package io.massifdb.sqlfrontend.deparse;
+
+import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.catalog.CatalogExtensions;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
+import io.massifdb.catalog.extension.ExtensionUses;
+import io.massifdb.expression.function.FunctionLibrary;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import java.util.function.Supplier;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.expression.type.UserType;
+import static java.util.Objects.requireNonNull;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.search.Dictionary;
+
+/// The names of what belongs to extensions and to text search. The stored style puts an extension's
+/// object in `pg_catalog`, with a mark by which its uses are found; the others give it its schema
+/// unless the search path has that.
+final class ExtensionTexts {
+  private final CatalogExtensions extensions;
+  private final List<String> searchPath;
+  private final boolean stores;
+
+  ExtensionTexts(BindContext context, boolean stores) {
+    this.extensions = new CatalogExtensions(context.catalog(), context.databaseId());
+    this.searchPath = context.searchPath();
+    this.stores = stores;
+  }
+
+  private String qualifier(@Nullable Extension owner) {
+    if (owner == null) {
+      return "";
+    }
+    return stores ? SystemSchemas.PG_CATALOG + "." + ExtensionUses.mark(owner) : extensions.qualifier(owner, searchPath);
+  }
+
+  String type(SqlType type) {
+    if (type.user() instanceof UserType.Name name) {
+      SqlType builtIn = SqlType.fromName(name.parts().getLast());
+      return builtIn == null ? type.sqlName() : type(builtIn);
+    }
+    return qualifier(Extension.of(type)) + type.sqlName();
+  }
+
+  private static @Nullable Extension owner(String name, Supplier<List<SqlType>> arguments) {
+    if (!Each.any(FunctionLibrary.functions(name), (Function it) -> Extension.of(it) != null)) {
+      return null;
+    }
+    try {
+      ResolvedFunction resolved = FunctionLibrary.resolve(name, arguments.get());
+      return resolved == null ? null : Extension.of(resolved.function());
+    } catch (SqlException _) {
+      // The binder has resolved it in a way of its own, so it is not an extension's.
+      return null;
+    }
+  }
+
+  /// What stands before the name of a function of the library.
+  String functionQualifier(String name, Supplier<List<SqlType>> arguments) {
+    return stores && Extension.alwaysKnownFunctions().contains(name) ? "" : qualifier(owner(name, arguments));
+  }
+
+  String operator(String symbol, Supplier<List<SqlType>> operands) {
+    Extension owner = owner(symbol, operands);
+    if (owner != null && stores) {
+      return symbol + " " + ExtensionUses.mark(owner);
+    }
+    return qualifier(owner).isEmpty() ? symbol : "OPERATOR(" + qualifier(owner) + symbol + ")";
+  }
+
+  /// The text of a constant of type `regconfig`: a user's configuration is stored by its oid.
+  String configuration(String text) {
+    Long oid = text.matches("[0-9]{1,10}") ? Long.valueOf(text) : extensions.configurationOid(Quoting.parseIdentifier(text), searchPath);
+    if (oid == null) {
+      throw new SqlException(SqlState.UNDEFINED_OBJECT, "text search configuration \"" + text + "\" does not exist");
+    }
+    String name = stores && extensions.configuration(oid) != null ? null : extensions.configurationName(oid, searchPath);
+    return name == null ? oid.toString() : name;
+  }
+
+  /// The text of a constant of type `regdictionary`.
+  String dictionary(String text) {
+    Dictionary found = extensions.dictionary(Quoting.parseIdentifier(text));
+    if (found == null) {
+      return text;
+    }
+    return stores ? found.name() : requireNonNull(extensions.dictionaryName(found.oid(), searchPath));
+  }
+}

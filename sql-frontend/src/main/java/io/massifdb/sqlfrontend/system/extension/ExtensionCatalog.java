@@ -1,0 +1,192 @@
+package io.massifdb.sqlfrontend.system.extension;
+
+import java.util.ArrayList;
+import io.massifdb.catalog.CatalogExtensions;
+import io.massifdb.expression.search.Configurations;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.catalog.extension.DefinedConfiguration;
+import io.massifdb.expression.collect.Each;
+import java.util.EnumMap;
+import io.massifdb.expression.extension.Extension;
+import io.massifdb.catalog.extension.ExtensionUses;
+import io.massifdb.sqlfrontend.system.FixedTable;
+import io.massifdb.sqlfrontend.system.FunctionCatalog;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.catalog.extension.Installations;
+import io.massifdb.catalog.extension.InstalledExtension;
+import java.util.List;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgDescription;
+import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.system.SyntheticOids;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.sqlfrontend.system.SystemTable;
+import io.massifdb.sqlfrontend.system.TypeCatalog;
+import io.massifdb.expression.type.TypeKind;
+import static java.util.Objects.requireNonNull;
+import io.massifdb.expression.function.Function;
+
+/// The extensions of a database as the system tables show them. One that is in use without having
+/// been created is shown in `public`, so that a dump creates it.
+public final class ExtensionCatalog {
+  static final long OID = 3079;
+  private static final long TYPES = 1247;
+  private static final long FUNCTIONS = 1255;
+  private static final long OPERATORS = 2617;
+  private static final long DICTIONARIES = 3600;
+
+  private final DatabaseView database;
+  private final Map<Extension, InstalledExtension> installed = new EnumMap<>(Extension.class);
+
+  public ExtensionCatalog(DatabaseView database) {
+    this.database = database;
+    names(database).installations().extensions().forEach(it -> installed.put(it.extension(), it));
+    long fallback = database.schema(SystemSchemas.PUBLIC).map(DatabaseView.SchemaView::oid).orElse(0L);
+    for (Extension extension : Extension.values()) {
+      if (!extension.isPermanent()
+          && !installed.containsKey(extension)
+          && Each.any(database.tables(), it -> ExtensionUses.uses(it, extension))) {
+        installed.put(extension, new InstalledExtension(extension, fallback, extension.comment()));
+      }
+    }
+  }
+
+  public static CatalogExtensions names(DatabaseView database) {
+    return new CatalogExtensions(database.catalog(), database.context().databaseId());
+  }
+
+  public static List<SystemTable> tables() {
+    FixedTable permanent = new FixedTable("pg_extension");
+    return List.of(
+        table("pg_extension", (rows, database) -> {
+          rows.addAll(permanent.content());
+          new ExtensionCatalog(database).fillInstalled(rows);
+        }),
+        table("pg_available_extensions", (rows, database) -> new ExtensionCatalog(database).fillAvailable(rows)));
+  }
+
+  static SystemTable table(String name, java.util.function.BiConsumer<RowSet, DatabaseView> filler) {
+    return new ListedTable(name) {
+      @Override
+      public void fill(RowSet rows, DatabaseView database) {
+        filler.accept(rows, database);
+      }
+    };
+  }
+
+  /// Above those of the system, or pg_dump would take the extension for granted.
+  @SuppressWarnings("EnumOrdinal")
+  private static long oid(Extension extension) {
+    return SyntheticOids.of(OID, extension.ordinal());
+  }
+
+  /// The schema of an object of this extension, or of none; 0 if the database lacks the object.
+  public long namespace(@Nullable Extension owner) {
+    if (owner == null) {
+      return SystemSchemas.PG_CATALOG_OID;
+    }
+    InstalledExtension found = installed.get(owner);
+    return found == null ? 0 : found.schemaId() == 0 ? SystemSchemas.PG_CATALOG_OID : found.schemaId();
+  }
+
+  public static @Nullable Extension ownerOfType(long oid) {
+    SqlType type = SqlType.fromOid((int) oid, -1);
+    return type == null ? null : Extension.of(type);
+  }
+
+  public static @Nullable Extension owner(FunctionCatalog.Entry entry) {
+    Function function = entry.function();
+    return function == null ? null : Extension.of(function);
+  }
+
+  public static @Nullable Extension owner(FunctionCatalog.OperatorEntry entry) {
+    return FunctionLibrary.functions(entry.name()).stream()
+        .filter(it -> it.arguments().getLast().oid() == entry.right() && (entry.left() == 0 || it.arguments().getFirst().oid() == entry.left()))
+        .findFirst()
+        .map(Extension::of)
+        .orElse(null);
+  }
+
+  /// The rows of `pg_type` of the built-in types that the database has.
+  public List<List<@Nullable Object>> types() {
+    int schema = TypeCatalog.ordinal(TypeCatalog.TYPES, "typnamespace");
+    List<List<@Nullable Object>> rows = new ArrayList<>();
+    for (List<@Nullable Object> row : TypeCatalog.TYPES.content()) {
+      Extension owner = ownerOfType((Long) requireNonNull(row.getFirst()));
+      if (owner == null) {
+        rows.add(row);
+      } else if (installed.containsKey(owner)) {
+        rows.add(new ArrayList<>(row));
+        rows.getLast().set(schema, namespace(owner));
+      }
+    }
+    return rows;
+  }
+
+  private void fillInstalled(RowSet rows) {
+    for (Extension extension : installed.keySet()) {
+      rows.add()
+          .set("oid", oid(extension))
+          .set("extname", extension.sqlName())
+          .set("extowner", DatabaseView.BOOTSTRAP_ROLE)
+          .set("extnamespace", namespace(extension))
+          .set("extrelocatable", true)
+          .set("extversion", extension.version());
+    }
+  }
+
+  private void fillAvailable(RowSet rows) {
+    for (Extension extension : Extension.values()) {
+      boolean present = extension.isPermanent() || installed.containsKey(extension);
+      rows.add()
+          .set("name", extension.sqlName())
+          .set("default_version", extension.version())
+          .set("installed_version", present ? extension.version() : null)
+          .set("comment", extension.comment());
+    }
+  }
+
+  /// The rows of `pg_depend` that keep pg_dump from dumping the members one by one.
+  public void addMembers(RowSet rows) {
+    if (installed.isEmpty()) {
+      return;
+    }
+    for (TypeKind kind : TypeKind.values()) {
+      addMember(rows, TYPES, kind.oid(), ownerOfType(kind.oid()));
+      addMember(rows, TYPES, kind.arrayOid(), ownerOfType(kind.arrayOid()));
+    }
+    FunctionCatalog.functions().forEach(it -> addMember(rows, FUNCTIONS, it.oid(), owner(it)));
+    FunctionCatalog.operators().forEach(it -> addMember(rows, OPERATORS, it.oid(), owner(it)));
+    addMember(rows, DICTIONARIES, Configurations.UNACCENT.oid(), Extension.UNACCENT);
+  }
+
+  private void addMember(RowSet rows, long catalog, long object, @Nullable Extension owner) {
+    if (owner != null && installed.containsKey(owner)) {
+      rows.add().set("classid", catalog).set("objid", object).set("refclassid", OID).set("refobjid", oid(owner)).set("deptype", "e");
+    }
+  }
+
+  /// The comments on extensions and on text search configurations.
+  public static List<PgDescription.Description> descriptions(DatabaseView database) {
+    List<PgDescription.Description> all = new ArrayList<>();
+    Installations installations = names(database).installations();
+    for (InstalledExtension each : installations.extensions()) {
+      Optional.ofNullable(each.comment()).ifPresent(it -> all.add(new PgDescription.Description(oid(each.extension()), OID, 0, it)));
+    }
+    for (DefinedConfiguration each : installations.configurations()) {
+      Optional.ofNullable(each.comment())
+          .ifPresent(it -> all.add(new PgDescription.Description(each.oid(), SearchCatalog.CONFIGURATIONS, 0, it)));
+    }
+    return all;
+  }
+
+  /// The name of an extension's type, with the schema unless the search path has it.
+  public static String typeName(SqlType type, DatabaseView database) {
+    Extension owner = Extension.of(type);
+    return (owner == null ? "" : names(database).qualifier(owner, database.searchPath())) + type.displayName();
+  }
+}
