@@ -93,6 +93,29 @@ public final class Configurations {
     return all().stream().filter(it -> it.name().equals(own)).findFirst().orElse(null);
   }
 
+  /// With its schema if it is built in; any other name is looked up when it is used.
+  public static String qualified(String name) {
+    Configuration found = find(name);
+    return found == null ? name : "pg_catalog." + found.name();
+  }
+
+  /// The value of a `regconfig` or `regdictionary` that needs no catalog; else null.
+  public static @Nullable Long oid(TypeKind kind, String name) {
+    Configuration configuration = kind == TypeKind.REGCONFIG ? find(name) : null;
+    if (configuration != null) {
+      return configuration.oid();
+    }
+    Dictionary dictionary = kind == TypeKind.REGDICTIONARY ? dictionary(name) : null;
+    return dictionary == null ? null : dictionary.oid();
+  }
+
+  /// Whether the call may name a configuration that is not built in, and that no range knows.
+  public static boolean needsCatalog(Expression.Call call) {
+    return !call.arguments().isEmpty()
+        && call.arguments().getFirst().type().kind() == TypeKind.REGCONFIG
+        && !(call.arguments().getFirst() instanceof Expression.Constant(Long oid, _) && ALL.containsKey(oid));
+  }
+
   public static @Nullable Dictionary dictionary(String name) {
     return dictionaries().stream().filter(it -> it.name().equals(name)).findFirst().orElse(null);
   }

@@ -34,6 +34,13 @@ public final class SearchFunctions {
     DebugFunctions.register(registry);
   }
 
+  /// Whether the function takes its configuration, or its threshold, from the session.
+  public static boolean readsSession(io.massifdb.expression.function.Function function) {
+    return function.isStable()
+        && function.isGatewayOnly()
+        && (function.isOperator() || function.name().matches(".*to_ts(vector|query)|ts_headline"));
+  }
+
   /// Registers it with and without a configuration as its first argument.
   private static void configured(FunctionRegistry registry, String signature, Configured function) {
     registry.strict(

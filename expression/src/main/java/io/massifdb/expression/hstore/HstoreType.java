@@ -1,0 +1,79 @@
+package io.massifdb.expression.hstore;
+
+import io.massifdb.expression.codec.ByteReader;
+import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.DataType;
+import io.massifdb.expression.eval.EvaluationContext;
+import java.util.HashMap;
+import io.massifdb.expression.text.JsonText;
+import java.util.Map;
+import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import java.util.StringJoiner;
+import io.massifdb.expression.text.TextEncoding;
+import io.massifdb.expression.type.TypeKind;
+/// The text and binary forms of `hstore`, and its casts.
+public final class HstoreType implements DataType {
+  private static final String QUOTED = "\"((?:[^\"\\\\]++|\\\\.)*+)\"";
+  private static final Pattern PAIR =
+      Pattern.compile(
+          "\\G\\s*+(?:" + QUOTED + "|(?!\")((?:[^\\s=\\\\]++|\\\\.)++))\\s*+=>\\s*+(?:" + QUOTED
+              + "|(?!\")((?:[^\\s,\\\\]++|\\\\.)++))\\s*+(?:,|\\z)",
+          Pattern.DOTALL);
+  private static final Pattern ESCAPED = Pattern.compile("\\\\(.)", Pattern.DOTALL);
+
+  @Override
+  public Object parse(String text, SqlType type, EvaluationContext context) {
+    Map<String, @Nullable String> pairs = new HashMap<>();
+    int end = 0;
+    for (Matcher it = PAIR.matcher(text); it.find(); end = it.end()) {
+      Hstore.add(pairs, word(it, 1), "null".equalsIgnoreCase(it.group(4)) ? null : word(it, 3));
+    }
+    if (!text.substring(end).isBlank()) {
+      throw new SqlException(SqlState.SYNTAX_ERROR, "syntax error in hstore, near position " + end);
+    }
+    return Hstore.datum(pairs);
+  }
+
+  private static String word(Matcher pair, int quoted) {
+    return ESCAPED.matcher(Objects.requireNonNullElse(pair.group(quoted), pair.group(quoted + 1))).replaceAll("$1");
+  }
+
+  @Override
+  public String format(Object value, SqlType type, EvaluationContext context) {
+    StringJoiner text = new StringJoiner(", ");
+    Hstore.of((byte[]) value).forEach((key, it) -> text.add(quoted(key) + "=>" + (it == null ? "NULL" : quoted(it))));
+    return text.toString();
+  }
+
+  private static String quoted(String text) {
+    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+  }
+
+  @Override
+  public void send(ByteWriter out, Object value, SqlType type, TextEncoding encoding) {
+    Hstore.write(out, Hstore.of((byte[]) value), encoding);
+  }
+
+  @Override
+  public Object receive(ByteReader in, SqlType type, TextEncoding encoding) {
+    return Hstore.datum(Hstore.read(in, encoding));
+  }
+
+  @Override
+  public String casts(Casts.Context context) {
+    return context == Casts.Context.EXPLICIT ? "hstore>json,jsonb" : "";
+  }
+
+  @Override
+  public Object convert(Object value, SqlType from, SqlType to, boolean explicit, EvaluationContext context) {
+    String json = Hstore.json((byte[]) value, false);
+    return to.kind() == TypeKind.JSONB ? JsonText.canonical(json) : json;
+  }
+}

@@ -1,0 +1,92 @@
+package io.massifdb.expression.ltree;
+
+import io.massifdb.expression.codec.ByteReader;
+import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.type.DataType;
+import io.massifdb.expression.eval.EvaluationContext;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.text.TextEncoding;
+import java.util.function.UnaryOperator;
+/// The text and binary forms of `ltree`, `lquery` and `ltxtquery`.
+public final class LtreeType implements DataType {
+  private static final Pattern LABEL = Pattern.compile(LabelPattern.LABEL);
+  private static final int BINARY_VERSION = 1;
+
+  private final UnaryOperator<String> canonical;
+  private final boolean ordered;
+
+  private LtreeType(UnaryOperator<String> canonical, boolean ordered) {
+    this.canonical = canonical;
+    this.ordered = ordered;
+  }
+
+  public static DataType ltree() {
+    return new LtreeType(LtreeType::path, true);
+  }
+
+  public static DataType lquery() {
+    return new LtreeType(it -> PathPattern.parse(it).toString(), false);
+  }
+
+  public static DataType ltxtquery() {
+    return new LtreeType(it -> LabelQuery.parse(it).text(true), false);
+  }
+
+  static List<String> labels(String path) {
+    return path.isEmpty() ? List.of() : List.of(path.split("\\.", -1));
+  }
+
+  static String path(String text) {
+    List<String> labels = labels(text);
+    if (labels.size() > PathPattern.LEVELS_MAX) {
+      throw new SqlException(
+          SqlState.PROGRAM_LIMIT_EXCEEDED, "number of ltree labels (" + labels.size() + ") exceeds the maximum allowed (65535)");
+    }
+    int start = 0;
+    for (String label : labels) {
+      Matcher matcher = LABEL.matcher(LabelPattern.checked(label));
+      int valid = matcher.lookingAt() ? matcher.end() : 0;
+      if (valid == 0 || valid < label.length()) {
+        int at = start + valid;
+        throw new SqlException(
+            SqlState.SYNTAX_ERROR, "ltree syntax error" + (at < text.length() ? " at character " + (at + 1) : ""));
+      }
+      start += label.length() + 1;
+    }
+    return text;
+  }
+
+  @Override
+  public boolean isOrdered() {
+    return ordered;
+  }
+
+  @Override
+  public Object parse(String text, SqlType type, EvaluationContext context) {
+    return canonical.apply(text);
+  }
+
+  @Override
+  public String format(Object value, SqlType type, EvaluationContext context) {
+    return (String) value;
+  }
+
+  @Override
+  public void send(ByteWriter out, Object value, SqlType type, TextEncoding encoding) {
+    out.writeByte(BINARY_VERSION);
+    out.writeBytes(encoding.encode((String) value));
+  }
+
+  @Override
+  public Object receive(ByteReader in, SqlType type, TextEncoding encoding) {
+    if (in.readByte() != BINARY_VERSION) {
+      throw new SqlException(SqlState.INVALID_BINARY_REPRESENTATION, "unsupported ltree version number");
+    }
+    return canonical.apply(encoding.decode(in.readBytes(in.remaining())));
+  }
+}
