@@ -1,5 +1,6 @@
 package io.massifdb.catalog;
 
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
@@ -48,7 +49,7 @@ public final class CatalogTypes {
     if (found.isPresent() && found.get() instanceof TypeDescriptor descriptor) {
       return descriptor.type();
     }
-    SqlType added = added(name);
+    SqlType added = added(name, new CatalogExtensions(catalog, databaseId));
     if (added != null) {
       return added;
     }
@@ -60,8 +61,12 @@ public final class CatalogTypes {
   }
 
   /// The built-in type of a name that a user's type may have, too.
-  private static @Nullable SqlType added(UserType.Name name) {
-    return name.parts().size() == 1 ? SqlType.fromName(name.parts().getFirst()) : null;
+  private static @Nullable SqlType added(UserType.Name name, CatalogExtensions extensions) {
+    List<String> parts = name.parts();
+    SqlType type = SqlType.fromName(parts.getLast());
+    String schema = parts.size() > 1 ? parts.get(parts.size() - 2) : null;
+    Extension owner = type == null ? null : Extension.of(type);
+    return (owner == null ? schema == null : extensions.provides(owner, schema)) ? type : null;
   }
 
   /// The type of a whole row of the table.

@@ -1,5 +1,7 @@
 package io.massifdb.ddl;
 
+import io.massifdb.ddl.extension.Extensions;
+import io.massifdb.ddl.extension.SearchConfigurations;
 import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.Relation;
@@ -61,6 +63,8 @@ final class Comments {
             statement.text(),
             context);
       }
+      case "extension" -> Extensions.comment(last(name), statement.text(), context);
+      case "text search configuration" -> SearchConfigurations.comment(name, statement.text(), context);
       case "schema" -> {
         context.requireOwner(context.schemaNamed(last(name)));
         yield SchemaChange.of(context.catalog());

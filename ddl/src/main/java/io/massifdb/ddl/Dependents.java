@@ -111,7 +111,7 @@ public final class Dependents {
     return catalog;
   }
 
-  private static CatalogSnapshot without(Definition definition, DdlContext context) {
+  public static CatalogSnapshot without(Definition definition, DdlContext context) {
     Relation owner = definition.owner();
     int number = definition.number();
     return switch (definition.kind()) {

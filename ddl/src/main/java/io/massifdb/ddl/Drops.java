@@ -1,5 +1,6 @@
 package io.massifdb.ddl;
 
+import io.massifdb.ddl.extension.ExtensionDrops;
 import static io.massifdb.ddl.DdlContext.last;
 import static java.util.stream.Collectors.toSet;
 
@@ -177,7 +178,7 @@ public final class Drops {
   /** Without a schema and, if asked for, what is in it. */
   public static CatalogSnapshot withoutSchema(
       SchemaDescriptor schema, boolean cascade, DdlContext context) {
-    CatalogSnapshot catalog = context.catalog();
+    CatalogSnapshot catalog = ExtensionDrops.withoutThoseIn(schema, cascade, context);
     List<Relation> members = new ArrayList<>(catalog.relationsIn(schema.id()));
     members.addAll(catalog.routinesIn(schema.id()));
     if (!members.isEmpty() && !cascade) {

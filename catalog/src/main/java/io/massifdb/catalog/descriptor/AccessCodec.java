@@ -23,6 +23,7 @@ final class AccessCodec {
 
   static Database encode(DatabaseDescriptor database) {
     Database.Builder message = Database.newBuilder();
+    InstallationCodec.encode(database.installations(), message);
     if (!database.zone().isInherited()) {
       message.setZone(ZoneCodec.encode(database.zone()));
     }
@@ -51,6 +52,7 @@ final class AccessCodec {
         new UserCasts(map(database.getCastsList(), AccessCodec::decodeCast)),
         new DatabaseLimits(database.getAllowConnections(), database.getConnectionLimit()),
         map(database.getPublicationsList(), ReplicationCodec::decode),
+InstallationCodec.decode(database),
         ZoneCodec.decode(database.getZone()));
   }
 

@@ -1,5 +1,6 @@
 package io.massifdb.catalog.descriptor;
 
+import io.massifdb.catalog.extension.Installations;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.privilege.DefaultPrivileges;
@@ -27,6 +28,7 @@ public record DatabaseDescriptor(
     UserCasts casts,
     DatabaseLimits limits,
     List<Publication> publications,
+    Installations installations,
     ZoneConfiguration zone)
     implements Descriptor {
   private static final UserCasts NO_CASTS = new UserCasts(List.of());
@@ -53,7 +55,7 @@ public record DatabaseDescriptor(
         NO_CASTS,
         DatabaseLimits.NONE,
         List.of(),
-        ZoneConfiguration.INHERITED);
+Installations.NONE, ZoneConfiguration.INHERITED);
   }
 
   public DatabaseDescriptor withOwner(String newOwner) {
@@ -112,6 +114,13 @@ public record DatabaseDescriptor(
     });
   }
 
+  public DatabaseDescriptor withInstallations(Installations newInstallations) {
+    return edit(copy -> {
+      copy.version = version + 1;
+      copy.installations = newInstallations;
+    });
+  }
+
   public DatabaseDescriptor withPublications(List<Publication> newPublications) {
     return edit(copy -> {
       copy.version = version + 1;
@@ -141,6 +150,7 @@ public record DatabaseDescriptor(
     UserCasts casts;
     DatabaseLimits limits;
     List<Publication> publications;
+    Installations installations;
     ZoneConfiguration zone;
 
     Builder(DatabaseDescriptor from) {
@@ -154,6 +164,7 @@ public record DatabaseDescriptor(
       casts = from.casts;
       limits = from.limits;
       publications = from.publications;
+installations = from.installations;
       zone = from.zone;
     }
 
@@ -169,6 +180,7 @@ public record DatabaseDescriptor(
           casts,
           limits,
           publications,
+installations,
           zone);
     }
   }

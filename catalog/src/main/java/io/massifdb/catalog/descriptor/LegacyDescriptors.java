@@ -1,5 +1,6 @@
 package io.massifdb.catalog.descriptor;
 
+import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.privilege.DefaultPrivileges;
 import io.massifdb.catalog.privilege.Membership;
 import io.massifdb.catalog.privilege.Privilege;
@@ -79,7 +80,7 @@ final class LegacyDescriptors {
         new UserCasts(laterList(LegacyDescriptors::readCast, in)),
         LegacyLoginAttributes.limits(stored),
         List.of(),
-        ZoneConfiguration.INHERITED);
+        Installations.NONE, ZoneConfiguration.INHERITED);
   }
 
   private static TableProperties readProperties(DataInputStream in) throws IOException {

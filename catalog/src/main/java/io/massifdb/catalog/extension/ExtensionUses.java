@@ -1,5 +1,8 @@
 package io.massifdb.catalog.extension;
 
+import io.massifdb.catalog.descriptor.IndexMethod;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.expression.collect.Each;
@@ -52,6 +55,13 @@ public final class ExtensionUses {
 
   /// The table's indexes that have an operator class of the extension.
   public static List<IndexDescriptor> indexes(TableDescriptor table, Extension extension) {
-    return List.of(); // INDEXES
+    return table.indexes().stream().filter(it -> hasClassOf(it.method(), extension)).toList();
+  }
+
+  private static boolean hasClassOf(@Nullable IndexMethod method, Extension extension) {
+    return method != null
+        && IntStream.range(0, method.classes().size())
+            .mapToObj(method::operatorClass)
+            .anyMatch(it -> it != null && it.extension().equals(extension.sqlName()));
   }
 }

@@ -1,5 +1,6 @@
 package io.massifdb.ddl.restore;
 
+import io.massifdb.expression.eval.Leaves;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
@@ -42,6 +43,7 @@ final class KnownRoles {
       case DatabaseDescriptor it ->
           it.withOwner(owner(it.owner()))
               .withPrivileges(grants(it.privileges()))
+.withInstallations(it.installations().withOwners(this::owner))
               .withPublications(
                   Each.map(it.publications(), each -> each.withOwner(owner(each.owner()))))
               .withDefaultPrivileges(

@@ -1,5 +1,7 @@
 package io.massifdb.ddl.role;
 
+import io.massifdb.ddl.extension.ExtensionDrops;
+import io.massifdb.sqlfrontend.tree.With;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
@@ -33,6 +35,8 @@ public final class Owners {
     for (SqlIdentifier name : statement.roles()) {
       RoleDescriptor role = context.role(context.roleName(name));
       SqlIdentifier newOwner = statement.newOwner();
+      String heir = newOwner == null ? null : context.roleName(newOwner);
+      catalog = ExtensionDrops.withoutOwner(role.name(), heir, statement.cascade(), context.with(catalog));
       catalog =
           newOwner == null
               ? withoutPrivileges(dropped(role, statement.cascade(), context.with(catalog)), role)
@@ -157,7 +161,7 @@ public final class Owners {
                 .anyMatch(it ->
                     it.owner().equals(name)
                         || mentions(it.privileges(), role)
-                        || DefaultGrants.mentions(it, role)
+                        || DefaultGrants.mentions(it, role) || it.installations().configurations().stream().anyMatch(each -> each.owner().equals(name))
                         || it.publications().stream().anyMatch(each -> each.owner().equals(name)))
             || catalog.schemas().stream()
                 // A temporary schema belongs to its session, whichever role made it.

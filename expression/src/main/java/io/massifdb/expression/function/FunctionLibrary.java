@@ -1,6 +1,12 @@
 package io.massifdb.expression.function;
 
 import io.massifdb.expression.codec.PartitionHash;
+import io.massifdb.expression.crypto.CryptoFunctions;
+import io.massifdb.expression.hstore.HstoreFunctions;
+import io.massifdb.expression.ltree.LtreeFunctions;
+import io.massifdb.expression.search.SearchFunctions;
+import io.massifdb.expression.trigram.TrigramFunctions;
+import io.massifdb.expression.search.Unaccent;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.aggregate.AggregateFunctions;
@@ -91,6 +97,12 @@ PartitionHash.register(registry);
     MoneyFunctions.register(registry);
     ShapeFunctions.register(registry);
     CitextFunctions.register(registry);
+    SearchFunctions.register(registry);
+    TrigramFunctions.register(registry);
+    Unaccent.register(registry);
+    HstoreFunctions.register(registry);
+    LtreeFunctions.register(registry);
+    CryptoFunctions.register(registry);
     List<Function> functions = new ArrayList<>(registry.build());
     functions.addAll(DerivedFunctions.of(functions));
     return List.copyOf(functions);

@@ -1,5 +1,8 @@
 package io.massifdb.expression.function;
 
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserCasts;
 import java.util.List;
@@ -23,7 +26,7 @@ final class Resolutions {
 
   static @Nullable ResolvedFunction of(String name, List<SqlType> arguments) {
     if (!isAlwaysTheSame(arguments)) {
-      return FunctionResolver.resolve(FunctionLibrary.functions(name), arguments);
+      return resolve(name, arguments);
     }
     if (KNOWN.size() > SIZE_MAX) {
       KNOWN.clear();
@@ -31,12 +34,29 @@ final class Resolutions {
     Call call = new Call(name, List.copyOf(arguments));
     ResolvedFunction resolved = KNOWN.get(call);
     if (resolved == null) {
-      resolved = FunctionResolver.resolve(FunctionLibrary.functions(name), arguments);
+      resolved = resolve(name, arguments);
       if (resolved != null) {
         KNOWN.put(call, resolved);
       }
     }
     return resolved;
+  }
+
+  /// An extension's functions compete only for arguments of its types, and else come second, so
+  /// that a call means the same whichever extensions a database has.
+  private static @Nullable ResolvedFunction resolve(String name, List<SqlType> arguments) {
+    List<Function> all = FunctionLibrary.functions(name);
+    if (Each.any(arguments, it -> Extension.of(it) != null)) {
+      return FunctionResolver.resolve(all, arguments);
+    }
+    List<Function> core = all.stream().filter(it -> Extension.of(it) == null).toList();
+    try {
+      ResolvedFunction resolved = FunctionResolver.resolve(core, arguments);
+      return resolved != null || core.size() == all.size() ? resolved : FunctionResolver.resolve(all, arguments);
+    } catch (SqlException _) {
+      // Ambiguous, as `'a' % 'b'` is without pg_trgm.
+      return FunctionResolver.resolve(all, arguments);
+    }
   }
 
   /// The types and casts of users differ from one database, and one moment, to the next.

@@ -105,7 +105,6 @@ final class PostgresSettings {
         commit_siblings integer 5 0 1000
         deadlock_timeout integer 1000 1 max ms
         default_statistics_target integer 100 1 10000
-        default_text_search_config string pg_catalog.simple
         default_toast_compression enum pglz pglz,lz4
         dynamic_library_path string $libdir
         effective_io_concurrency integer 1 0 1000

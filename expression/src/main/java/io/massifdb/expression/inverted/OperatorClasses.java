@@ -1,5 +1,9 @@
 package io.massifdb.expression.inverted;
 
+import io.massifdb.expression.hstore.HstoreTerms;
+import io.massifdb.expression.search.LexemeTerms;
+import io.massifdb.expression.ltree.LtreeTerms;
+import io.massifdb.expression.trigram.TrigramTerms;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +19,10 @@ public final class OperatorClasses {
     List<OperatorClass> classes = new ArrayList<>();
     classes.addAll(BuiltInClasses.classes());
     classes.addAll(ScalarClasses.classes());
+    classes.addAll(LexemeTerms.classes());
+    classes.addAll(TrigramTerms.classes());
+    classes.addAll(HstoreTerms.classes());
+    classes.addAll(LtreeTerms.classes());
     return List.copyOf(classes);
   }
 

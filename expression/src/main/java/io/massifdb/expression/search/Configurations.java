@@ -1,5 +1,6 @@
 package io.massifdb.expression.search;
 
+import io.massifdb.expression.Expression;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;

@@ -1,5 +1,6 @@
 package io.massifdb.expression.search;
 
+import io.massifdb.expression.function.Function;
 import io.massifdb.expression.value.ArrayValue;
 import java.util.Arrays;
 import io.massifdb.expression.function.FunctionRegistry;
@@ -35,7 +36,7 @@ public final class SearchFunctions {
   }
 
   /// Whether the function takes its configuration, or its threshold, from the session.
-  public static boolean readsSession(io.massifdb.expression.function.Function function) {
+  public static boolean readsSession(Function function) {
     return function.isStable()
         && function.isGatewayOnly()
         && (function.isOperator() || function.name().matches(".*to_ts(vector|query)|ts_headline"));

@@ -1,5 +1,6 @@
 package io.massifdb.expression.search;
 
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.HashSet;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,7 @@ import org.tartarus.snowball.SnowballStemmer;
 
 /// The lists of stop words that Lucene has, with the words in which PostgreSQL's differ.
 final class StopWords {
-  private static final Map<String, Set<String>> READ = new java.util.concurrent.ConcurrentHashMap<>();
+  private static final Map<String, Set<String>> READ = new ConcurrentHashMap<>();
 
   private StopWords() {}
 

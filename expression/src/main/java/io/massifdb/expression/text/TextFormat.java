@@ -50,7 +50,7 @@ public final class TextFormat {
           REGPROCEDURE,
           REGOPER,
           REGOPERATOR,
-          REGCOLLATION,
+REGCOLLATION, REGCONFIG, REGDICTIONARY,
           REGCLASS,
           REGTYPE,
           REGROLE,

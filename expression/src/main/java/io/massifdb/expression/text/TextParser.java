@@ -1,5 +1,6 @@
 package io.massifdb.expression.text;
 
+import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.ByteWriter;
@@ -46,7 +47,7 @@ public final class TextParser {
           REGPROCEDURE,
           REGOPER,
           REGOPERATOR,
-          REGCOLLATION,
+REGCOLLATION, REGCONFIG, REGDICTIONARY,
           REGCLASS,
           REGTYPE,
           REGROLE,
@@ -195,6 +196,10 @@ public final class TextParser {
         return (long) named.oid();
       }
     }
+    Long builtIn = Configurations.oid(type.kind(), name);
+    if (builtIn != null) {
+      return builtIn;
+    }
     Long oid = context.catalog().lookUp(type.kind(), name);
     if (oid == null) {
       throw undefined(type.kind(), name);
@@ -208,6 +213,8 @@ public final class TextParser {
       case REGCLASS -> new SqlException(SqlState.UNDEFINED_TABLE, "relation " + quoted);
       case REGTYPE -> new SqlException(SqlState.UNDEFINED_OBJECT, "type " + quoted);
       case REGROLE -> new SqlException(SqlState.UNDEFINED_OBJECT, "role " + quoted);
+      case REGCONFIG -> new SqlException(SqlState.UNDEFINED_OBJECT, "text search configuration " + quoted);
+      case REGDICTIONARY -> new SqlException(SqlState.UNDEFINED_OBJECT, "text search dictionary " + quoted);
       case REGCOLLATION -> new SqlException(SqlState.UNDEFINED_OBJECT, "collation " + quoted);
       case REGOPER, REGOPERATOR ->
           new SqlException(SqlState.UNDEFINED_FUNCTION, "operator does not exist: " + name);

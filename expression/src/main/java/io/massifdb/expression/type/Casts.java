@@ -297,7 +297,7 @@ public final class Casts {
           REGPROCEDURE,
           REGOPER,
           REGOPERATOR,
-          REGCOLLATION,
+REGCOLLATION, REGCONFIG, REGDICTIONARY,
           REGCLASS,
           REGTYPE,
           REGROLE,

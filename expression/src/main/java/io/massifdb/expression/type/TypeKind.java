@@ -1,5 +1,10 @@
 package io.massifdb.expression.type;
 
+import io.massifdb.expression.hstore.HstoreType;
+import io.massifdb.expression.ltree.LtreeType;
+import io.massifdb.expression.search.TsQueryType;
+import io.massifdb.expression.search.TsVectorType;
+import java.util.UUID;
 import static io.massifdb.expression.type.TypeKind.Representation.BYTES;
 import static io.massifdb.expression.type.TypeKind.Representation.DOUBLE;
 import static io.massifdb.expression.type.TypeKind.Representation.LONG;
@@ -52,6 +57,8 @@ public enum TypeKind {
   REGOPER(2203, 2208, "regoper", "regoper", 'N', false, 4, LONG),
   REGOPERATOR(2204, 2209, "regoperator", "regoperator", 'N', false, 4, LONG),
   REGCOLLATION(4191, 4192, "regcollation", "regcollation", 'N', false, 4, LONG),
+  REGCONFIG(3734, 3735, "regconfig", "regconfig", 'N', false, 4, LONG),
+  REGDICTIONARY(3769, 3770, "regdictionary", "regdictionary", 'N', false, 4, LONG),
   REGCLASS(2205, 2210, "regclass", "regclass", 'N', false, 4, LONG),
   REGTYPE(2206, 2211, "regtype", "regtype", 'N', false, 4, LONG),
   REGROLE(4096, 4097, "regrole", "regrole", 'N', false, 4, LONG),
@@ -91,6 +98,12 @@ public enum TypeKind {
   CIRCLE(718, 719, "circle", 'G', 24, ShapeType::new),
   REFCURSOR(1790, 2201, "refcursor", 'U', -1, Datum.TEXT, CursorNameType::new),
   CITEXT(8000, 8001, "citext", 'S', -1, Datum.TEXT, CitextType::new),
+  TSVECTOR(3614, 3643, "tsvector", 'U', -1, Datum.BYTES, TsVectorType::new),
+  TSQUERY(3615, 3645, "tsquery", 'U', -1, Datum.BYTES, TsQueryType::new),
+  HSTORE(8010, 8011, "hstore", 'U', -1, Datum.BYTES, HstoreType::new),
+  LTREE(8012, 8013, "ltree", 'U', -1, Datum.TEXT, LtreeType::ltree),
+  LQUERY(8014, 8015, "lquery", 'U', -1, Datum.TEXT, LtreeType::lquery),
+  LTXTQUERY(8016, 8017, "ltxtquery", 'U', -1, Datum.TEXT, LtreeType::ltxtquery),
   ARRAY(0, 0, "anyarray", "anyarray", 'A', false, -1, OBJECT),
   /// A type of a user's: which one, [SqlType#labels] says.
   ENUM(0, 0, "anyenum", "anyenum", 'E', false, 4, LONG),
@@ -245,6 +258,7 @@ public enum TypeKind {
 
   /// The oldest format version whose nodes know the type, as far as that matters to this build.
   public int since() {
+if (this == REGCONFIG || this == REGDICTIONARY) { return 6; }
     return maker != null || catalogName.equals("regconfig") || catalogName.equals("regdictionary")
         ? 6
         : 5;
@@ -287,6 +301,7 @@ public enum TypeKind {
           REGOPER,
           REGOPERATOR,
           REGCOLLATION,
+REGCONFIG, REGDICTIONARY,
           REGCLASS,
           REGTYPE,
           REGROLE,

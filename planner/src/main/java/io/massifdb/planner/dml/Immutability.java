@@ -1,5 +1,6 @@
 package io.massifdb.planner.dml;
 
+import io.massifdb.expression.search.SearchFunctions;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
@@ -35,6 +36,7 @@ final class Immutability {
 
   private static boolean readsSession(Expression node) {
     return switch (node) {
+      case Expression.Call call when SearchFunctions.readsSession(call.function()) -> true;
       case Expression.Call call ->
           call.function().isStable()
               && (isTime(call.type())

@@ -1,5 +1,6 @@
 package io.massifdb.planner.plan;
 
+import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.And;
 import io.massifdb.expression.Expression.ArrayConstructor;
@@ -206,7 +207,7 @@ public final class ExpressionTree {
 
   private static boolean isSessionFree(Expression node) {
     return switch (node) {
-      case Call call -> !call.function().isStable() && !call.function().isGatewayOnly();
+      case Call call -> !call.function().isStable() && !call.function().isGatewayOnly() && !Configurations.needsCatalog(call);
       case Cast cast ->
           isSessionFree(cast.operand().type(), cast.type())
               && !RoutineFunctions.areCalledBy(cast.type());

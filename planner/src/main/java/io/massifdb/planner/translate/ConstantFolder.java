@@ -1,5 +1,6 @@
 package io.massifdb.planner.translate;
 
+import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.And;
 import io.massifdb.expression.Expression.Call;
@@ -44,6 +45,10 @@ public final class ConstantFolder {
       case Call call when isNullByArgument(call) -> new Constant(null, call.type());
       case Call call when call.function().isVolatile() || call.function().isStable() -> node;
       case Call call when call.function().isGatewayOnly() -> node;
+      case Cast cast
+          when cast.operand() instanceof Constant(String name, _)
+              && Configurations.oid(cast.type().kind(), name) != null ->
+          evaluate(node);
       case Cast cast
           when !ExpressionTree.isSessionFree(cast.operand().type(), cast.type())
               && !isPlainTime(cast) ->

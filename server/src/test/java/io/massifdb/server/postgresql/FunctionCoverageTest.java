@@ -21,6 +21,7 @@ final class FunctionCoverageTest {
           "array_set",
           "array_set_slice",
           "array_slice",
+          "hstore_set",
           "point_coordinate",
           "record_field",
           "record_set",

@@ -216,6 +216,7 @@ public final class Authorizer {
       case Statement.DefinePolicy define ->
           new Requires(role -> role.ownRelation(define.change().table()));
       case Statement.DefineRoutine _ -> Fixed.ITEM_BY_ITEM; // ddl.routine asks for each routine
+      case Statement.DefineExtension _ -> Fixed.ITEM_BY_ITEM; // it depends on what is installed
       case Statement.DefinePublication define ->
           new Requires(role -> role.publications().check(define.change()));
       case Statement.ConfigureZone zone -> new Requires(role -> role.configureZone(zone));

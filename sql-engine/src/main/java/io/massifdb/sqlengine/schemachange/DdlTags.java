@@ -22,6 +22,7 @@ final class DdlTags {
       case Statement.DefineRoutine define -> define.change().tag();
       case Statement.DefineType define -> define.change().tag();
       case Statement.DefinePolicy define -> define.change().tag();
+      case Statement.DefineExtension define -> define.change().tag();
       case Statement.DefinePublication define -> define.change().tag();
       case Statement.DefineTrigger define -> define.change().tag();
       case Statement.CreateSchema _ -> "CREATE SCHEMA";

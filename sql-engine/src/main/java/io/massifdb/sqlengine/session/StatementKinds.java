@@ -29,6 +29,7 @@ public final class StatementKinds {
           Statement.DefineRoutine _,
           Statement.DefineTrigger _,
           Statement.DefinePolicy _,
+          Statement.DefineExtension _,
           Statement.DefinePublication _,
           Statement.RefreshMaterializedView _,
           Statement.CreateSchema _,

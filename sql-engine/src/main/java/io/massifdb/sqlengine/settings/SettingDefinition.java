@@ -1,5 +1,8 @@
 package io.massifdb.sqlengine.settings;
 
+import java.math.BigDecimal;
+import io.massifdb.expression.search.Configurations;
+import io.massifdb.expression.trigram.Similarity;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.PostgresSetting;
@@ -47,6 +50,8 @@ public record SettingDefinition(
     DATE_STYLE("string"),
     INTERVAL_STYLE("enum"),
     BYTEA_OUTPUT("enum"),
+    SEARCH_CONFIGURATION("string"),
+    FRACTION("real"),
     FLOAT_DIGITS("integer"),
     ISOLATION("enum"),
     TRACE_PARENT("string"),
@@ -132,6 +137,10 @@ public record SettingDefinition(
     define("client_min_messages", Kind.TEXT, "notice", false, null, "Least notice that is sent");
     define(
         "extra_float_digits", Kind.FLOAT_DIGITS, "1", false, null, "Shortest exact text above 0");
+    define(Configurations.SETTING, Kind.SEARCH_CONFIGURATION, Configurations.DEFAULT, false, null, "Configuration of text search functions that name none");
+    for (Similarity measure : Similarity.values()) {
+      define(measure.setting(), Kind.FRACTION, measure.defaultThreshold(), false, null, "Least similarity that the operator accepts");
+    }
     define("bytea_output", Kind.BYTEA_OUTPUT, "hex", false, null, "Form of bytea");
     define(
         "statement_timeout",
@@ -350,6 +359,8 @@ public record SettingDefinition(
       case TRACE_PARENT -> traceParent(value);
       case TIME_ZONE -> TimeZoneSetting.parse(value).name();
       case DATE_STYLE -> dateStyle(value, present);
+      case SEARCH_CONFIGURATION -> Configurations.qualified(value);
+      case FRACTION -> fraction(value);
       case BYTEA_OUTPUT -> oneOf(value, "hex", "escape");
       case FLOAT_DIGITS -> floatDigits(value);
       case INTERVAL_STYLE -> intervalStyle(value);
@@ -434,6 +445,13 @@ public record SettingDefinition(
       throw invalid(value);
     }
     return changed.toString();
+  }
+
+  private String fraction(String value) {
+    if (!value.strip().matches("([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE]-?[0-9]{1,2})?") || Double.parseDouble(value) > 1) {
+      throw invalid(value);
+    }
+    return new BigDecimal(value.strip()).stripTrailingZeros().toPlainString();
   }
 
   private String floatDigits(String value) {

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.deparse;
 
+import io.massifdb.expression.collect.Each;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -72,6 +73,9 @@ final class CallPrinter {
             routine != null
                 ? printer.objects.ofRoutine(routine)
                 : keyword ? name.toUpperCase(Locale.ROOT) : Printer.name(name));
+    if (routine == null) {
+text.insert(0, printer.objects.extensions.functionQualifier(name, () -> Each.map(call.arguments(), conversions::converted)));
+}
     text.append('(').append(arguments(call));
     if (!call.order().isEmpty()) {
       text.append(

@@ -68,7 +68,12 @@ final class Literals {
     if (stores && plain.kind() == TypeKind.REGCLASS) {
       objects.requireRelation(literal.text());
     }
-    String text = spelling.of(literal.text(), type.base().asRead());
+    String text =
+        switch (plain.kind()) {
+          case REGCONFIG -> objects.extensions.configuration(literal.text());
+          case REGDICTIONARY -> objects.extensions.dictionary(literal.text());
+          default -> spelling.of(literal.text(), type.base().asRead());
+        };
     return stores ? new Printed(quoted(text) + cast, Shape.CONSTANT) : labelled(text, plain, label);
   }
 

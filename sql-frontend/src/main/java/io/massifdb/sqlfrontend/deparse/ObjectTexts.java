@@ -24,10 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class ObjectTexts {
   private final BindContext context;
   private final boolean stores;
+  final ExtensionTexts extensions;
 
   ObjectTexts(BindContext context, Style style) {
     this.context = context;
     this.stores = style == Style.STORED;
+    this.extensions = new ExtensionTexts(context, stores);
   }
 
   /// The user's relation or type that a name means; null when there is none.
@@ -152,7 +154,7 @@ final class ObjectTexts {
     if (defined == null && type.row() != null) {
       defined = find(RowType.tableOf(type.catalogOid()));
     }
-    return defined == null ? type.sqlName() : of(defined);
+    return defined == null ? extensions.type(type) : of(defined);
   }
 
   /// Whether SQL has a name for it.

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.deparse;
 
+import io.massifdb.expression.collect.Each;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.type.SqlType;
@@ -35,7 +36,7 @@ final class PredicatePrinter {
     Expr left = operator.left();
     if (left == null) {
       String operand = printer.operand(conversions.shown(operator.right()));
-      return printer.operation(operator.symbol() + " " + operand, Shape.OPERATION);
+      return printer.operation(spelled(operator.symbol(), operator.right()) + " " + operand, Shape.OPERATION);
     }
     return binary(operator.symbol(), left, operator.right());
   }
@@ -66,7 +67,11 @@ final class PredicatePrinter {
         && before.symbol().equals(symbol)) {
       first = new Printed(first.text(), Shape.CLOSED);
     }
-    return binary(symbol, first, side(symbol, right, left));
+    return binary(spelled(symbol, left, right), first, side(symbol, right, left));
+  }
+
+  private String spelled(String symbol, Expr... operands) {
+    return printer.objects.extensions.operator(symbol, () -> Each.map(List.of(operands), conversions::converted));
   }
 
   private static boolean isPlain(Expr.Row row) {
@@ -234,7 +239,7 @@ final class PredicatePrinter {
     return printer.operation(
         printer.operand(value)
             + " "
-            + symbol
+            + printer.objects.extensions.operator(symbol, () -> List.of(conversions.converted(left), element))
             + (all ? " ALL (" : " ANY (")
             + printer.operand(values)
             + ")",

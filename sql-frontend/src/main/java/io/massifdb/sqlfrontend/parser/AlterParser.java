@@ -52,6 +52,8 @@ final class AlterParser {
       case "function", "procedure", "aggregate", "routine" ->
           new RoutineParser(statements)
               .alter(RoutineChange.Word.valueOf(word.value.toUpperCase(java.util.Locale.ROOT)));
+      case "extension" -> new ExtensionParser(statements).alter();
+      case "text" -> new ExtensionParser(statements).alterConfiguration();
       case "publication" -> new PublicationParser(statements).alter();
       case "role", "user", "group" -> new RoleParser(statements).alter();
       case "trigger" -> new TriggerParser(statements).alter();
@@ -66,7 +68,7 @@ final class AlterParser {
         yield new Statement.AlterLargeObject(oid, new RoleParser(statements).role());
       }
       case "default" -> new UtilityParser(statements).grantByDefault();
-      case "system", "extension", "language", "operator", "subscription" ->
+      case "system", "language", "operator", "subscription" ->
           throw in.unsupported("ALTER " + word.value.toUpperCase(java.util.Locale.ROOT), word);
       default -> throw in.syntaxError(word);
     };

@@ -52,10 +52,6 @@ final class DdlParser {
     this.in = statements.in;
   }
 
-  /// Without `crypt` and `gen_salt` of pgcrypto.
-  private static final Set<String> BUILT_IN_EXTENSIONS =
-      Set.of("plpgsql", "pgcrypto", "uuid-ossp", "pg_stat_statements");
-
   Statement create() throws ParseException {
     in.expect(CREATE);
     boolean orReplace = false;
@@ -92,7 +88,8 @@ final class DdlParser {
       case "cast" -> new TypeParser(statements).createCast();
       case "collation" -> new CollationParser(statements).create();
       case "trigger", "constraint" -> new TriggerParser(statements).create(orReplace);
-      case "extension" -> createExtension();
+      case "extension" -> new ExtensionParser(statements).create();
+      case "text" -> new ExtensionParser(statements).createConfiguration();
       case "policy" -> new PolicyParser(statements).create();
       case "function", "procedure", "aggregate" -> new RoutineParser(statements).create(orReplace);
       case "publication" -> new PublicationParser(statements).create();
@@ -108,24 +105,6 @@ final class DdlParser {
           throw in.unsupported("CREATE " + kind.value.toUpperCase(java.util.Locale.ROOT), kind);
       default -> throw in.syntaxError(kind);
     };
-  }
-
-  /// Nothing to do for those whose functions are built in.
-  private Statement createExtension() throws ParseException {
-    in.next();
-    statements.ifNotExists();
-    SqlToken at = in.peek(1);
-    String name = statements.word();
-    while (!in.at(EOF) && !in.at(SEMICOLON)) {
-      in.next();
-    }
-    if (!BUILT_IN_EXTENSIONS.contains(name)) {
-      throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED, "extension \"" + name + "\" is not available")
-          .withPosition(in.position(at));
-    }
-    statements.ignored.add(Ignored.EXTENSION.of("CREATE EXTENSION", name));
-    return new Statement.Upkeep("CREATE EXTENSION");
   }
 
   private Statement createIndex() throws ParseException {
@@ -360,6 +339,12 @@ final class DdlParser {
     if (word.is("collation")) {
       return new CollationParser(statements).drop();
     }
+    if (word.is("extension")) {
+ return new ExtensionParser(statements).drop();
+}
+    if (word.is("text")) {
+ return new ExtensionParser(statements).dropConfigurations();
+}
     if (word.is("cast")) {
       return new TypeParser(statements).dropCast();
     }
@@ -377,7 +362,6 @@ final class DdlParser {
           case "database" -> ObjectKind.DATABASE;
           case "role", "user", "group" -> ObjectKind.ROLE;
 
-          case "extension" -> ObjectKind.EXTENSION;
           case "rule", "owned", "language" ->
               throw in.unsupported("DROP " + word.value.toUpperCase(java.util.Locale.ROOT), word);
           default -> throw in.syntaxError(word);
@@ -391,14 +375,6 @@ final class DdlParser {
       names.add(kind == ObjectKind.ROLE ? new RoleParser(statements).role() : statements.name());
 
     } while (in.accept(COMMA));
-    if (kind == ObjectKind.EXTENSION) {
-      for (SqlIdentifier name : List.copyOf(names)) {
-        if (name.isSimple() && BUILT_IN_EXTENSIONS.contains(name.getSimple())) {
-          statements.ignored.add(Ignored.EXTENSION.of("DROP EXTENSION", name.getSimple()));
-          names.remove(name);
-        }
-      }
-    }
     boolean cascade = kind == ObjectKind.DATABASE ? forced() : statements.cascade();
     return new Statement.Drop(kind, names, ifExists, cascade);
   }

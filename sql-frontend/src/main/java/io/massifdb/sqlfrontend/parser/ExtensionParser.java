@@ -1,11 +1,18 @@
 package io.massifdb.sqlfrontend.parser;
 
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.DOT;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.SCONST;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.EQ;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.RPAREN;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LPAREN;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.COMMA;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import java.util.ArrayList;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.sqlfrontend.tree.ExtensionChange;
 import java.util.List;
 import java.util.Locale;
-import io.massifdb.sqlfrontend.parser.ParseException;
+import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.SqlException;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -103,10 +110,10 @@ final class ExtensionParser {
     in.expect(EQ);
     SqlIdentifier source = null;
     if (copies) {
-      source = in.at(MassifGrammarConstants.SCONST) ? quotedName() : statements.name();
+      source = in.at(SCONST) ? quotedName() : statements.name();
     } else {
       in.accept("pg_catalog");
-      in.accept(MassifGrammarConstants.DOT);
+      in.accept(DOT);
       String parser = in.next().value;
       if (!parser.equals("default")) {
         throw new SqlException(SqlState.UNDEFINED_OBJECT, "text search parser \"" + parser + "\" does not exist");
@@ -117,7 +124,7 @@ final class ExtensionParser {
   }
 
   private SqlIdentifier quotedName() {
-    return new SqlIdentifier(Quoting.parseIdentifier(in.next().value), org.apache.calcite.sql.parser.SqlParserPos.ZERO);
+    return new SqlIdentifier(Quoting.parseIdentifier(in.next().value), SqlParserPos.ZERO);
   }
 
   Statement alterConfiguration() throws ParseException {

@@ -11,7 +11,6 @@ final class EmptyTable extends ListedTable {
           "pg_largeobject",
           "pg_shdepend",
           "pg_stat_progress_analyze",
-          "pg_available_extensions",
           "domain_constraints",
           "user_defined_types");
 

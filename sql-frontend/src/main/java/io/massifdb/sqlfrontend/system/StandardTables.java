@@ -1,6 +1,8 @@
 package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
+import io.massifdb.sqlfrontend.system.extension.SearchCatalog;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.system.activity.MassifContention;
 import io.massifdb.sqlfrontend.system.activity.MassifLockWaits;
@@ -88,7 +90,9 @@ final class StandardTables {
     tables.addAll(StatisticsViews.all());
     tables.addAll(PublicationCatalog.tables());
     tables.addAll(PartitionCatalog.tables());
-tables.addAll(fixed());
+    tables.addAll(fixed());
+tables.addAll(ExtensionCatalog.tables());
+tables.addAll(SearchCatalog.tables());
     tables.addAll(information());
     EMPTY.forEach(name -> tables.add(new EmptyTable(name)));
     EMPTY_INFORMATION.forEach(
@@ -163,7 +167,6 @@ tables.addAll(fixed());
         new FixedTable("pg_am"),
         new PgCollation(),
         new FixedTable("pg_range"),
-        new FixedTable("pg_extension"),
         new FixedTable("pg_language"),
         new FixedTable("pg_tablespace"));
   }
@@ -200,7 +203,6 @@ tables.addAll(fixed());
   private static final List<String> EMPTY =
       List.of(
           "pg_amproc",
-          "pg_available_extensions",
           "pg_conversion",
           "pg_event_trigger",
           "pg_foreign_data_wrapper",
@@ -234,11 +236,6 @@ tables.addAll(fixed());
           "pg_subscription",
           "pg_transform",
           "pg_trigger",
-          "pg_ts_config",
-          "pg_ts_config_map",
-          "pg_ts_dict",
-          "pg_ts_parser",
-          "pg_ts_template",
           "pg_user_mapping",
           "pg_user_mappings");
 

@@ -324,6 +324,9 @@ public sealed interface Statement {
   /// CREATE, ALTER or DROP PUBLICATION.
   record DefinePublication(PublicationChange change) implements Statement {}
 
+  /// CREATE, ALTER and DROP of extensions and of text search configurations.
+  record DefineExtension(ExtensionChange change) implements Statement {}
+
   record RefreshMaterializedView(SqlIdentifier name, boolean concurrently, boolean withData)
       implements Statement {}
 

@@ -1,5 +1,6 @@
 package io.massifdb.expression.function.system;
 
+import io.massifdb.expression.search.Configuration;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.RecordValue;
@@ -22,6 +23,11 @@ public interface CatalogFunctionPort {
   /// A function of the library's catalogue chapter (`pg_get_indexdef`, `pg_table_is_visible`,
   /// `obj_description`, ...), by name; [FunctionLibrary] has already checked the argument types.
   @Nullable Object call(String function, List<@Nullable Object> arguments);
+
+  /// A text search configuration that a user defined.
+  default @Nullable Configuration searchConfiguration(long oid) {
+    return null;
+  }
 
   /// As [#call], for a function that returns a set of rows.
   default List<RecordValue> rows(String function, List<@Nullable Object> arguments) {

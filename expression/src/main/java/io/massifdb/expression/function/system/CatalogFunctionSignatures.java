@@ -1,5 +1,7 @@
 package io.massifdb.expression.function.system;
 
+import io.massifdb.expression.extension.Extension;
+import java.util.Objects;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.eval.EvaluationContext;
@@ -211,7 +213,7 @@ registry.rows("pg_partition_ancestors(regclass) regclass", (a, site) -> site.con
                             site.context()))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     for (TypeKind kind : TypeKind.values()) {
-      if (kind.isRegistered() && kind != TypeKind.REGTYPE) {
+      if (kind.isRegistered() && kind != TypeKind.REGTYPE && kind.since() < 6) {
         lookUp(registry, kind);
       }
     }
@@ -255,6 +257,9 @@ registry.rows("pg_partition_ancestors(regclass) regclass", (a, site) -> site.con
       return "-";
     }
     SqlType type = SqlType.fromOid((int) oid, typmod);
+    if (type != null && Extension.of(type) != null) {
+ return Objects.requireNonNullElse(context.catalog().display(TypeKind.REGTYPE, oid), type.sqlName());
+}
     if (type == null) {
       String name = oid < FIRST_USER_OID ? null : context.catalog().display(TypeKind.REGTYPE, oid);
       return name == null ? "???" : name;

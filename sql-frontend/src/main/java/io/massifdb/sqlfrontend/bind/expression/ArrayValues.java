@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
+import io.massifdb.expression.function.Function;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.FunctionLibrary;
@@ -82,6 +83,9 @@ public final class ArrayValues {
 
   RexNode subscript(Expr.Subscript subscript) {
     Value whole = expressions.bind(subscript.array());
+    if (whole.type().kind() == TypeKind.HSTORE) {
+      return hstoreSubscript(whole, subscript);
+    }
     boolean slices = subscript.indexes().stream().anyMatch(Expr.Index::slice);
     List<Value> arguments = new ArrayList<>(List.of(whole));
     Expr assigned = subscript.assigned();
@@ -115,6 +119,22 @@ public final class ArrayValues {
         true,
         new ResolvedOperator(resolved.function()),
         coercion.implicit(arguments, resolved.arguments()));
+  }
+
+  private RexNode hstoreSubscript(Value whole, Expr.Subscript subscript) {
+    Expr.Index index = subscript.indexes().getFirst();
+    Expr key = index.upper();
+    if (subscript.indexes().size() > 1 || index.slice() || key == null) {
+      throw Errors.at(whole.position(), SqlState.FEATURE_NOT_SUPPORTED, "hstore allows only one subscript");
+    }
+    List<RexNode> operands = new ArrayList<>(List.of(whole.rex()));
+    operands.add(coercion.argument(expressions.bind(key), SqlType.TEXT, "a subscript"));
+    Expr assigned = subscript.assigned();
+    if (assigned != null) {
+      operands.add(coercion.argument(expressions.bind(assigned), SqlType.TEXT, "the assignment"));
+    }
+    Function function = FunctionLibrary.functions(assigned == null ? "fetchval" : "hstore_set").getFirst();
+    return binding.call(function.result(), true, new ResolvedOperator(function), operands);
   }
 
   private Value assigned(SqlType whole, boolean slices, Value value) {

@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
+import io.massifdb.catalog.CatalogExtensions;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Function;
@@ -77,6 +79,9 @@ final class FunctionCalls {
             call.has(Expr.Call.Flag.VARIADIC) ? FunctionLibrary.overArray(name) : name,
             Value.types(arguments),
             call.position());
+    if (!provides(call, resolved.function())) {
+      throw Errors.at(call.position(), FunctionLibrary.undefined(String.join(".", call.name()), Value.types(arguments)));
+    }
     requirePlain(call);
     if (WRITING.contains(name)) {
       binding.noteWritingFunction();
@@ -93,10 +98,21 @@ final class FunctionCalls {
     return !functions.isEmpty() && functions.getFirst().kind() == Function.Kind.AGGREGATE;
   }
 
-  /// All built-in functions are in the system's schemas.
+  /// The functions of the library that the name can mean in this database.
+  List<Function> candidates(Expr.Call call) {
+    return FunctionLibrary.functions(call.simpleName()).stream().filter(it -> provides(call, it)).toList();
+  }
+
+  private boolean provides(Expr.Call call, Function function) {
+    List<String> parts = call.name();
+    return new CatalogExtensions(binding.context().catalog(), binding.context().databaseId())
+        .provides(function, parts.size() > 1 ? parts.get(parts.size() - 2) : null);
+  }
+
+  /// The library's functions are in the system's schemas, or in that of their extension.
   private String name(Expr.Call call, List<Value> arguments) {
     List<String> parts = call.name();
-    if (parts.size() > 1 && !SystemSchemas.isSystem(parts.get(parts.size() - 2))) {
+    if (parts.size() > 1 && !SystemSchemas.isSystem(parts.get(parts.size() - 2)) && candidates(call).isEmpty()) {
       throw Errors.at(
           call.position(),
           FunctionLibrary.undefined(String.join(".", parts), Value.types(arguments)));

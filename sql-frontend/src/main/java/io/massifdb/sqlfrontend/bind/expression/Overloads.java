@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
+import io.massifdb.expression.extension.Extension;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -72,7 +73,8 @@ final class Overloads {
     List<Function> functions = new ArrayList<>(builtIn);
     for (Function function : builtIn) {
       Predicate<Match> same = it -> CatalogRoutines.areSame(it.types(), function.arguments());
-      if (matches.stream().anyMatch(same.and(it -> before.test(it.routine())))) {
+      boolean yields = Extension.of(function) != null;
+      if (matches.stream().anyMatch(same.and(it -> yields || before.test(it.routine())))) {
         functions.remove(function);
       } else {
         matches.removeIf(same);

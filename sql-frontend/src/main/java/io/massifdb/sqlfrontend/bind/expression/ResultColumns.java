@@ -45,6 +45,12 @@ public final class ResultColumns {
           entry("pg_partition_ancestors", "relid regclass"),
 entry("pg_partition_tree", "relid regclass, parentrelid regclass, isleaf bool, level int4"),
           entry("aclexplode", "grantor oid, grantee oid, privilege_type text, is_grantable bool"),
+          entry("each", "key text, value text"),
+          entry("pgp_armor_headers", "key text, value text"),
+          entry("ts_token_type", "tokid int4, alias text, description text"),
+          entry("ts_parse", "tokid int4, token text"),
+          entry("ts_debug", "alias text, description text, token text, dictionaries regdictionary[], dictionary regdictionary, lexemes text[]"),
+          entry("unnest(tsvector)", "lexeme text, positions int2[], weights text[]"),
           entry("json_each", "key text, value json"),
           entry("jsonb_each", "key text, value jsonb"),
           entry("json_each_text", "key text, value text"),
@@ -78,7 +84,7 @@ entry("pg_partition_tree", "relid regclass, parentrelid regclass, isleaf bool, l
     if (name.equals("pg_stat_statements")) {
       return SqlType.row(StatisticsFunctions.statementType());
     }
-    List<RowType.Field> fields = NAMED.get(name);
+    List<RowType.Field> fields = NAMED.get(name.equals("unnest") ? function.function().signature() : name);
     return fields == null || fields.size() == 1
         ? function.result()
         : SqlType.row(RowType.of(fields));

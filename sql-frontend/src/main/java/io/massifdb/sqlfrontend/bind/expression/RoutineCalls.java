@@ -68,9 +68,8 @@ final class RoutineCalls {
     List<String> names = new ArrayList<>();
     List<Value> arguments = arguments(names);
     boolean named = Each.any(names, it -> !it.isEmpty());
-    boolean mayBeBuiltIn = call.name().size() == 1 && !StoredText.isReference(call.simpleName());
-    List<Function> library =
-        mayBeBuiltIn ? FunctionLibrary.functions(call.simpleName()) : List.of();
+    List<Function> library = new FunctionCalls(expressions).candidates(call);
+    boolean mayBeBuiltIn = !library.isEmpty() || (call.name().size() == 1 && !StoredText.isReference(call.simpleName()));
     Overloads overloads = new Overloads(call, names, Value.types(arguments));
     Overloads.Match match =
         overloads.choose(routines, named || procedure ? List.of() : library, this::isBefore);

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.extension;
 
+import java.util.function.BiConsumer;
 import java.util.ArrayList;
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.expression.search.Configurations;
@@ -69,7 +70,7 @@ public final class ExtensionCatalog {
         table("pg_available_extensions", (rows, database) -> new ExtensionCatalog(database).fillAvailable(rows)));
   }
 
-  static SystemTable table(String name, java.util.function.BiConsumer<RowSet, DatabaseView> filler) {
+  static SystemTable table(String name, BiConsumer<RowSet, DatabaseView> filler) {
     return new ListedTable(name) {
       @Override
       public void fill(RowSet rows, DatabaseView database) {

@@ -4,6 +4,10 @@ import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
 import io.massifdb.sqlfrontend.system.partition.PartitionTexts;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.search.Configuration;
+import io.massifdb.catalog.extension.DefinedConfiguration;
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
+import io.massifdb.sqlfrontend.system.extension.SearchCatalog;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogNames;
@@ -69,6 +73,12 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   @Override
   public @Nullable Long lookUp(TypeKind kind, String name) {
     return names.lookUp(kind, name);
+  }
+
+  @Override
+  public @Nullable Configuration searchConfiguration(long oid) {
+    DefinedConfiguration defined = ExtensionCatalog.names(database).configuration(oid);
+    return defined == null ? null : defined.configuration();
   }
 
   @Override
@@ -234,15 +244,13 @@ case "acldefault" -> AclItems.defaults(text(arguments, 0), oid(arguments, 1), da
               .map(relation ->
                   database.visible(relation.name()).filter(relation::equals).isPresent())
               .orElse(null);
+      case "pg_ts_config_is_visible" -> SearchCatalog.isVisible(TypeKind.REGCONFIG, oid, database);
+      case "pg_ts_dict_is_visible" -> SearchCatalog.isVisible(TypeKind.REGDICTIONARY, oid, database);
       case "pg_type_is_visible" -> typeIsVisible(oid);
       case "pg_function_is_visible" -> FunctionCatalog.function(oid) == null ? null : (Object) true;
       // There are no such objects.
       case "pg_conversion_is_visible",
-          "pg_statistics_obj_is_visible",
-          "pg_ts_config_is_visible",
-          "pg_ts_dict_is_visible",
-          "pg_ts_parser_is_visible",
-          "pg_ts_template_is_visible" ->
+          "pg_statistics_obj_is_visible" ->
           null;
       // Everything else lives in pg_catalog, which is always searched.
       default -> true;

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.function;
 
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
@@ -233,7 +234,7 @@ public final class ObjectDefinitions {
                   : qualified(database.schemaName(found.schemaId()), found.name()))
               + brackets;
         })
-        .orElseGet(type::displayName);
+        .orElseGet(() -> ExtensionCatalog.typeName(type, database));
   }
 
   /// A relation's name as the search path allows it.

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.function;
 
+import io.massifdb.sqlfrontend.system.extension.SearchCatalog;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.SystemSchemas;
@@ -58,6 +59,7 @@ final class RegisteredNames {
             ? database.catalog().role(parts.getFirst()).map(RoleDescriptor::id).orElse(null)
             : null;
       }
+      case REGCONFIG, REGDICTIONARY -> SearchCatalog.lookUp(kind, parts(name), database);
       case REGPROC -> function(name);
       case REGPROCEDURE -> procedure(name);
       case REGOPER -> operator(name, null);
@@ -86,6 +88,7 @@ final class RegisteredNames {
               .orElse(null);
       case REGROLE ->
           database.catalog().role(oid).map(role -> Quoting.identifier(role.name())).orElse(null);
+      case REGCONFIG, REGDICTIONARY -> SearchCatalog.display(kind, oid, database);
       case REGPROC ->
           Optional.ofNullable(routine(oid))
               .map(RoutineTexts::name)

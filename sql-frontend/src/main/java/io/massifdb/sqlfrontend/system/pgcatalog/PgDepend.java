@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
@@ -168,6 +169,7 @@ public final class PgDepend extends ListedTable {
         addExtension(rows, PgClass.OID, relation.oid());
       }
     }
+    new ExtensionCatalog(database).addMembers(rows);
     database.types().forEach(type -> addParts(rows, type));
     Stream.<Relation>concat(database.types().stream(), database.tables().stream())
         .flatMap(owner -> Definition.of(owner).stream())

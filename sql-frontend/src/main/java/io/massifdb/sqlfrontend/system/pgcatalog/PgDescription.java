@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -37,6 +38,7 @@ public final class PgDescription extends ListedTable {
 
   public static List<Description> all(DatabaseView database) {
     List<Description> found = new ArrayList<>();
+    found.addAll(ExtensionCatalog.descriptions(database));
     for (TableDescriptor table : database.tables()) {
       for (TableProperties.Comment comment : table.properties().comments()) {
         describe(table, comment).ifPresent(found::add);

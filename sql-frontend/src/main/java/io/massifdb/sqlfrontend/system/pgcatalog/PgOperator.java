@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FunctionCatalog;
@@ -14,11 +15,14 @@ public final class PgOperator extends ListedTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
+    ExtensionCatalog extensions = new ExtensionCatalog(database);
     for (FunctionCatalog.OperatorEntry entry : FunctionCatalog.operators()) {
+      long schema = extensions.namespace(ExtensionCatalog.owner(entry));
+      if (schema == 0) { continue; }
       rows.add()
           .set("oid", entry.oid())
           .set("oprname", entry.name())
-          .set("oprnamespace", SystemSchemas.PG_CATALOG_OID)
+          .set("oprnamespace", schema)
           .set("oprowner", DatabaseView.BOOTSTRAP_ROLE)
           .set("oprkind", entry.left() == 0 ? "l" : "b")
           .set("oprcanmerge", entry.canMerge())

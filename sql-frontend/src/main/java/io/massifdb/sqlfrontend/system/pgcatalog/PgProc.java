@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.type.SqlType;
@@ -20,13 +21,16 @@ public final class PgProc extends ListedTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
+    ExtensionCatalog extensions = new ExtensionCatalog(database);
     for (FunctionCatalog.Entry entry : FunctionCatalog.functions()) {
+      long schema = extensions.namespace(ExtensionCatalog.owner(entry));
+      if (schema == 0) { continue; }
       Function function = entry.function();
       boolean variadic = function != null && function.variadic();
       rows.add()
           .set("oid", entry.oid())
           .set("proname", entry.name())
-          .set("pronamespace", SystemSchemas.PG_CATALOG_OID)
+          .set("pronamespace", schema)
           .set("proowner", DatabaseView.BOOTSTRAP_ROLE)
           .set("prolang", INTERNAL_LANGUAGE)
           .set("procost", 1.0)

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.DomainType;
@@ -36,7 +37,7 @@ public final class PgType extends ListedTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    rows.addAll(TypeCatalog.TYPES.content());
+    rows.addAll(new ExtensionCatalog(database).types());
     for (TypeDescriptor type : database.typesAndRowTypes()) {
       type(rows.add(), type, database);
       array(rows.add(), type, database);
