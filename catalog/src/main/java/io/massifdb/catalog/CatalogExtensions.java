@@ -1,28 +1,31 @@
 package io.massifdb.catalog;
 
-import io.massifdb.expression.search.Configuration;
-import io.massifdb.expression.search.Configurations;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.extension.DefinedConfiguration;
-import io.massifdb.expression.search.Dictionary;
-import io.massifdb.expression.extension.Extension;
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.InstalledExtension;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
+import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.search.Configuration;
+import io.massifdb.expression.search.Configurations;
+import io.massifdb.expression.search.Dictionary;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.RowType;
-import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.expression.type.SqlType;
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
-import io.massifdb.expression.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Says which extensions a database has, and what their objects are called there.
 public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
 
   public Installations installations() {
-    return catalog.database(databaseId).map(DatabaseDescriptor::installations).orElse(Installations.NONE);
+    return catalog
+        .database(databaseId)
+        .map(DatabaseDescriptor::installations)
+        .orElse(Installations.NONE);
   }
 
   /// Where its objects are; null unless it is installed.
@@ -41,7 +44,8 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
   /// @param schema null for a name without one
   public boolean provides(Extension extension, @Nullable String schema) {
     String own = schema(extension);
-    return SystemSchemas.PG_CATALOG.equals(schema) || (own != null && (schema == null || schema.equals(own)));
+    return SystemSchemas.PG_CATALOG.equals(schema)
+        || (own != null && (schema == null || schema.equals(own)));
   }
 
   /// Whether a call that names this schema, or none, can mean the function of the library.
@@ -62,13 +66,17 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
   /// What stands before the name of one of its objects: nothing, or its schema and a dot.
   public String qualifier(Extension extension, List<String> searchPath) {
     String schema = Objects.requireNonNullElse(schema(extension), SystemSchemas.PUBLIC);
-    return CatalogNames.withImplicit(searchPath).contains(schema) ? "" : Quoting.identifier(schema) + ".";
+    return CatalogNames.withImplicit(searchPath).contains(schema)
+        ? ""
+        : Quoting.identifier(schema) + ".";
   }
 
   /// The extensions whose types a type is made of.
   public static Stream<Extension> of(SqlType type) {
     RowType row = (type.isArray() ? type.elementType() : type).row();
-    return row != null ? row.types().stream().flatMap(CatalogExtensions::of) : Stream.ofNullable(Extension.of(type));
+    return row != null
+        ? row.types().stream().flatMap(CatalogExtensions::of)
+        : Stream.ofNullable(Extension.of(type));
   }
 
   /// The configuration of a user's that a name means.
@@ -85,14 +93,19 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
   }
 
   public @Nullable DefinedConfiguration configuration(long oid) {
-    return installations().configurations().stream().filter(it -> it.oid() == oid).findFirst().orElse(null);
+    return installations().configurations().stream()
+        .filter(it -> it.oid() == oid)
+        .findFirst()
+        .orElse(null);
   }
 
   /// The oid of the configuration, built in or a user's, that a name means.
   public @Nullable Long configurationOid(List<String> name, List<String> searchPath) {
     Configuration builtIn = Configurations.find(String.join(".", name));
     DefinedConfiguration defined = configuration(name, searchPath);
-    return builtIn != null ? Long.valueOf(builtIn.oid()) : defined != null ? Long.valueOf(defined.oid()) : null;
+    return builtIn != null
+        ? Long.valueOf(builtIn.oid())
+        : defined != null ? Long.valueOf(defined.oid()) : null;
   }
 
   /// With its schema unless the search path finds it.
@@ -102,8 +115,10 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
       Configuration builtIn = Configurations.find(oid);
       return builtIn == null ? null : builtIn.name();
     }
-    boolean visible = Long.valueOf(oid).equals(configurationOid(List.of(defined.name()), searchPath));
-    return (visible ? "" : Quoting.identifier(schemaName(defined.schemaId())) + ".") + Quoting.identifier(defined.name());
+    boolean visible =
+        Long.valueOf(oid).equals(configurationOid(List.of(defined.name()), searchPath));
+    return (visible ? "" : Quoting.identifier(schemaName(defined.schemaId())) + ".")
+        + Quoting.identifier(defined.name());
   }
 
   /// The dictionary that a name means.
@@ -120,7 +135,9 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
   public @Nullable String dictionaryName(long oid, List<String> searchPath) {
     return Configurations.dictionaries().stream()
         .filter(it -> it.oid() == oid)
-        .map(it -> (it instanceof Dictionary.Unaccenting ? qualifier(Extension.UNACCENT, searchPath) : "") + it.name())
+        .map(it ->
+            (it instanceof Dictionary.Unaccenting ? qualifier(Extension.UNACCENT, searchPath) : "")
+                + it.name())
         .findFirst()
         .orElse(null);
   }

@@ -1,12 +1,12 @@
 package io.massifdb.catalog;
 
-import io.massifdb.expression.extension.Extension;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;

@@ -1,11 +1,11 @@
 package io.massifdb.ddl;
 
-import io.massifdb.ddl.extension.Extensions;
-import io.massifdb.ddl.extension.SearchConfigurations;
 import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.extension.Extensions;
+import io.massifdb.ddl.extension.SearchConfigurations;
 import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.ddl.trigger.Triggers;
@@ -64,7 +64,8 @@ final class Comments {
             context);
       }
       case "extension" -> Extensions.comment(last(name), statement.text(), context);
-      case "text search configuration" -> SearchConfigurations.comment(name, statement.text(), context);
+      case "text search configuration" ->
+          SearchConfigurations.comment(name, statement.text(), context);
       case "schema" -> {
         context.requireOwner(context.schemaNamed(last(name)));
         yield SchemaChange.of(context.catalog());

@@ -1,6 +1,5 @@
 package io.massifdb.ddl;
 
-import io.massifdb.ddl.extension.ExtensionDrops;
 import static io.massifdb.ddl.DdlContext.last;
 import static java.util.stream.Collectors.toSet;
 
@@ -11,6 +10,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.ddl.extension.ExtensionDrops;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.role.Roles;
 import io.massifdb.ddl.table.ExpressionColumns;

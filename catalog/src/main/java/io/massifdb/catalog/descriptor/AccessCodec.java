@@ -52,7 +52,7 @@ final class AccessCodec {
         new UserCasts(map(database.getCastsList(), AccessCodec::decodeCast)),
         new DatabaseLimits(database.getAllowConnections(), database.getConnectionLimit()),
         map(database.getPublicationsList(), ReplicationCodec::decode),
-InstallationCodec.decode(database),
+        InstallationCodec.decode(database),
         ZoneCodec.decode(database.getZone()));
   }
 

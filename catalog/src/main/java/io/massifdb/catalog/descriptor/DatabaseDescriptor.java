@@ -1,8 +1,8 @@
 package io.massifdb.catalog.descriptor;
 
-import io.massifdb.catalog.extension.Installations;
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.privilege.DefaultPrivileges;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.catalog.zone.ZoneConfiguration;
@@ -55,7 +55,8 @@ public record DatabaseDescriptor(
         NO_CASTS,
         DatabaseLimits.NONE,
         List.of(),
-Installations.NONE, ZoneConfiguration.INHERITED);
+        Installations.NONE,
+        ZoneConfiguration.INHERITED);
   }
 
   public DatabaseDescriptor withOwner(String newOwner) {
@@ -164,7 +165,7 @@ Installations.NONE, ZoneConfiguration.INHERITED);
       casts = from.casts;
       limits = from.limits;
       publications = from.publications;
-installations = from.installations;
+      installations = from.installations;
       zone = from.zone;
     }
 
@@ -180,7 +181,7 @@ installations = from.installations;
           casts,
           limits,
           publications,
-installations,
+          installations,
           zone);
     }
   }

@@ -1,21 +1,22 @@
 package io.massifdb.catalog.descriptor;
 
-import io.massifdb.expression.search.Configuration;
-import io.massifdb.expression.search.Configurations;
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.extension.DefinedConfiguration;
-import io.massifdb.expression.collect.Each;
-import java.util.EnumMap;
-import io.massifdb.expression.extension.Extension;
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.InstalledExtension;
+import io.massifdb.catalog.proto.CatalogProto.Database;
+import io.massifdb.catalog.proto.CatalogProto.SearchConfiguration;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.search.Configuration;
+import io.massifdb.expression.search.Configurations;
+import io.massifdb.expression.search.Dictionary;
+import io.massifdb.expression.search.TokenKind;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.massifdb.expression.search.TokenKind;
-import static java.util.Objects.requireNonNull;
-import io.massifdb.catalog.proto.CatalogProto.Database;
-import io.massifdb.catalog.proto.CatalogProto.SearchConfiguration;
-import io.massifdb.expression.search.Dictionary;
 
 /// The part of [DescriptorCodec] about extensions and text search configurations.
 final class InstallationCodec {
@@ -24,17 +25,28 @@ final class InstallationCodec {
   static void encode(Installations installations, Database.Builder database) {
     for (InstalledExtension it : installations.extensions()) {
       Database.Extension.Builder message =
-          database.addExtensionsBuilder().setName(it.extension().sqlName()).setSchemaId(it.schemaId());
+          database
+              .addExtensionsBuilder()
+              .setName(it.extension().sqlName())
+              .setSchemaId(it.schemaId());
       Optional.ofNullable(it.comment()).ifPresent(message::setComment);
     }
     for (DefinedConfiguration it : installations.configurations()) {
       SearchConfiguration.Builder message =
-          database.addSearchConfigurationsBuilder().setNumber((int) it.oid()).setName(it.name()).setSchemaId(it.schemaId()).setOwner(it.owner());
+          database
+              .addSearchConfigurationsBuilder()
+              .setNumber((int) it.oid())
+              .setName(it.name())
+              .setSchemaId(it.schemaId())
+              .setOwner(it.owner());
       Optional.ofNullable(it.comment()).ifPresent(message::setComment);
       it.configuration()
           .mapping()
           .forEach((kind, dictionaries) ->
-              message.addMappingsBuilder().setToken(kind.name()).addAllDictionaries(Each.map(dictionaries, Dictionary::name)));
+              message
+                  .addMappingsBuilder()
+                  .setToken(kind.name())
+                  .addAllDictionaries(Each.map(dictionaries, Dictionary::name)));
     }
   }
 
@@ -42,7 +54,11 @@ final class InstallationCodec {
     return new Installations(
         Each.map(
             database.getExtensionsList(),
-            it -> new InstalledExtension(requireNonNull(Extension.named(it.getName())), it.getSchemaId(), it.hasComment() ? it.getComment() : null)),
+            it ->
+                new InstalledExtension(
+                    requireNonNull(Extension.named(it.getName())),
+                    it.getSchemaId(),
+                    it.hasComment() ? it.getComment() : null)),
         Each.map(database.getSearchConfigurationsList(), InstallationCodec::decode));
   }
 
@@ -51,7 +67,8 @@ final class InstallationCodec {
     for (SearchConfiguration.Mapping each : message.getMappingsList()) {
       mapping.put(
           TokenKind.valueOf(each.getToken()),
-          Each.map(each.getDictionariesList(), name -> requireNonNull(Configurations.dictionary(name))));
+          Each.map(
+              each.getDictionariesList(), name -> requireNonNull(Configurations.dictionary(name))));
     }
     return new DefinedConfiguration(
         new Configuration(message.getNumber(), message.getName(), mapping),

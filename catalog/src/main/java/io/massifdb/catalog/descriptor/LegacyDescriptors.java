@@ -80,7 +80,8 @@ final class LegacyDescriptors {
         new UserCasts(laterList(LegacyDescriptors::readCast, in)),
         LegacyLoginAttributes.limits(stored),
         List.of(),
-        Installations.NONE, ZoneConfiguration.INHERITED);
+        Installations.NONE,
+        ZoneConfiguration.INHERITED);
   }
 
   private static TableProperties readProperties(DataInputStream in) throws IOException {

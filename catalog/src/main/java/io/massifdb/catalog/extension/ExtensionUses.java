@@ -1,21 +1,22 @@
 package io.massifdb.catalog.extension;
 
-import io.massifdb.catalog.descriptor.IndexMethod;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.dependency.Definition;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.extension.Extension;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
-import java.util.List;
-import java.util.regex.Pattern;
+import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
-import io.massifdb.expression.type.SqlType;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 /// Finds what needs an extension or a text search configuration.
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.type.SqlType;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 public final class ExtensionUses {
   private ExtensionUses() {}
 
@@ -31,7 +32,8 @@ public final class ExtensionUses {
   }
 
   private static boolean calls(String text, String function) {
-    return text.contains(function + "(") && Pattern.compile("\\b" + function + "\\(").matcher(text).find();
+    return text.contains(function + "(")
+        && Pattern.compile("\\b" + function + "\\(").matcher(text).find();
   }
 
   public static boolean uses(Definition definition, DefinedConfiguration configuration) {
@@ -47,7 +49,8 @@ public final class ExtensionUses {
     return Each.any(Definition.of(object), it -> uses(it, extension))
         || (object instanceof TypeDescriptor type && uses(type.type(), extension))
         || (object instanceof RoutineDescriptor routine
-            && (uses(routine.result(), extension) || Each.any(routine.parameters(), it -> uses(it.type(), extension))))
+            && (uses(routine.result(), extension)
+                || Each.any(routine.parameters(), it -> uses(it.type(), extension))))
         || (object instanceof TableDescriptor table
             && (Each.any(table.visibleColumns(), it -> uses(it.type(), extension))
                 || !indexes(table, extension).isEmpty()));

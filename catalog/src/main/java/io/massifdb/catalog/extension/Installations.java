@@ -3,11 +3,13 @@ package io.massifdb.catalog.extension;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
 import java.util.function.UnaryOperator;
 /// The extensions and the text search configurations of a database.
-public record Installations(List<InstalledExtension> extensions, List<DefinedConfiguration> configurations) {
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+public record Installations(
+    List<InstalledExtension> extensions, List<DefinedConfiguration> configurations) {
   public static final Installations NONE = new Installations(List.of(), List.of());
 
   public Installations {
@@ -20,23 +22,30 @@ public record Installations(List<InstalledExtension> extensions, List<DefinedCon
   }
 
   public Installations without(Extension extension) {
-    return new Installations(extensions.stream().filter(it -> it.extension() != extension).toList(), configurations);
+    return new Installations(
+        extensions.stream().filter(it -> it.extension() != extension).toList(), configurations);
   }
 
   public Installations with(InstalledExtension installed) {
     return new Installations(
-        Stream.concat(without(installed.extension()).extensions.stream(), Stream.of(installed)).toList(), configurations);
+        Stream.concat(without(installed.extension()).extensions.stream(), Stream.of(installed))
+            .toList(),
+        configurations);
   }
 
   public Installations without(DefinedConfiguration defined) {
-    return new Installations(extensions, configurations.stream().filter(it -> it.oid() != defined.oid()).toList());
+    return new Installations(
+        extensions, configurations.stream().filter(it -> it.oid() != defined.oid()).toList());
   }
 
   public Installations with(DefinedConfiguration defined) {
-    return new Installations(extensions, Stream.concat(without(defined).configurations.stream(), Stream.of(defined)).toList());
+    return new Installations(
+        extensions,
+        Stream.concat(without(defined).configurations.stream(), Stream.of(defined)).toList());
   }
 
   public Installations withOwners(UnaryOperator<String> change) {
-    return new Installations(extensions, Each.map(configurations, it -> it.withOwner(change.apply(it.owner()))));
+    return new Installations(
+        extensions, Each.map(configurations, it -> it.withOwner(change.apply(it.owner()))));
   }
 }

@@ -2,29 +2,29 @@ package io.massifdb.ddl.extension;
 
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.ddl.table.ColumnChanges;
-import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.ddl.DdlContext;
-import io.massifdb.catalog.extension.DefinedConfiguration;
 import io.massifdb.catalog.dependency.Definition;
-import io.massifdb.ddl.Dependencies;
-import io.massifdb.ddl.Dependents;
-import io.massifdb.ddl.table.ExpressionColumns;
-import io.massifdb.expression.extension.Extension;
-import io.massifdb.catalog.extension.ExtensionUses;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
-import io.massifdb.catalog.extension.Installations;
-import io.massifdb.catalog.extension.InstalledExtension;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Predicate;
 import io.massifdb.catalog.descriptor.Relation;
-import io.massifdb.ddl.SchemaChange;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
-import java.util.stream.Stream;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.extension.DefinedConfiguration;
+import io.massifdb.catalog.extension.ExtensionUses;
+import io.massifdb.catalog.extension.Installations;
+import io.massifdb.catalog.extension.InstalledExtension;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.Dependencies;
+import io.massifdb.ddl.Dependents;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.table.ColumnChanges;
+import io.massifdb.ddl.table.ExpressionColumns;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.search.Dictionary;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Removes extensions and text search configurations: RESTRICT names what needs them, CASCADE takes
 /// it along.
@@ -32,16 +32,22 @@ public final class ExtensionDrops {
   private ExtensionDrops() {}
 
   private static List<Relation> objects(DdlContext context) {
-    return context.catalog().relations().stream().filter(it -> it.databaseId() == context.databaseId()).toList();
+    return context.catalog().relations().stream()
+        .filter(it -> it.databaseId() == context.databaseId())
+        .toList();
   }
 
   private static List<Definition> definitions(Predicate<Definition> test, DdlContext context) {
-    return objects(context).stream().flatMap(it -> Definition.of(it).stream()).filter(test).toList();
+    return objects(context).stream()
+        .flatMap(it -> Definition.of(it).stream())
+        .filter(test)
+        .toList();
   }
 
   static SchemaChange without(Extension extension, boolean cascade, DdlContext given) {
     String object = "extension " + extension.sqlName();
-    List<Relation> users = objects(given).stream().filter(it -> ExtensionUses.uses(it, extension)).toList();
+    List<Relation> users =
+        objects(given).stream().filter(it -> ExtensionUses.uses(it, extension)).toList();
     List<DefinedConfiguration> configurations =
         given.database().installations().configurations().stream()
             .filter(it -> extension == Extension.UNACCENT && unaccents(it))
@@ -67,7 +73,9 @@ public final class ExtensionDrops {
   }
 
   private static boolean unaccents(DefinedConfiguration defined) {
-    return defined.configuration().mapping().values().stream().flatMap(List::stream).anyMatch(Dictionary.Unaccenting.class::isInstance);
+    return defined.configuration().mapping().values().stream()
+        .flatMap(List::stream)
+        .anyMatch(Dictionary.Unaccenting.class::isInstance);
   }
 
   /// A table loses its columns and indexes of the extension; anything else goes as a whole.
@@ -75,17 +83,26 @@ public final class ExtensionDrops {
     Relation object = context.catalog().relation(id).orElse(null);
     if (object instanceof TableDescriptor table && table.kind() == TableDescriptor.Kind.TABLE) {
       ColumnDescriptor column =
-          table.visibleColumns().stream().filter(it -> ExtensionUses.uses(it.type(), extension)).findFirst().orElse(null);
+          table.visibleColumns().stream()
+              .filter(it -> ExtensionUses.uses(it.type(), extension))
+              .findFirst()
+              .orElse(null);
       if (column != null) {
-        return withoutTyped(id, extension, context.with(ColumnChanges.withoutColumn(table, column.id(), context).catalog()));
+        return withoutTyped(
+            id,
+            extension,
+            context.with(ColumnChanges.withoutColumn(table, column.id(), context).catalog()));
       }
       TableDescriptor rest = table;
       for (IndexDescriptor index : ExtensionUses.indexes(table, extension)) {
-        rest = ExpressionColumns.withoutUnused(rest.withoutIndex(index.id())).withVersion(table.version() + 1);
+        rest =
+            ExpressionColumns.withoutUnused(rest.withoutIndex(index.id()))
+                .withVersion(table.version() + 1);
       }
       return rest.equals(table) ? context.catalog() : context.catalog().with(rest);
     }
-    if (object == null || (object instanceof TypeDescriptor type && !ExtensionUses.uses(type.type(), extension))) {
+    if (object == null
+        || (object instanceof TypeDescriptor type && !ExtensionUses.uses(type.type(), extension))) {
       return context.catalog();
     }
     return Dependencies.withoutRelation(object, true, context);
@@ -103,7 +120,8 @@ public final class ExtensionDrops {
     return context;
   }
 
-  static SchemaChange without(DefinedConfiguration configuration, boolean cascade, DdlContext given) {
+  static SchemaChange without(
+      DefinedConfiguration configuration, boolean cascade, DdlContext given) {
     Predicate<Definition> test = it -> ExtensionUses.uses(it, configuration);
     List<Definition> users = definitions(test, given);
     if (!cascade && !users.isEmpty()) {
@@ -115,7 +133,8 @@ public final class ExtensionDrops {
   }
 
   /// Before a schema is dropped.
-  public static CatalogSnapshot withoutThoseIn(SchemaDescriptor schema, boolean cascade, DdlContext given) {
+  public static CatalogSnapshot withoutThoseIn(
+      SchemaDescriptor schema, boolean cascade, DdlContext given) {
     Installations all = new CatalogExtensions(given.catalog(), schema.databaseId()).installations();
     DdlContext context = given;
     for (DefinedConfiguration each : all.configurations()) {
@@ -135,19 +154,22 @@ public final class ExtensionDrops {
 
   private static void requireCascade(boolean cascade, String member, SchemaDescriptor schema) {
     if (!cascade) {
-      throw Dependents.refusal("schema " + schema.name(), List.of(member + " depends on schema " + schema.name()));
+      throw Dependents.refusal(
+          "schema " + schema.name(), List.of(member + " depends on schema " + schema.name()));
     }
   }
 
   /// DROP OWNED, or REASSIGN OWNED if there is an heir.
-  public static CatalogSnapshot withoutOwner(String owner, @Nullable String heir, boolean cascade, DdlContext given) {
+  public static CatalogSnapshot withoutOwner(
+      String owner, @Nullable String heir, boolean cascade, DdlContext given) {
     DdlContext context = given;
     for (DefinedConfiguration each : given.database().installations().configurations()) {
       if (each.owner().equals(owner)) {
         SchemaChange change =
             heir == null
                 ? without(each, cascade, context)
-                : Extensions.store(context.database().installations().with(each.withOwner(heir)), context);
+                : Extensions.store(
+                    context.database().installations().with(each.withOwner(heir)), context);
         context = context.with(change.catalog());
       }
     }

@@ -1,26 +1,28 @@
 package io.massifdb.ddl.extension;
 
-import io.massifdb.ddl.Cascades;
-import io.massifdb.catalog.CatalogNames;
-import io.massifdb.ddl.DdlContext;
-import io.massifdb.expression.extension.Extension;
-import io.massifdb.sqlfrontend.tree.ExtensionChange;
-import io.massifdb.catalog.extension.Installations;
-import io.massifdb.catalog.extension.InstalledExtension;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.massifdb.catalog.descriptor.Relation;
-import io.massifdb.catalog.descriptor.RoutineDescriptor;
-import io.massifdb.ddl.SchemaChange;
-import io.massifdb.catalog.descriptor.SchemaDescriptor;
-import java.util.Set;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.SqlType;
-import io.massifdb.catalog.SystemSchemas;
 import static java.util.Objects.requireNonNull;
 /// CREATE, ALTER, DROP and COMMENT ON EXTENSION. All are trusted, in PostgreSQL's term: whoever may
 /// create in the database may install one. It then belongs to the database's owner.
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.extension.Installations;
+import io.massifdb.catalog.extension.InstalledExtension;
+import io.massifdb.ddl.Cascades;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.ExtensionChange;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 public final class Extensions {
   private Extensions() {}
 
@@ -38,14 +40,16 @@ public final class Extensions {
   }
 
   static SchemaChange store(Installations installations, DdlContext context) {
-    return SchemaChange.of(context.catalog().with(context.database().withInstallations(installations)));
+    return SchemaChange.of(
+        context.catalog().with(context.database().withInstallations(installations)));
   }
 
   private static SchemaChange install(InstalledExtension extension, DdlContext context) {
     return store(context.database().installations().with(extension), context);
   }
 
-  private static SchemaChange create(ExtensionChange.Create create, boolean storable, DdlContext context) {
+  private static SchemaChange create(
+      ExtensionChange.Create create, boolean storable, DdlContext context) {
     Extension extension = create.extension();
     boolean lenient = extension.isAlwaysAccepted();
     if (extension.isPermanent() || context.database().installations().find(extension) != null) {
@@ -59,7 +63,9 @@ public final class Extensions {
       return unchanged("CREATE", extension, context);
     }
     if (!context.rights().may("create", context.database())) {
-      throw new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to create extension \"" + extension.sqlName() + "\"")
+      throw new SqlException(
+              SqlState.INSUFFICIENT_PRIVILEGE,
+              "permission denied to create extension \"" + extension.sqlName() + "\"")
           .withHint("Must have CREATE privilege on current database to create this extension.");
     }
     requireVersion(extension, create.version());
@@ -69,16 +75,22 @@ public final class Extensions {
           context.searchPath().stream()
               .filter(it -> !CatalogNames.isTemporary(it))
               .findFirst()
-              .orElseThrow(() -> new SqlException(SqlState.INVALID_SCHEMA_NAME, "no schema has been selected to create in"));
+              .orElseThrow(() ->
+                  new SqlException(
+                      SqlState.INVALID_SCHEMA_NAME, "no schema has been selected to create in"));
     }
-    return install(new InstalledExtension(extension, schemaId(schema, extension, context), extension.comment()), context);
+    return install(
+        new InstalledExtension(
+            extension, schemaId(schema, extension, context), extension.comment()),
+        context);
   }
 
   private static SchemaChange unchanged(String verb, Extension extension, DdlContext context) {
     return SchemaChange.nothing(
         context.catalog(),
         "00000",
-        "%s EXTENSION %s has no effect: its functions are built in".formatted(verb, extension.sqlName()));
+        "%s EXTENSION %s has no effect: its functions are built in"
+            .formatted(verb, extension.sqlName()));
   }
 
   /// An earlier version is served by the present one, which has all that it had.
@@ -88,7 +100,8 @@ public final class Extensions {
         && !(version.matches("1\\.[0-9]") && version.compareTo(extension.version()) <= 0)) {
       throw new SqlException(
           SqlState.INVALID_PARAMETER_VALUE,
-          "extension \"%s\" has no installation script nor update path for version \"%s\"".formatted(extension.sqlName(), version));
+          "extension \"%s\" has no installation script nor update path for version \"%s\""
+              .formatted(extension.sqlName(), version));
     }
   }
 
@@ -98,12 +111,16 @@ public final class Extensions {
     }
     SchemaDescriptor schema = context.schemaNamed(name);
     if (CatalogNames.isTemporary(name)) {
-      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "an extension in a temporary schema is not supported");
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "an extension in a temporary schema is not supported");
     }
     for (Relation other : context.catalog().relationsIn(schema.id())) {
       SqlType type = SqlType.fromName(other.name());
-      if (type != null && Extension.of(type) == extension && !(other instanceof RoutineDescriptor)) {
-        throw new SqlException(SqlState.DUPLICATE_OBJECT, "type \"" + other.name() + "\" already exists");
+      if (type != null
+          && Extension.of(type) == extension
+          && !(other instanceof RoutineDescriptor)) {
+        throw new SqlException(
+            SqlState.DUPLICATE_OBJECT, "type \"" + other.name() + "\" already exists");
       }
     }
     return schema.id();
@@ -119,7 +136,8 @@ public final class Extensions {
     InstalledExtension found = find(name, context);
     Extension known = Extension.named(name);
     if (found == null && !name.equals("massif") && (known == null || !known.isAlwaysAccepted())) {
-      throw new SqlException(SqlState.UNDEFINED_OBJECT, "extension \"" + name + "\" does not exist");
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT, "extension \"" + name + "\" does not exist");
     }
     return found;
   }
@@ -137,17 +155,25 @@ public final class Extensions {
       requireVersion(found.extension(), update.version());
     }
     return SchemaChange.nothing(
-        context.catalog(), "00000", "the newest version of extension \"" + update.name() + "\" is already installed");
+        context.catalog(),
+        "00000",
+        "the newest version of extension \"" + update.name() + "\" is already installed");
   }
 
   private static SchemaChange move(ExtensionChange.Move move, DdlContext context) {
     InstalledExtension found = existing(move.name(), context);
     requireOwner(move.name(), context);
     if (found == null) {
-      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "extension \"" + move.name() + "\" does not support SET SCHEMA");
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "extension \"" + move.name() + "\" does not support SET SCHEMA");
     }
     return install(
-        new InstalledExtension(found.extension(), schemaId(move.schema(), found.extension(), context), found.comment()), context);
+        new InstalledExtension(
+            found.extension(),
+            schemaId(move.schema(), found.extension(), context),
+            found.comment()),
+        context);
   }
 
   /// Dumps repeat an extension's own comment, and are restored by any role.
@@ -171,10 +197,12 @@ public final class Extensions {
   private static SchemaChange drop(String name, ExtensionChange.Drop drop, DdlContext context) {
     if (name.equals("massif")) {
       throw new SqlException(
-          SqlState.DEPENDENT_OBJECTS_STILL_EXIST, "cannot drop extension massif because it is required by the database system");
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+          "cannot drop extension massif because it is required by the database system");
     }
     if (drop.ifExists() && find(name, context) == null) {
-      return SchemaChange.nothing(context.catalog(), "00000", "extension \"" + name + "\" does not exist, skipping");
+      return SchemaChange.nothing(
+          context.catalog(), "00000", "extension \"" + name + "\" does not exist, skipping");
     }
     InstalledExtension found = existing(name, context);
     if (found == null) {

@@ -1,6 +1,5 @@
 package io.massifdb.ddl.restore;
 
-import io.massifdb.expression.eval.Leaves;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
@@ -43,7 +42,7 @@ final class KnownRoles {
       case DatabaseDescriptor it ->
           it.withOwner(owner(it.owner()))
               .withPrivileges(grants(it.privileges()))
-.withInstallations(it.installations().withOwners(this::owner))
+              .withInstallations(it.installations().withOwners(this::owner))
               .withPublications(
                   Each.map(it.publications(), each -> each.withOwner(owner(each.owner()))))
               .withDefaultPrivileges(

@@ -1,7 +1,5 @@
 package io.massifdb.ddl.role;
 
-import io.massifdb.ddl.extension.ExtensionDrops;
-import io.massifdb.sqlfrontend.tree.With;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
@@ -17,6 +15,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Drops;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.extension.ExtensionDrops;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.publication.Publications;
@@ -36,7 +35,9 @@ public final class Owners {
       RoleDescriptor role = context.role(context.roleName(name));
       SqlIdentifier newOwner = statement.newOwner();
       String heir = newOwner == null ? null : context.roleName(newOwner);
-      catalog = ExtensionDrops.withoutOwner(role.name(), heir, statement.cascade(), context.with(catalog));
+      catalog =
+          ExtensionDrops.withoutOwner(
+              role.name(), heir, statement.cascade(), context.with(catalog));
       catalog =
           newOwner == null
               ? withoutPrivileges(dropped(role, statement.cascade(), context.with(catalog)), role)
@@ -161,7 +162,9 @@ public final class Owners {
                 .anyMatch(it ->
                     it.owner().equals(name)
                         || mentions(it.privileges(), role)
-                        || DefaultGrants.mentions(it, role) || it.installations().configurations().stream().anyMatch(each -> each.owner().equals(name))
+                        || DefaultGrants.mentions(it, role)
+                        || it.installations().configurations().stream()
+                            .anyMatch(each -> each.owner().equals(name))
                         || it.publications().stream().anyMatch(each -> each.owner().equals(name)))
             || catalog.schemas().stream()
                 // A temporary schema belongs to its session, whichever role made it.

@@ -1,23 +1,24 @@
 package io.massifdb.expression.crypto;
 
-import java.util.Arrays;
-import java.util.Base64;
-import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
-import io.massifdb.expression.value.RecordValue;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.RecordValue;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bouncycastle.bcpg.CRC24;
+import org.jspecify.annotations.Nullable;
 
 /// OpenPGP's ASCII armor, in the layout that PostgreSQL writes.
 final class Armor {
   private static final Pattern BLOCK =
-      Pattern.compile("(?m)^-----BEGIN[^\\n]*+\\n((?:[^\\r\\n]++\\r?\\n)*+)\\r?\\n([A-Za-z0-9+/=\\s]*)^=(.{4})\\s++-----END");
+      Pattern.compile(
+          "(?m)^-----BEGIN[^\\n]*+\\n((?:[^\\r\\n]++\\r?\\n)*+)\\r?\\n([A-Za-z0-9+/=\\s]*)^=(.{4})\\s++-----END");
 
   private Armor() {}
 
@@ -28,15 +29,20 @@ final class Armor {
     StringBuilder out = new StringBuilder("-----BEGIN PGP MESSAGE-----\n");
     for (int i = 0; i < keys.size(); i++) {
       if (!(keys.get(i) instanceof String key && values.get(i) instanceof String value)) {
-        throw new SqlException(SqlState.NULL_VALUE_NOT_ALLOWED, "null value not allowed in a header");
+        throw new SqlException(
+            SqlState.NULL_VALUE_NOT_ALLOWED, "null value not allowed in a header");
       }
       if (key.contains(": ") || (key + value).chars().anyMatch(it -> it == '\n' || it > 127)) {
-        throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "a header must be one line of ASCII");
+        throw new SqlException(
+            SqlState.INVALID_PARAMETER_VALUE, "a header must be one line of ASCII");
       }
       out.append(key).append(": ").append(value).append('\n');
     }
     out.append('\n').append(Base64.getMimeEncoder(76, new byte[] {'\n'}).encodeToString(data));
-    return out + (data.length == 0 ? "=" : "\n=") + checksum(data) + "\n-----END PGP MESSAGE-----\n";
+    return out
+        + (data.length == 0 ? "=" : "\n=")
+        + checksum(data)
+        + "\n-----END PGP MESSAGE-----\n";
   }
 
   private static String checksum(byte[] data) {
@@ -44,7 +50,9 @@ final class Armor {
     for (byte next : data) {
       crc.update(next & 0xff);
     }
-    return Base64.getEncoder().encodeToString(Arrays.copyOfRange(ByteBuffer.allocate(4).putInt(crc.getValue()).array(), 1, 4));
+    return Base64.getEncoder()
+        .encodeToString(
+            Arrays.copyOfRange(ByteBuffer.allocate(4).putInt(crc.getValue()).array(), 1, 4));
   }
 
   private static Matcher block(String text) {
@@ -69,13 +77,18 @@ final class Armor {
   }
 
   static Stream<RecordValue> headers(String text) {
-    return block(text).group(1).lines().map(line -> {
-      int colon = line.indexOf(": ");
-      if (colon < 0) {
-        throw corrupt();
-      }
-      return new RecordValue(List.of(SqlType.TEXT, SqlType.TEXT), List.of(line.substring(0, colon), line.substring(colon + 2)));
-    });
+    return block(text)
+        .group(1)
+        .lines()
+        .map(line -> {
+          int colon = line.indexOf(": ");
+          if (colon < 0) {
+            throw corrupt();
+          }
+          return new RecordValue(
+              List.of(SqlType.TEXT, SqlType.TEXT),
+              List.of(line.substring(0, colon), line.substring(colon + 2)));
+        });
   }
 
   private static SqlException corrupt() {

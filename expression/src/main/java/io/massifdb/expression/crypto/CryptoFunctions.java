@@ -1,20 +1,21 @@
 package io.massifdb.expression.crypto;
 
-import io.massifdb.expression.function.Arguments;
-import java.util.Arrays;
-import java.nio.ByteBuffer;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.FunctionRegistry;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import static io.massifdb.expression.function.Arguments.text;
+import static io.massifdb.expression.function.Arguments.array;
 import static io.massifdb.expression.function.Arguments.bytes;
 import static io.massifdb.expression.function.Arguments.small;
-import static io.massifdb.expression.function.Arguments.array;
+import static io.massifdb.expression.function.Arguments.text;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.Function.Flag;
+import io.massifdb.expression.function.FunctionRegistry;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The functions of `pgcrypto`, but for the digests, and those of `uuid-ossp`.
 public final class CryptoFunctions {
@@ -24,12 +25,15 @@ public final class CryptoFunctions {
   private CryptoFunctions() {}
 
   public static void register(FunctionRegistry registry) {
-    registry.strict("crypt(text,text) text", (a, _) -> PasswordHashes.crypt(text(a, 0), text(a, 1)));
+    registry.strict(
+        "crypt(text,text) text", (a, _) -> PasswordHashes.crypt(text(a, 0), text(a, 1)));
     for (String rounds : List.of("", ",int4")) {
       drawing(
           registry,
           "gen_salt(text" + rounds + ") text",
-          (a, site) -> PasswordHashes.salt(text(a, 0), a.length > 1 ? small(a, 1) : 0, random(16, site.context())));
+          (a, site) ->
+              PasswordHashes.salt(
+                  text(a, 0), a.length > 1 ? small(a, 1) : 0, random(16, site.context())));
     }
     drawing(
         registry,
@@ -43,9 +47,11 @@ public final class CryptoFunctions {
     for (String name : List.of("encrypt", "decrypt")) {
       boolean encrypts = name.equals("encrypt");
       registry.strict(
-          name + "(bytea,bytea,text) bytea", (a, _) -> RawCiphers.run(encrypts, bytes(a, 0), bytes(a, 1), new byte[0], text(a, 2)));
+          name + "(bytea,bytea,text) bytea",
+          (a, _) -> RawCiphers.run(encrypts, bytes(a, 0), bytes(a, 1), new byte[0], text(a, 2)));
       registry.strict(
-          name + "_iv(bytea,bytea,bytea,text) bytea", (a, _) -> RawCiphers.run(encrypts, bytes(a, 0), bytes(a, 1), bytes(a, 2), text(a, 3)));
+          name + "_iv(bytea,bytea,bytea,text) bytea",
+          (a, _) -> RawCiphers.run(encrypts, bytes(a, 0), bytes(a, 1), bytes(a, 2), text(a, 3)));
     }
     registerPgp(registry);
     UuidFunctions.register(registry);
@@ -60,21 +66,29 @@ public final class CryptoFunctions {
           drawing(
               registry,
               name + "encrypt" + suffix + data + "," + key + options + ") bytea",
-              (a, site) -> new PgpEncryption(optional(a, 2), site.context()).encrypt(Arguments.value(a, 0), Arguments.value(a, 1)));
+              (a, site) ->
+                  new PgpEncryption(optional(a, 2), site.context())
+                      .encrypt(Arguments.value(a, 0), Arguments.value(a, 1)));
         }
         registry.strict(
             "pgp_sym_decrypt" + suffix + "bytea,text" + options + ") " + data,
-            (a, _) -> PgpDecryption.decrypt(bytes(a, 0), null, text(a, 1), optional(a, 2), data.equals("text")));
+            (a, _) ->
+                PgpDecryption.decrypt(
+                    bytes(a, 0), null, text(a, 1), optional(a, 2), data.equals("text")));
       }
       for (String more : List.of("", ",text", ",text,text")) {
         registry.strict(
             "pgp_pub_decrypt" + suffix + "bytea,bytea" + more + ") " + data,
-            (a, _) -> PgpDecryption.decrypt(bytes(a, 0), bytes(a, 1), optional(a, 2), optional(a, 3), data.equals("text")));
+            (a, _) ->
+                PgpDecryption.decrypt(
+                    bytes(a, 0), bytes(a, 1), optional(a, 2), optional(a, 3), data.equals("text")));
       }
     }
     registry.strict("pgp_key_id(bytea) text", (a, _) -> PgpDecryption.keyId(bytes(a, 0)));
     registry.strict("armor(bytea) text", (a, _) -> Armor.wrap(bytes(a, 0), List.of(), List.of()));
-    registry.strict("armor(bytea,text[],text[]) text", (a, _) -> Armor.wrap(bytes(a, 0), array(a, 1).values(), array(a, 2).values()));
+    registry.strict(
+        "armor(bytea,text[],text[]) text",
+        (a, _) -> Armor.wrap(bytes(a, 0), array(a, 1).values(), array(a, 2).values()));
     registry.strict("dearmor(text) bytea", (a, _) -> Armor.unwrap(text(a, 0)));
     registry.rows("pgp_armor_headers(text) record", (a, _) -> Armor.headers(text(a, 0)).iterator());
   }

@@ -1,14 +1,13 @@
 package io.massifdb.expression.crypto;
 
-import java.io.ByteArrayOutputStream;
-import io.massifdb.expression.memory.Headroom;
-import java.io.IOException;
-import java.io.InputStream;
-import org.jspecify.annotations.Nullable;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.kvapi.admission.Work;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import org.bouncycastle.openpgp.PGPCompressedData;
 import org.bouncycastle.openpgp.PGPEncryptedData;
 import org.bouncycastle.openpgp.PGPEncryptedDataList;
@@ -25,6 +24,7 @@ import org.bouncycastle.openpgp.operator.bc.BcPBEDataDecryptorFactory;
 import org.bouncycastle.openpgp.operator.bc.BcPBESecretKeyDecryptorBuilder;
 import org.bouncycastle.openpgp.operator.bc.BcPGPDigestCalculatorProvider;
 import org.bouncycastle.openpgp.operator.bc.BcPublicKeyDataDecryptorFactory;
+import org.jspecify.annotations.Nullable;
 
 /// Reads OpenPGP messages. The library reports damaged packets by unchecked exceptions too.
 final class PgpDecryption {
@@ -34,11 +34,18 @@ final class PgpDecryption {
   private PgpDecryption() {}
 
   /// @param secretKey null if the password is the key
-  static Object decrypt(byte[] message, byte @Nullable [] secretKey, String password, String options, boolean asText) {
+  static Object decrypt(
+      byte[] message,
+      byte @Nullable [] secretKey,
+      String password,
+      String options,
+      boolean asText) {
     boolean convertsLines = PgpOptions.parse(options).isOn("convert-crlf");
     try {
-      PGPEncryptedData data = ((PGPEncryptedDataList) new BcPGPObjectFactory(message).nextObject()).get(0);
-      Object packet = new BcPGPObjectFactory(opened(data, secretKey, password.toCharArray())).nextObject();
+      PGPEncryptedData data =
+          ((PGPEncryptedDataList) new BcPGPObjectFactory(message).nextObject()).get(0);
+      Object packet =
+          new BcPGPObjectFactory(opened(data, secretKey, password.toCharArray())).nextObject();
       if (packet instanceof PGPCompressedData compressed) {
         packet = new BcPGPObjectFactory(compressed.getDataStream()).nextObject();
       }
@@ -61,24 +68,31 @@ final class PgpDecryption {
     }
   }
 
-  private static InputStream opened(PGPEncryptedData data, byte @Nullable [] secretKey, char[] password) throws IOException, PGPException {
+  private static InputStream opened(
+      PGPEncryptedData data, byte @Nullable [] secretKey, char[] password)
+      throws IOException, PGPException {
     BcPGPDigestCalculatorProvider digests = new BcPGPDigestCalculatorProvider();
     if (secretKey == null) {
-      return ((PGPPBEEncryptedData) data).getDataStream(new BcPBEDataDecryptorFactory(password, digests));
+      return ((PGPPBEEncryptedData) data)
+          .getDataStream(new BcPBEDataDecryptorFactory(password, digests));
     }
     PGPSecretKeyRing ring = new BcPGPSecretKeyRing(secretKey);
     PGPPrivateKey key =
         ring.getSecretKey(PgpEncryption.subkey(ring.getPublicKeys()).getKeyID())
             .extractPrivateKey(new BcPBESecretKeyDecryptorBuilder(digests).build(password));
-    return ((PGPPublicKeyEncryptedData) data).getDataStream(new BcPublicKeyDataDecryptorFactory(key));
+    return ((PGPPublicKeyEncryptedData) data)
+        .getDataStream(new BcPublicKeyDataDecryptorFactory(key));
   }
 
   /// A small message may unpack to any size.
   private static byte[] read(InputStream in) throws IOException {
     ByteArrayOutputStream plain = new ByteArrayOutputStream();
-    for (byte[] chunk = in.readNBytes(CHUNK_BYTES); chunk.length > 0; chunk = in.readNBytes(CHUNK_BYTES)) {
+    for (byte[] chunk = in.readNBytes(CHUNK_BYTES);
+        chunk.length > 0;
+        chunk = in.readNBytes(CHUNK_BYTES)) {
       if (plain.size() >= BYTES_MAX) {
-        throw new SqlException(SqlState.PROGRAM_LIMIT_EXCEEDED, "the decrypted message is too large");
+        throw new SqlException(
+            SqlState.PROGRAM_LIMIT_EXCEEDED, "the decrypted message is too large");
       }
       Headroom.require(3L * plain.size());
       Work.checkpoint();

@@ -1,12 +1,13 @@
 package io.massifdb.expression.crypto;
 
+import io.massifdb.expression.SqlException;
+/// The options of the `pgp_` functions, as OpenPGP's numbers.
 import java.util.HashMap;
-import java.util.stream.IntStream;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
-import io.massifdb.expression.SqlException;
-/// The options of the `pgp_` functions, as OpenPGP's numbers.
+import java.util.stream.IntStream;
+
 record PgpOptions(Map<String, String> given) {
   private static final Pattern OPTION =
       Pattern.compile(
@@ -16,11 +17,15 @@ record PgpOptions(Map<String, String> given) {
 
   static PgpOptions parse(String text) {
     Map<String, String> given = new HashMap<>();
-    for (String option : text.isBlank() ? new String[0] : text.toLowerCase(Locale.ROOT).replaceAll("\\s", "").split(",", -1)) {
+    for (String option :
+        text.isBlank()
+            ? new String[0]
+            : text.toLowerCase(Locale.ROOT).replaceAll("\\s", "").split(",", -1)) {
       if (!OPTION.matcher(option).matches()) {
         throw new SqlException(CryptoFunctions.FAILED, "Illegal argument to function");
       }
-      given.put(option.substring(0, option.indexOf('=')), option.substring(option.indexOf('=') + 1));
+      given.put(
+          option.substring(0, option.indexOf('=')), option.substring(option.indexOf('=') + 1));
     }
     return new PgpOptions(given);
   }
@@ -58,6 +63,9 @@ record PgpOptions(Map<String, String> given) {
   /// The smallest code that stands for so many bytes to hash.
   int countCode() {
     int wanted = number("s2k-count", 65_536);
-    return IntStream.range(0, 255).filter(code -> (16 + (code & 15)) << ((code >> 4) + 6) >= wanted).findFirst().orElse(255);
+    return IntStream.range(0, 255)
+        .filter(code -> (16 + (code & 15)) << ((code >> 4) + 6) >= wanted)
+        .findFirst()
+        .orElse(255);
   }
 }

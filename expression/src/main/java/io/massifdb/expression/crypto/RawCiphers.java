@@ -1,12 +1,12 @@
 package io.massifdb.expression.crypto;
 
-import java.util.Arrays;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import java.security.GeneralSecurityException;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
@@ -21,26 +21,36 @@ final class RawCiphers {
   static byte[] run(boolean encrypts, byte[] data, byte[] key, byte[] vector, String type) {
     Matcher parts = TYPE.matcher(type.toLowerCase(Locale.ROOT));
     if (!parts.matches()) {
-      throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "Cannot use \"" + type + "\": No such cipher algorithm");
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "Cannot use \"" + type + "\": No such cipher algorithm");
     }
     SecretKeySpec secret =
         switch (parts.group(1)) {
-          case "bf", "blowfish" -> new SecretKeySpec(Arrays.copyOf(key, Math.clamp(key.length, 1, 56)), "Blowfish");
+          case "bf", "blowfish" ->
+              new SecretKeySpec(Arrays.copyOf(key, Math.clamp(key.length, 1, 56)), "Blowfish");
           case "des" -> new SecretKeySpec(Arrays.copyOf(key, 8), "DES");
           case "3des" -> new SecretKeySpec(Arrays.copyOf(key, 24), "DESede");
-          default -> new SecretKeySpec(Arrays.copyOf(key, Math.clamp((key.length + 7) / 8 * 8, 16, 32)), "AES");
+          default ->
+              new SecretKeySpec(
+                  Arrays.copyOf(key, Math.clamp((key.length + 7) / 8 * 8, 16, 32)), "AES");
         };
     boolean chained = !"ecb".equals(parts.group(2));
     try {
       Cipher cipher =
-          Cipher.getInstance(secret.getAlgorithm() + (chained ? "/CBC" : "/ECB") + ("none".equals(parts.group(3)) ? "/NoPadding" : "/PKCS5Padding"));
+          Cipher.getInstance(
+              secret.getAlgorithm()
+                  + (chained ? "/CBC" : "/ECB")
+                  + ("none".equals(parts.group(3)) ? "/NoPadding" : "/PKCS5Padding"));
       cipher.init(
           encrypts ? Cipher.ENCRYPT_MODE : Cipher.DECRYPT_MODE,
           secret,
           chained ? new IvParameterSpec(Arrays.copyOf(vector, cipher.getBlockSize())) : null);
       return cipher.doFinal(data);
     } catch (GeneralSecurityException _) {
-      throw new SqlException(CryptoFunctions.FAILED, encrypts ? "encrypt error: Encryption failed" : "decrypt error: Decryption failed");
+      throw new SqlException(
+          CryptoFunctions.FAILED,
+          encrypts ? "encrypt error: Encryption failed" : "decrypt error: Decryption failed");
     }
   }
 }

@@ -1,15 +1,16 @@
 package io.massifdb.expression.crypto;
 
-import io.massifdb.expression.function.Arguments;
-import java.nio.ByteBuffer;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.FunctionRegistry;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.UUID;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static io.massifdb.expression.function.Arguments.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.Arguments;
+import io.massifdb.expression.function.FunctionRegistry;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.UUID;
 import org.apache.commons.codec.digest.DigestUtils;
+import org.jspecify.annotations.Nullable;
 
 /// The functions of `uuid-ossp`, but for `uuid_generate_v4`.
 final class UuidFunctions {
@@ -30,20 +31,29 @@ final class UuidFunctions {
     for (String name : List.of("uuid_generate_v1", "uuid_generate_v1mc")) {
       CryptoFunctions.drawing(registry, name + "() uuid", (_, site) -> timed(site.context()));
     }
-    registry.strict("uuid_generate_v3(uuid,text) uuid", (a, _) -> hashed(3, DigestUtils.md5(named(a))));
-    registry.strict("uuid_generate_v5(uuid,text) uuid", (a, _) -> hashed(5, DigestUtils.sha1(named(a))));
+    registry.strict(
+        "uuid_generate_v3(uuid,text) uuid", (a, _) -> hashed(3, DigestUtils.md5(named(a))));
+    registry.strict(
+        "uuid_generate_v5(uuid,text) uuid", (a, _) -> hashed(5, DigestUtils.sha1(named(a))));
   }
 
   /// With a random node in place of a hardware address.
   private static UUID timed(EvaluationContext context) {
     long ticks = context.clockMicros() * 10 + EPOCH_TICKS;
-    return versioned(1, (ticks << 32) | ((ticks >>> 16) & 0xffff_0000L) | (ticks >>> 48), context.randomLong() | MULTICAST);
+    return versioned(
+        1,
+        (ticks << 32) | ((ticks >>> 16) & 0xffff_0000L) | (ticks >>> 48),
+        context.randomLong() | MULTICAST);
   }
 
   private static byte[] named(@Nullable Object[] a) {
     UUID space = (UUID) Arguments.value(a, 0);
     byte[] name = text(a, 1).getBytes(UTF_8);
-    return ByteBuffer.allocate(16 + name.length).putLong(space.getMostSignificantBits()).putLong(space.getLeastSignificantBits()).put(name).array();
+    return ByteBuffer.allocate(16 + name.length)
+        .putLong(space.getMostSignificantBits())
+        .putLong(space.getLeastSignificantBits())
+        .put(name)
+        .array();
   }
 
   private static UUID hashed(int version, byte[] hash) {

@@ -1,13 +1,13 @@
 package io.massifdb.expression.extension;
 
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.type.SqlType;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
 import java.util.Set;
-import io.massifdb.expression.type.SqlType;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import io.massifdb.expression.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// An extension of PostgreSQL's whose code is built in. CREATE EXTENSION makes its names known in a
 /// database.
@@ -17,7 +17,8 @@ public enum Extension {
   CITEXT("1.6", "data type for case-insensitive character strings"),
   HSTORE("1.8", "data type for storing sets of (key, value) pairs"),
   LTREE("1.2", "data type for hierarchical tree-like structures"),
-  PG_STAT_STATEMENTS("1.10", "track planning and execution statistics of all SQL statements executed"),
+  PG_STAT_STATEMENTS(
+      "1.10", "track planning and execution statistics of all SQL statements executed"),
   PG_TRGM("1.6", "text similarity measurement and index searching based on trigrams"),
   PGCRYPTO("1.3", "cryptographic functions"),
   PLPGSQL("1.0", "PL/pgSQL procedural language"),
@@ -100,7 +101,9 @@ public enum Extension {
 
   /// By the name alone, for functions of PostgreSQL's own types.
   public static @Nullable Extension ofFunction(String name) {
-    if (name.startsWith("uuid_generate_") || name.startsWith("uuid_ns_") || name.equals("uuid_nil")) {
+    if (name.startsWith("uuid_generate_")
+        || name.startsWith("uuid_ns_")
+        || name.equals("uuid_nil")) {
       return UUID_OSSP;
     }
     if (name.equals("unaccent")) {

@@ -1,8 +1,8 @@
 package io.massifdb.expression.function;
 
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
-import io.massifdb.expression.SqlException;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserCasts;
 import java.util.List;
@@ -52,7 +52,9 @@ final class Resolutions {
     List<Function> core = all.stream().filter(it -> Extension.of(it) == null).toList();
     try {
       ResolvedFunction resolved = FunctionResolver.resolve(core, arguments);
-      return resolved != null || core.size() == all.size() ? resolved : FunctionResolver.resolve(all, arguments);
+      return resolved != null || core.size() == all.size()
+          ? resolved
+          : FunctionResolver.resolve(all, arguments);
     } catch (SqlException _) {
       // Ambiguous, as `'a' % 'b'` is without pg_trgm.
       return FunctionResolver.resolve(all, arguments);

@@ -1,26 +1,29 @@
 package io.massifdb.expression.hstore;
 
-import io.massifdb.expression.value.ArrayValue;
-import java.util.Arrays;
+import static java.nio.charset.StandardCharsets.UTF_8;
+/// Keys with values that may be NULL. The datum is PostgreSQL's binary form in UTF-8.
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.ByteReader;
 import io.massifdb.expression.codec.ByteWriter;
-import java.util.Comparator;
-import java.util.HashMap;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.text.JsonText;
+import io.massifdb.expression.text.TextEncoding;
+import io.massifdb.expression.value.ArrayValue;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import io.massifdb.expression.text.TextEncoding;
-import static java.nio.charset.StandardCharsets.UTF_8;
-/// Keys with values that may be NULL. The datum is PostgreSQL's binary form in UTF-8.
+
 final class Hstore {
   /// PostgreSQL's order: short keys first.
   private static final Comparator<String> ORDER =
       Comparator.comparing(
-          it -> it.getBytes(UTF_8), Comparator.<byte[]>comparingInt(it -> it.length).thenComparing(Arrays::compareUnsigned));
+          it -> it.getBytes(UTF_8),
+          Comparator.<byte[]>comparingInt(it -> it.length).thenComparing(Arrays::compareUnsigned));
 
   private Hstore() {}
 
@@ -35,9 +38,11 @@ final class Hstore {
   }
 
   /// Of a repeated key the first value counts.
-  static void add(Map<String, @Nullable String> pairs, @Nullable Object key, @Nullable Object value) {
+  static void add(
+      Map<String, @Nullable String> pairs, @Nullable Object key, @Nullable Object value) {
     if (!(key instanceof String name)) {
-      throw new SqlException(SqlState.NULL_VALUE_NOT_ALLOWED, "null value not allowed for hstore key");
+      throw new SqlException(
+          SqlState.NULL_VALUE_NOT_ALLOWED, "null value not allowed for hstore key");
     }
     Headroom.requireNext(pairs.size());
     if (!pairs.containsKey(name)) {
@@ -75,29 +80,34 @@ final class Hstore {
   /// @param loose whether what looks like a number or a truth value becomes one
   static String json(byte[] datum, boolean loose) {
     StringBuilder out = new StringBuilder("{");
-    of(datum).forEach((key, value) -> {
-      JsonText.quote(out.append(out.length() > 1 ? ", " : ""), key);
-      out.append(": ");
-      if (value == null || (loose && value.matches("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?"))) {
-        out.append(value);
-      } else if (loose && (value.equals("t") || value.equals("f"))) {
-        out.append(value.equals("t"));
-      } else {
-        JsonText.quote(out, value);
-      }
-    });
+    of(datum)
+        .forEach((key, value) -> {
+          JsonText.quote(out.append(out.length() > 1 ? ", " : ""), key);
+          out.append(": ");
+          if (value == null
+              || (loose && value.matches("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?"))) {
+            out.append(value);
+          } else if (loose && (value.equals("t") || value.equals("f"))) {
+            out.append(value.equals("t"));
+          } else {
+            JsonText.quote(out, value);
+          }
+        });
     return out.append('}').toString();
   }
 
   /// Of keys and values in turn, or of an array with two columns.
   static byte[] ofArray(ArrayValue array) {
     int dimensions = array.dimensions().size();
-    if (dimensions > 2 || (dimensions == 2 ? array.dimensions().get(1) != 2 : array.size() % 2 != 0)) {
+    if (dimensions > 2
+        || (dimensions == 2 ? array.dimensions().get(1) != 2 : array.size() % 2 != 0)) {
       throw new SqlException(
           SqlState.ARRAY_SUBSCRIPT_ERROR,
           dimensions > 2
               ? "wrong number of array subscripts"
-              : dimensions == 2 ? "array must have two columns" : "array must have even number of elements");
+              : dimensions == 2
+                  ? "array must have two columns"
+                  : "array must have even number of elements");
     }
     Map<String, @Nullable String> pairs = new HashMap<>();
     for (int i = 0; i < array.size(); i += 2) {

@@ -1,29 +1,30 @@
 package io.massifdb.expression.hstore;
 
-import java.util.ArrayList;
-import io.massifdb.expression.value.ArrayValue;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.function.Consumer;
-import io.massifdb.expression.function.FunctionRegistry;
-import java.util.HashMap;
-import java.util.HashSet;
-import io.massifdb.expression.text.JsonText;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.massifdb.expression.value.RecordValue;
-import io.massifdb.expression.type.RowType;
+import static io.massifdb.expression.function.Arguments.array;
+import static io.massifdb.expression.function.Arguments.bytes;
+import static io.massifdb.expression.function.Arguments.text;
+
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.text.TextParser;
-import static io.massifdb.expression.function.Arguments.text;
-import static io.massifdb.expression.function.Arguments.bytes;
-import static io.massifdb.expression.function.Arguments.array;
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.expression.value.RecordValue;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The functions and operators of `hstore`.
 public final class HstoreFunctions {
@@ -36,12 +37,16 @@ public final class HstoreFunctions {
     registerParts(registry);
     for (String suffix : List.of("", "_loose")) {
       boolean loose = !suffix.isEmpty();
-      registry.strict("hstore_to_json" + suffix + "(hstore) json", (a, _) -> Hstore.json(bytes(a, 0), loose));
-      registry.strict("hstore_to_jsonb" + suffix + "(hstore) jsonb", (a, _) -> JsonText.canonical(Hstore.json(bytes(a, 0), loose)));
+      registry.strict(
+          "hstore_to_json" + suffix + "(hstore) json", (a, _) -> Hstore.json(bytes(a, 0), loose));
+      registry.strict(
+          "hstore_to_jsonb" + suffix + "(hstore) jsonb",
+          (a, _) -> JsonText.canonical(Hstore.json(bytes(a, 0), loose)));
     }
   }
 
-  private static void both(FunctionRegistry registry, String operator, String name, String rest, Function.Scalar code) {
+  private static void both(
+      FunctionRegistry registry, String operator, String name, String rest, Function.Scalar code) {
     registry.strict(operator + rest, code);
     registry.strict(name + rest, code);
   }
@@ -54,7 +59,8 @@ public final class HstoreFunctions {
     return array(a, 1).values();
   }
 
-  private static byte[] changed(@Nullable Object[] a, Consumer<Map<String, @Nullable String>> change) {
+  private static byte[] changed(
+      @Nullable Object[] a, Consumer<Map<String, @Nullable String>> change) {
     Map<String, @Nullable String> pairs = pairs(a, 0);
     change.accept(pairs);
     return Hstore.datum(pairs);
@@ -63,9 +69,15 @@ public final class HstoreFunctions {
   private static void registerConstructors(FunctionRegistry registry) {
     registry.lax(
         "hstore(text,text) hstore",
-        (a, _) -> a[0] == null ? null : Hstore.datum(Collections.<String, @Nullable String>singletonMap(text(a, 0), (String) a[1])));
+        (a, _) ->
+            a[0] == null
+                ? null
+                : Hstore.datum(
+                    Collections.<String, @Nullable String>singletonMap(text(a, 0), (String) a[1])));
     registry.strict("hstore(text[]) hstore", (a, _) -> Hstore.ofArray(array(a, 0)));
-    registry.lax("hstore(text[],text[]) hstore", (a, _) -> a[0] == null ? null : zipped(array(a, 0), (ArrayValue) a[1]));
+    registry.lax(
+        "hstore(text[],text[]) hstore",
+        (a, _) -> a[0] == null ? null : zipped(array(a, 0), (ArrayValue) a[1]));
     registry.lax("hstore(record) hstore", (a, site) -> ofRecord((RecordValue) a[0], site));
     for (String name : List.of("#=", "populate_record")) {
       registry.lax(name + "(anyelement,hstore) anyelement", HstoreFunctions::populated);
@@ -73,7 +85,8 @@ public final class HstoreFunctions {
   }
 
   private static byte[] zipped(ArrayValue keys, @Nullable ArrayValue values) {
-    if (keys.dimensions().size() > 1 || (values != null && !values.dimensions().equals(keys.dimensions()))) {
+    if (keys.dimensions().size() > 1
+        || (values != null && !values.dimensions().equals(keys.dimensions()))) {
       throw new SqlException(SqlState.ARRAY_SUBSCRIPT_ERROR, "arrays must have same bounds");
     }
     Map<String, @Nullable String> pairs = new HashMap<>();
@@ -92,7 +105,9 @@ public final class HstoreFunctions {
       Hstore.add(
           pairs,
           row == null ? "f" + (i + 1) : row.fields().get(i).name(),
-          record == null || value == null ? null : TextFormat.format(value, record.types().get(i), site.context()));
+          record == null || value == null
+              ? null
+              : TextFormat.format(value, record.types().get(i), site.context()));
     }
     return Hstore.datum(pairs);
   }
@@ -119,28 +134,79 @@ public final class HstoreFunctions {
   }
 
   private static void registerTests(FunctionRegistry registry) {
-    both(registry, "?", "exist", "(hstore,text) bool", (a, _) -> pairs(a, 0).containsKey(text(a, 1)));
-    both(registry, "?|", "exists_any", "(hstore,text[]) bool", (a, _) -> keys(a).stream().anyMatch(pairs(a, 0)::containsKey));
     both(
-        registry, "?&", "exists_all", "(hstore,text[]) bool",
+        registry,
+        "?",
+        "exist",
+        "(hstore,text) bool",
+        (a, _) -> pairs(a, 0).containsKey(text(a, 1)));
+    both(
+        registry,
+        "?|",
+        "exists_any",
+        "(hstore,text[]) bool",
+        (a, _) -> keys(a).stream().anyMatch(pairs(a, 0)::containsKey));
+    both(
+        registry,
+        "?&",
+        "exists_all",
+        "(hstore,text[]) bool",
         (a, _) -> keys(a).stream().filter(Objects::nonNull).allMatch(pairs(a, 0)::containsKey));
-    both(registry, "@>", "hs_contains", "(hstore,hstore) bool", (a, _) -> pairs(a, 0).entrySet().containsAll(pairs(a, 1).entrySet()));
-    both(registry, "<@", "hs_contained", "(hstore,hstore) bool", (a, _) -> pairs(a, 1).entrySet().containsAll(pairs(a, 0).entrySet()));
-    both(registry, "isdefined", "defined", "(hstore,text) bool", (a, _) -> pairs(a, 0).get(text(a, 1)) != null);
+    both(
+        registry,
+        "@>",
+        "hs_contains",
+        "(hstore,hstore) bool",
+        (a, _) -> pairs(a, 0).entrySet().containsAll(pairs(a, 1).entrySet()));
+    both(
+        registry,
+        "<@",
+        "hs_contained",
+        "(hstore,hstore) bool",
+        (a, _) -> pairs(a, 1).entrySet().containsAll(pairs(a, 0).entrySet()));
+    both(
+        registry,
+        "isdefined",
+        "defined",
+        "(hstore,text) bool",
+        (a, _) -> pairs(a, 0).get(text(a, 1)) != null);
   }
 
   private static void registerChanges(FunctionRegistry registry) {
-    both(registry, "||", "hs_concat", "(hstore,hstore) hstore", (a, _) -> changed(a, it -> it.putAll(pairs(a, 1))));
-    both(registry, "-", "delete", "(hstore,text) hstore", (a, _) -> changed(a, it -> it.remove(text(a, 1))));
-    both(registry, "-", "delete", "(hstore,text[]) hstore", (a, _) -> changed(a, it -> it.keySet().removeAll(new HashSet<>(keys(a)))));
-    both(registry, "-", "delete", "(hstore,hstore) hstore", (a, _) -> changed(a, it -> it.entrySet().removeAll(pairs(a, 1).entrySet())));
-    registry.strict("slice(hstore,text[]) hstore", (a, _) -> changed(a, it -> it.keySet().retainAll(new HashSet<>(keys(a)))));
+    both(
+        registry,
+        "||",
+        "hs_concat",
+        "(hstore,hstore) hstore",
+        (a, _) -> changed(a, it -> it.putAll(pairs(a, 1))));
+    both(
+        registry,
+        "-",
+        "delete",
+        "(hstore,text) hstore",
+        (a, _) -> changed(a, it -> it.remove(text(a, 1))));
+    both(
+        registry,
+        "-",
+        "delete",
+        "(hstore,text[]) hstore",
+        (a, _) -> changed(a, it -> it.keySet().removeAll(new HashSet<>(keys(a)))));
+    both(
+        registry,
+        "-",
+        "delete",
+        "(hstore,hstore) hstore",
+        (a, _) -> changed(a, it -> it.entrySet().removeAll(pairs(a, 1).entrySet())));
+    registry.strict(
+        "slice(hstore,text[]) hstore",
+        (a, _) -> changed(a, it -> it.keySet().retainAll(new HashSet<>(keys(a)))));
     // What an assignment to a subscript calls.
     registry.lax(
         "hstore_set(hstore,text,text) hstore",
         (a, _) -> {
           if (a[1] == null) {
-            throw new SqlException(SqlState.NULL_VALUE_NOT_ALLOWED, "hstore subscript in assignment must not be null");
+            throw new SqlException(
+                SqlState.NULL_VALUE_NOT_ALLOWED, "hstore subscript in assignment must not be null");
           }
           return changed(a, it -> it.put(text(a, 1), (String) a[2]));
         });
@@ -149,38 +215,61 @@ public final class HstoreFunctions {
   private static void registerParts(FunctionRegistry registry) {
     both(registry, "->", "fetchval", "(hstore,text) text", (a, _) -> pairs(a, 0).get(text(a, 1)));
     both(
-        registry, "->", "slice_array", "(hstore,text[]) text[]",
+        registry,
+        "->",
+        "slice_array",
+        "(hstore,text[]) text[]",
         (a, _) -> {
           Map<String, @Nullable String> pairs = pairs(a, 0);
           List<@Nullable Object> values = new ArrayList<>();
           keys(a).forEach(key -> values.add(pairs.get(key)));
-          return new ArrayValue(SqlType.TEXT, values, array(a, 1).dimensions(), array(a, 1).lowerBounds());
+          return new ArrayValue(
+              SqlType.TEXT, values, array(a, 1).dimensions(), array(a, 1).lowerBounds());
         });
-    registry.strict("akeys(hstore) text[]", (a, _) -> ArrayValue.of(SqlType.TEXT, List.copyOf(pairs(a, 0).keySet())));
-    registry.strict("avals(hstore) text[]", (a, _) -> ArrayValue.of(SqlType.TEXT, new ArrayList<@Nullable Object>(pairs(a, 0).values())));
+    registry.strict(
+        "akeys(hstore) text[]",
+        (a, _) -> ArrayValue.of(SqlType.TEXT, List.copyOf(pairs(a, 0).keySet())));
+    registry.strict(
+        "avals(hstore) text[]",
+        (a, _) ->
+            ArrayValue.of(SqlType.TEXT, new ArrayList<@Nullable Object>(pairs(a, 0).values())));
     registry.rows("skeys(hstore) text", (a, _) -> pairs(a, 0).keySet().iterator());
     registry.rows("svals(hstore) text", (a, _) -> pairs(a, 0).values().iterator());
     registry.rows(
         "each(hstore) record",
         (a, _) ->
             pairs(a, 0).entrySet().stream()
-                .map(it -> new RecordValue(List.of(SqlType.TEXT, SqlType.TEXT), Arrays.asList(it.getKey(), it.getValue())))
+                .map(it ->
+                    new RecordValue(
+                        List.of(SqlType.TEXT, SqlType.TEXT),
+                        Arrays.asList(it.getKey(), it.getValue())))
                 .iterator());
-    both(registry, "%%", "hstore_to_array", "(hstore) text[]", (a, _) -> ArrayValue.of(SqlType.TEXT, inTurn(a)));
     both(
-        registry, "%#", "hstore_to_matrix", "(hstore) text[]",
+        registry,
+        "%%",
+        "hstore_to_array",
+        "(hstore) text[]",
+        (a, _) -> ArrayValue.of(SqlType.TEXT, inTurn(a)));
+    both(
+        registry,
+        "%#",
+        "hstore_to_matrix",
+        "(hstore) text[]",
         (a, _) -> {
           List<@Nullable Object> all = inTurn(a);
-          return all.isEmpty() ? ArrayValue.of(SqlType.TEXT, all) : new ArrayValue(SqlType.TEXT, all, List.of(all.size() / 2, 2), List.of(1, 1));
+          return all.isEmpty()
+              ? ArrayValue.of(SqlType.TEXT, all)
+              : new ArrayValue(SqlType.TEXT, all, List.of(all.size() / 2, 2), List.of(1, 1));
         });
   }
 
   private static List<@Nullable Object> inTurn(@Nullable Object[] a) {
     List<@Nullable Object> all = new ArrayList<>();
-    pairs(a, 0).forEach((key, value) -> {
-      all.add(key);
-      all.add(value);
-    });
+    pairs(a, 0)
+        .forEach((key, value) -> {
+          all.add(key);
+          all.add(value);
+        });
     return all;
   }
 }

@@ -1,29 +1,33 @@
 package io.massifdb.expression.hstore;
 
-import io.massifdb.expression.codec.ByteReader;
-import io.massifdb.expression.codec.ByteWriter;
-import io.massifdb.expression.type.Casts;
-import io.massifdb.expression.type.DataType;
-import io.massifdb.expression.eval.EvaluationContext;
-import java.util.HashMap;
-import io.massifdb.expression.text.JsonText;
-import java.util.Map;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.regex.Pattern;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.SqlType;
-import java.util.StringJoiner;
+import io.massifdb.expression.codec.ByteReader;
+import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.text.TextEncoding;
+import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.DataType;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 /// The text and binary forms of `hstore`, and its casts.
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 public final class HstoreType implements DataType {
   private static final String QUOTED = "\"((?:[^\"\\\\]++|\\\\.)*+)\"";
   private static final Pattern PAIR =
       Pattern.compile(
-          "\\G\\s*+(?:" + QUOTED + "|(?!\")((?:[^\\s=\\\\]++|\\\\.)++))\\s*+=>\\s*+(?:" + QUOTED
+          "\\G\\s*+(?:"
+              + QUOTED
+              + "|(?!\")((?:[^\\s=\\\\]++|\\\\.)++))\\s*+=>\\s*+(?:"
+              + QUOTED
               + "|(?!\")((?:[^\\s,\\\\]++|\\\\.)++))\\s*+(?:,|\\z)",
           Pattern.DOTALL);
   private static final Pattern ESCAPED = Pattern.compile("\\\\(.)", Pattern.DOTALL);
@@ -42,13 +46,16 @@ public final class HstoreType implements DataType {
   }
 
   private static String word(Matcher pair, int quoted) {
-    return ESCAPED.matcher(Objects.requireNonNullElse(pair.group(quoted), pair.group(quoted + 1))).replaceAll("$1");
+    return ESCAPED
+        .matcher(Objects.requireNonNullElse(pair.group(quoted), pair.group(quoted + 1)))
+        .replaceAll("$1");
   }
 
   @Override
   public String format(Object value, SqlType type, EvaluationContext context) {
     StringJoiner text = new StringJoiner(", ");
-    Hstore.of((byte[]) value).forEach((key, it) -> text.add(quoted(key) + "=>" + (it == null ? "NULL" : quoted(it))));
+    Hstore.of((byte[]) value)
+        .forEach((key, it) -> text.add(quoted(key) + "=>" + (it == null ? "NULL" : quoted(it))));
     return text.toString();
   }
 
@@ -72,7 +79,8 @@ public final class HstoreType implements DataType {
   }
 
   @Override
-  public Object convert(Object value, SqlType from, SqlType to, boolean explicit, EvaluationContext context) {
+  public Object convert(
+      Object value, SqlType from, SqlType to, boolean explicit, EvaluationContext context) {
     String json = Hstore.json((byte[]) value, false);
     return to.kind() == TypeKind.JSONB ? JsonText.canonical(json) : json;
   }

@@ -1,8 +1,8 @@
 package io.massifdb.expression.inverted;
 
 import io.massifdb.expression.hstore.HstoreTerms;
-import io.massifdb.expression.search.LexemeTerms;
 import io.massifdb.expression.ltree.LtreeTerms;
+import io.massifdb.expression.search.LexemeTerms;
 import io.massifdb.expression.trigram.TrigramTerms;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;

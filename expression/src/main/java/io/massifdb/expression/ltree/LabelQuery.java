@@ -1,13 +1,14 @@
 package io.massifdb.expression.ltree;
 
-import java.util.ArrayList;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.Limits;
-import java.util.List;
-import java.util.regex.Matcher;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 /// An `ltxtquery`: a condition on the labels of a path, wherever they stand.
+import io.massifdb.expression.collect.Each;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+
 sealed interface LabelQuery {
   record Word(LabelPattern pattern) implements LabelQuery {}
 
@@ -28,7 +29,8 @@ sealed interface LabelQuery {
     return switch (this) {
       case Word it -> Each.any(labels, it.pattern()::matches);
       case Not it -> !it.operand().matches(labels);
-      case Chain it -> Each.any(it.operands(), each -> each.matches(labels) != it.all()) != it.all();
+      case Chain it ->
+          Each.any(it.operands(), each -> each.matches(labels) != it.all()) != it.all();
     };
   }
 
@@ -36,12 +38,20 @@ sealed interface LabelQuery {
   default String text(boolean outermost) {
     return switch (this) {
       case Word it -> it.pattern().toString();
-      case Not it -> it.operand() instanceof Word ? "!" + it.operand().text(true) : "!( " + it.operand().text(true) + " )";
-      case Chain it when it.all() -> String.join(" & ", Each.map(it.operands(), each -> each.text(false)));
+      case Not it ->
+          it.operand() instanceof Word
+              ? "!" + it.operand().text(true)
+              : "!( " + it.operand().text(true) + " )";
+      case Chain it when it.all() ->
+          String.join(" & ", Each.map(it.operands(), each -> each.text(false)));
       case Chain it -> {
         int inner = it.operands().size() - 2;
         List<String> texts = Each.map(it.operands(), each -> each.text(false));
-        String text = "( ".repeat(inner) + texts.getFirst() + " | " + String.join(" ) | ", texts.subList(1, texts.size()));
+        String text =
+            "( ".repeat(inner)
+                + texts.getFirst()
+                + " | "
+                + String.join(" ) | ", texts.subList(1, texts.size()));
         yield outermost ? text : "( " + text + " )";
       }
     };

@@ -1,20 +1,21 @@
 package io.massifdb.expression.ltree;
 
-import io.massifdb.expression.function.Arguments;
-import io.massifdb.expression.value.ArrayValue;
-import java.util.function.BiPredicate;
-import java.util.Collections;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.FunctionRegistry;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import static io.massifdb.expression.function.Arguments.array;
+import static io.massifdb.expression.function.Arguments.integer;
+import static io.massifdb.expression.function.Arguments.text;
+import static io.massifdb.expression.ltree.LtreeType.labels;
+
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import static io.massifdb.expression.function.Arguments.text;
-import static io.massifdb.expression.function.Arguments.integer;
-import static io.massifdb.expression.function.Arguments.array;
-import static io.massifdb.expression.ltree.LtreeType.labels;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.Arguments;
+import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.value.ArrayValue;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// The functions and operators of `ltree`.
 public final class LtreeFunctions {
@@ -26,17 +27,33 @@ public final class LtreeFunctions {
     test(registry, "@>", "<@", "ltree", (path, other) -> isAncestor(path, (String) other));
     test(registry, "<@", "@>", "ltree", (path, other) -> isAncestor((String) other, path));
     test(registry, "~", "~", "lquery", LtreeFunctions::matches);
-    test(registry, "@", "@", "ltxtquery", (path, query) -> LabelQuery.parse((String) query).matches(labels(path)));
-    test(registry, "?", "?", "lquery[]", (path, all) -> Each.any(elements(all), it -> matches(path, it)));
+    test(
+        registry,
+        "@",
+        "@",
+        "ltxtquery",
+        (path, query) -> LabelQuery.parse((String) query).matches(labels(path)));
+    test(
+        registry,
+        "?",
+        "?",
+        "lquery[]",
+        (path, all) -> Each.any(elements(all), it -> matches(path, it)));
     for (String operands : List.of("ltree,ltree", "ltree,text", "text,ltree")) {
       registry.strict(
           "||(" + operands + ") ltree",
-          (a, _) -> LtreeType.path(text(a, 0) + (text(a, 0).isEmpty() || text(a, 1).isEmpty() ? "" : ".") + text(a, 1)));
+          (a, _) ->
+              LtreeType.path(
+                  text(a, 0)
+                      + (text(a, 0).isEmpty() || text(a, 1).isEmpty() ? "" : ".")
+                      + text(a, 1)));
     }
     registry.strict("nlevel(ltree) int4", (a, _) -> (long) labels(text(a, 0)).size());
     registry.strict("text2ltree(text) ltree", (a, _) -> LtreeType.path(text(a, 0)));
     registry.strict("ltree2text(ltree) text", (a, _) -> a[0]);
-    registry.strict("subltree(ltree,int4,int4) ltree", (a, _) -> part(labels(text(a, 0)), integer(a, 1), integer(a, 2)));
+    registry.strict(
+        "subltree(ltree,int4,int4) ltree",
+        (a, _) -> part(labels(text(a, 0)), integer(a, 1), integer(a, 2)));
     for (String more : List.of("", ",int4")) {
       registry.strict("subpath(ltree,int4" + more + ") ltree", (a, _) -> subpath(a));
       registry.strict("index(ltree,ltree" + more + ") int4", (a, _) -> index(a));
@@ -45,26 +62,39 @@ public final class LtreeFunctions {
     for (int count = 2; count <= ANCESTOR_ARGUMENTS_MAX; count++) {
       registry.strict(
           "lca(ltree" + ",ltree".repeat(count - 1) + ") ltree",
-          (a, _) -> commonAncestor(IntStream.range(0, a.length).mapToObj(i -> text(a, i)).toList()));
+          (a, _) ->
+              commonAncestor(IntStream.range(0, a.length).mapToObj(i -> text(a, i)).toList()));
     }
   }
 
   /// Registers a test of a path in both directions, for arrays of paths too, and the operator that
   /// gives an array's first path that passes it.
-  private static void test(FunctionRegistry registry, String symbol, String mirrored, String operand, BiPredicate<String, Object> test) {
+  private static void test(
+      FunctionRegistry registry,
+      String symbol,
+      String mirrored,
+      String operand,
+      BiPredicate<String, Object> test) {
     for (String paths : List.of("ltree", "ltree[]")) {
-      registry.strict(symbol + "(" + paths + "," + operand + ") bool", (a, _) -> first(a, 0, test) != null);
+      registry.strict(
+          symbol + "(" + paths + "," + operand + ") bool", (a, _) -> first(a, 0, test) != null);
       if (!paths.equals(operand)) {
-        registry.strict(mirrored + "(" + operand + "," + paths + ") bool", (a, _) -> first(a, 1, test) != null);
+        registry.strict(
+            mirrored + "(" + operand + "," + paths + ") bool", (a, _) -> first(a, 1, test) != null);
       }
     }
     if (!symbol.equals("?")) {
-      registry.strict("?" + symbol + "(ltree[]," + operand + ") ltree", (a, _) -> first(a, 0, test));
+      registry.strict(
+          "?" + symbol + "(ltree[]," + operand + ") ltree", (a, _) -> first(a, 0, test));
     }
   }
 
-  private static @Nullable String first(@Nullable Object[] a, int paths, BiPredicate<String, Object> test) {
-    return elements(Arguments.value(a, paths)).stream().filter(it -> test.test(it, Arguments.value(a, 1 - paths))).findFirst().orElse(null);
+  private static @Nullable String first(
+      @Nullable Object[] a, int paths, BiPredicate<String, Object> test) {
+    return elements(Arguments.value(a, paths)).stream()
+        .filter(it -> test.test(it, Arguments.value(a, 1 - paths)))
+        .findFirst()
+        .orElse(null);
   }
 
   /// Of an array; anything else is its one element.
@@ -108,7 +138,10 @@ public final class LtreeFunctions {
     List<String> labels = labels(text(a, 0));
     long offset = a.length > 2 ? integer(a, 2) : 0;
     int from = Math.clamp(offset < 0 ? labels.size() + offset : offset, 0, labels.size());
-    int found = text(a, 1).isEmpty() ? -1 : Collections.indexOfSubList(labels.subList(from, labels.size()), labels(text(a, 1)));
+    int found =
+        text(a, 1).isEmpty()
+            ? -1
+            : Collections.indexOfSubList(labels.subList(from, labels.size()), labels(text(a, 1)));
     return found < 0 ? -1 : from + found;
   }
 
@@ -122,7 +155,8 @@ public final class LtreeFunctions {
     for (String path : paths) {
       List<String> labels = labels(path);
       int same = 0;
-      while (same < Math.min(shared, labels.size() - 1) && labels.get(same).equals(first.get(same))) {
+      while (same < Math.min(shared, labels.size() - 1)
+          && labels.get(same).equals(first.get(same))) {
         same++;
       }
       shared = same;

@@ -1,19 +1,21 @@
 package io.massifdb.expression.ltree;
 
-import java.util.ArrayList;
-import java.util.function.Consumer;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.eval.EvaluationContext;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.massifdb.expression.inverted.OperatorClass;
-import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.inverted.TermQuery;
-import io.massifdb.expression.inverted.TermScheme;
-import io.massifdb.expression.type.TypeKind;
 import static java.nio.charset.StandardCharsets.UTF_8;
 /// Indexes paths by two kinds of terms: `p` and the labels, each with a dot behind it, so that a
 /// subtree is a prefix; and `l` and one label.
+
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.inverted.OperatorClass;
+import io.massifdb.expression.inverted.TermQuery;
+import io.massifdb.expression.inverted.TermScheme;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
 public final class LtreeTerms implements TermScheme {
   /// A path with more has too many ancestors to look each up.
   private static final int ANCESTORS_MAX = 256;
@@ -22,10 +24,22 @@ public final class LtreeTerms implements TermScheme {
 
   public static List<OperatorClass> classes() {
     return List.of(
-        new OperatorClass("gist_ltree_ops", "gist", true, "ltree", "ltree", it -> it.kind() == TypeKind.LTREE, new LtreeTerms()),
         new OperatorClass(
-            "gist__ltree_ops", "gist", true, "ltree", "_ltree",
-            it -> it.isArray() && it.elementType().kind() == TypeKind.LTREE, new LtreeTerms()));
+            "gist_ltree_ops",
+            "gist",
+            true,
+            "ltree",
+            "ltree",
+            it -> it.kind() == TypeKind.LTREE,
+            new LtreeTerms()),
+        new OperatorClass(
+            "gist__ltree_ops",
+            "gist",
+            true,
+            "ltree",
+            "_ltree",
+            it -> it.isArray() && it.elementType().kind() == TypeKind.LTREE,
+            new LtreeTerms()));
   }
 
   private static byte[] path(List<String> labels) {
@@ -54,7 +68,8 @@ public final class LtreeTerms implements TermScheme {
       return query(LabelQuery.parse((String) operand));
     }
     if (operator.operand().kind() != TypeKind.LTREE) {
-      return TermQuery.or(Each.map(LtreeFunctions.elements(operand), it -> query(PathPattern.parse(it))));
+      return TermQuery.or(
+          Each.map(LtreeFunctions.elements(operand), it -> query(PathPattern.parse(it))));
     }
     List<String> labels = LtreeType.labels((String) operand);
     return switch (operator.nameWithColumnFirst()) {
@@ -63,7 +78,10 @@ public final class LtreeTerms implements TermScheme {
       default ->
           labels.size() > ANCESTORS_MAX
               ? TermQuery.ALL
-              : TermQuery.or(IntStream.rangeClosed(0, labels.size()).mapToObj(i -> TermQuery.term(path(labels.subList(0, i)))).toList());
+              : TermQuery.or(
+                  IntStream.rangeClosed(0, labels.size())
+                      .mapToObj(i -> TermQuery.term(path(labels.subList(0, i))))
+                      .toList());
     };
   }
 
@@ -74,7 +92,11 @@ public final class LtreeTerms implements TermScheme {
     for (PathPattern.Level level : pattern.levels()) {
       List<LabelPattern> variants = level.variants();
       boolean needed = !level.negated() && level.least() > 0 && !variants.isEmpty();
-      leading &= needed && level.most() == 1 && variants.size() == 1 && variants.getFirst().toString().equals(variants.getFirst().name());
+      leading &=
+          needed
+              && level.most() == 1
+              && variants.size() == 1
+              && variants.getFirst().toString().equals(variants.getFirst().name());
       if (leading) {
         fixed.add(variants.getFirst().name());
       } else if (needed) {
@@ -87,14 +109,18 @@ public final class LtreeTerms implements TermScheme {
 
   private static TermQuery query(LabelPattern label) {
     byte[] term = ("l" + label.name()).getBytes(UTF_8);
-    return label.anyCase() || label.byWords() ? TermQuery.ALL : label.prefix() ? TermQuery.prefix(term) : TermQuery.term(term);
+    return label.anyCase() || label.byWords()
+        ? TermQuery.ALL
+        : label.prefix() ? TermQuery.prefix(term) : TermQuery.term(term);
   }
 
   private static TermQuery query(LabelQuery query) {
     return switch (query) {
       case LabelQuery.Word it -> query(it.pattern());
       case LabelQuery.Not _ -> TermQuery.ALL;
-      case LabelQuery.Chain it -> TermQuery.atLeast(it.all() ? it.operands().size() : 1, Each.map(it.operands(), LtreeTerms::query));
+      case LabelQuery.Chain it ->
+          TermQuery.atLeast(
+              it.all() ? it.operands().size() : 1, Each.map(it.operands(), LtreeTerms::query));
     };
   }
 }

@@ -1,18 +1,19 @@
 package io.massifdb.expression.ltree;
 
-import io.massifdb.expression.codec.ByteReader;
-import io.massifdb.expression.codec.ByteWriter;
-import io.massifdb.expression.type.DataType;
-import io.massifdb.expression.eval.EvaluationContext;
-import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.codec.ByteReader;
+import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.TextEncoding;
+import io.massifdb.expression.type.DataType;
+import io.massifdb.expression.type.SqlType;
+import java.util.List;
 import java.util.function.UnaryOperator;
 /// The text and binary forms of `ltree`, `lquery` and `ltxtquery`.
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 public final class LtreeType implements DataType {
   private static final Pattern LABEL = Pattern.compile(LabelPattern.LABEL);
   private static final int BINARY_VERSION = 1;
@@ -45,7 +46,8 @@ public final class LtreeType implements DataType {
     List<String> labels = labels(text);
     if (labels.size() > PathPattern.LEVELS_MAX) {
       throw new SqlException(
-          SqlState.PROGRAM_LIMIT_EXCEEDED, "number of ltree labels (" + labels.size() + ") exceeds the maximum allowed (65535)");
+          SqlState.PROGRAM_LIMIT_EXCEEDED,
+          "number of ltree labels (" + labels.size() + ") exceeds the maximum allowed (65535)");
     }
     int start = 0;
     for (String label : labels) {
@@ -54,7 +56,8 @@ public final class LtreeType implements DataType {
       if (valid == 0 || valid < label.length()) {
         int at = start + valid;
         throw new SqlException(
-            SqlState.SYNTAX_ERROR, "ltree syntax error" + (at < text.length() ? " at character " + (at + 1) : ""));
+            SqlState.SYNTAX_ERROR,
+            "ltree syntax error" + (at < text.length() ? " at character " + (at + 1) : ""));
       }
       start += label.length() + 1;
     }
@@ -85,7 +88,8 @@ public final class LtreeType implements DataType {
   @Override
   public Object receive(ByteReader in, SqlType type, TextEncoding encoding) {
     if (in.readByte() != BINARY_VERSION) {
-      throw new SqlException(SqlState.INVALID_BINARY_REPRESENTATION, "unsupported ltree version number");
+      throw new SqlException(
+          SqlState.INVALID_BINARY_REPRESENTATION, "unsupported ltree version number");
     }
     return canonical.apply(encoding.decode(in.readBytes(in.remaining())));
   }

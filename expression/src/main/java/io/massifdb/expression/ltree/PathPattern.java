@@ -1,17 +1,19 @@
 package io.massifdb.expression.ltree;
 
-import java.util.BitSet;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.admission.Work;
+/// An `lquery`: each level takes a number of labels.
+import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import io.massifdb.kvapi.admission.Work;
-/// An `lquery`: each level takes a number of labels.
+
 record PathPattern(List<Level> levels) {
   static final int LEVELS_MAX = 65_535;
-  private static final Pattern LEVEL = Pattern.compile("(?:\\*|(!?)([^{*][^{]*+))(?:\\{(?!})([0-9]{0,9})(,?)([0-9]{0,9})})?");
+  private static final Pattern LEVEL =
+      Pattern.compile("(?:\\*|(!?)([^{*][^{]*+))(?:\\{(?!})([0-9]{0,9})(,?)([0-9]{0,9})})?");
 
   /// @param variants empty for `*`
   /// @param counted whether the numbers were written
@@ -22,10 +24,15 @@ record PathPattern(List<Level> levels) {
 
     @Override
     public String toString() {
-      String range = least == most ? "" + least : (least == 0 ? "" : least) + "," + (most == LEVELS_MAX ? "" : most);
+      String range =
+          least == most
+              ? "" + least
+              : (least == 0 ? "" : least) + "," + (most == LEVELS_MAX ? "" : most);
       return variants.isEmpty()
           ? "*" + (range.equals(",") ? "" : "{" + range + "}")
-          : (negated ? "!" : "") + String.join("|", Each.map(variants, LabelPattern::toString)) + (counted ? "{" + range + "}" : "");
+          : (negated ? "!" : "")
+              + String.join("|", Each.map(variants, LabelPattern::toString))
+              + (counted ? "{" + range + "}" : "");
     }
   }
 
@@ -37,13 +44,20 @@ record PathPattern(List<Level> levels) {
     Matcher it = matched(LEVEL, text);
     boolean star = it.group(2) == null;
     List<LabelPattern> variants =
-        star ? List.of() : Each.map(List.of(it.group(2).split("\\|", -1)), each -> LabelPattern.of(matched(LabelPattern.WITH_FLAGS, each)));
+        star
+            ? List.of()
+            : Each.map(
+                List.of(it.group(2).split("\\|", -1)),
+                each -> LabelPattern.of(matched(LabelPattern.WITH_FLAGS, each)));
     boolean negated = "!".equals(it.group(1));
     if (it.group(3) == null) {
       return new Level(variants, negated, star ? 0 : 1, star ? LEVELS_MAX : 1, false);
     }
     int least = it.group(3).isEmpty() ? 0 : Integer.parseInt(it.group(3));
-    int most = it.group(4).isEmpty() ? least : it.group(5).isEmpty() ? LEVELS_MAX : Integer.parseInt(it.group(5));
+    int most =
+        it.group(4).isEmpty()
+            ? least
+            : it.group(5).isEmpty() ? LEVELS_MAX : Integer.parseInt(it.group(5));
     if (Math.max(least, most) > LEVELS_MAX) {
       throw new SqlException(SqlState.PROGRAM_LIMIT_EXCEEDED, "lquery syntax error");
     }

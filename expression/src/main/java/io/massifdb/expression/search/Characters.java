@@ -3,8 +3,10 @@ package io.massifdb.expression.search;
 import io.massifdb.expression.memory.Headroom;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+
 /// A text as code points with the classes that the parser of documents asks for. Beyond the end
 /// stands 0, which no text holds.
+
 final class Characters {
   private final int[] points;
 
@@ -52,7 +54,9 @@ final class Characters {
   /// Letters, and the marks that may follow them.
   boolean continuesWord(int index) {
     int type = Character.getType(at(index));
-    return isLetter(index) || type == Character.NON_SPACING_MARK || type == Character.ENCLOSING_MARK;
+    return isLetter(index)
+        || type == Character.NON_SPACING_MARK
+        || type == Character.ENCLOSING_MARK;
   }
 
   boolean isSpace(int index) {

@@ -1,13 +1,14 @@
 package io.massifdb.expression.search;
 
-import java.util.ArrayList;
-import java.util.function.Consumer;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.massifdb.expression.search.TsQuery.Operator;
 import io.massifdb.expression.search.TsQuery.Term;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// A text search configuration: the dictionaries that are asked for each kind of token.
 public record Configuration(long oid, String name, Map<TokenKind, List<Dictionary>> mapping) {
@@ -24,7 +25,8 @@ public record Configuration(long oid, String name, Map<TokenKind, List<Dictionar
   /// Null for a token that is passed over.
   @Nullable Analysis analyze(DocumentParser.Token token) {
     String text = token.text();
-    if (text.length() > TsVector.WORD_BYTES_MAX / 3 && text.getBytes(UTF_8).length > TsVector.WORD_BYTES_MAX) {
+    if (text.length() > TsVector.WORD_BYTES_MAX / 3
+        && text.getBytes(UTF_8).length > TsVector.WORD_BYTES_MAX) {
       return null;
     }
     for (Dictionary dictionary : dictionaries(token.kind())) {
@@ -40,12 +42,14 @@ public record Configuration(long oid, String name, Map<TokenKind, List<Dictionar
 
   /// Hands on one lexeme for each position.
   private void lexemes(String text, Consumer<String> lexemes) {
-    DocumentParser.parse(text, token -> {
-      Analysis analysis = analyze(token);
-      if (analysis != null) {
-        lexemes.accept(analysis.lexeme());
-      }
-    });
+    DocumentParser.parse(
+        text,
+        token -> {
+          Analysis analysis = analyze(token);
+          if (analysis != null) {
+            lexemes.accept(analysis.lexeme());
+          }
+        });
   }
 
   /// Of texts with a position between them, so that no phrase spans two.
@@ -54,13 +58,15 @@ public record Configuration(long oid, String name, Map<TokenKind, List<Dictionar
     int[] place = {0};
     for (String text : texts) {
       boolean[] any = {false};
-      lexemes(text, lexeme -> {
-        place[0]++;
-        if (!lexeme.isEmpty()) {
-          vector.add(lexeme, List.of(new TsVector.Position(place[0], 0)));
-          any[0] = true;
-        }
-      });
+      lexemes(
+          text,
+          lexeme -> {
+            place[0]++;
+            if (!lexeme.isEmpty()) {
+              vector.add(lexeme, List.of(new TsVector.Position(place[0], 0)));
+              any[0] = true;
+            }
+          });
       place[0] += any[0] ? 1 : 0;
     }
     return vector.build();
@@ -75,7 +81,9 @@ public record Configuration(long oid, String name, Map<TokenKind, List<Dictionar
     for (String lexeme : lexemes) {
       distance = operator == Operator.PHRASE ? Math.min(distance + 1, TsQuery.DISTANCE_MAX) : 0;
       if (!lexeme.isEmpty()) {
-        query = TsQuery.join(operator, query, new Term(lexeme, written.weights(), written.prefix()), distance);
+        query =
+            TsQuery.join(
+                operator, query, new Term(lexeme, written.weights(), written.prefix()), distance);
         distance = 0;
       }
     }

@@ -1,22 +1,23 @@
 package io.massifdb.expression.search;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
-import io.massifdb.expression.eval.EvaluationContext;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.text.TextParser;
-import io.massifdb.expression.type.TypeKind;
-import static java.util.Objects.requireNonNull;
+import org.jspecify.annotations.Nullable;
 import org.tartarus.snowball.SnowballStemmer;
 
 /// The built-in configurations and dictionaries, under the oids that PostgreSQL 15 gives them.
@@ -56,7 +57,8 @@ public final class Configurations {
     Map<TokenKind, List<Dictionary>> mapping = new EnumMap<>(TokenKind.class);
     for (TokenKind kind : TokenKind.values()) {
       if (kind.isIndexed()) {
-        Dictionary dictionary = kind.alias().contains("ascii") ? asciiWords : kind.isOfLetters() ? words : SIMPLE;
+        Dictionary dictionary =
+            kind.alias().contains("ascii") ? asciiWords : kind.isOfLetters() ? words : SIMPLE;
         mapping.put(kind, List.of(dictionary));
       }
     }
@@ -114,7 +116,8 @@ public final class Configurations {
   public static boolean needsCatalog(Expression.Call call) {
     return !call.arguments().isEmpty()
         && call.arguments().getFirst().type().kind() == TypeKind.REGCONFIG
-        && !(call.arguments().getFirst() instanceof Expression.Constant(Long oid, _) && ALL.containsKey(oid));
+        && !(call.arguments().getFirst() instanceof Expression.Constant(Long oid, _)
+            && ALL.containsKey(oid));
   }
 
   public static @Nullable Dictionary dictionary(String name) {

@@ -1,23 +1,24 @@
 package io.massifdb.expression.search;
 
-import java.util.ArrayList;
-import io.massifdb.expression.value.ArrayValue;
-import java.util.Arrays;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.FunctionRegistry;
-import java.util.Iterator;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.massifdb.expression.value.RecordValue;
+import static io.massifdb.expression.function.Arguments.integer;
+import static io.massifdb.expression.function.Arguments.text;
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.SqlType;
-import java.util.stream.Stream;
-import io.massifdb.expression.type.TypeKind;
-import static java.util.Objects.requireNonNull;
-import static io.massifdb.expression.function.Arguments.text;
-import static io.massifdb.expression.function.Arguments.integer;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.Function.Flag;
+import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.expression.value.RecordValue;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The functions that show what the parser and the dictionaries make of a text.
 final class DebugFunctions {
@@ -33,7 +34,10 @@ final class DebugFunctions {
           (a, _) -> {
             requireParser(a[0]);
             return Stream.of(TokenKind.values())
-                .map(it -> new RecordValue(List.of(SqlType.INT4, TEXT, TEXT), List.of(it.number(), it.alias(), it.description())))
+                .map(it ->
+                    new RecordValue(
+                        List.of(SqlType.INT4, TEXT, TEXT),
+                        List.of(it.number(), it.alias(), it.description())))
                 .iterator();
           });
       registry.rows(
@@ -41,7 +45,9 @@ final class DebugFunctions {
           (a, _) -> {
             requireParser(a[0]);
             return DocumentParser.parse(text(a, 1)).stream()
-                .map(it -> new RecordValue(List.of(SqlType.INT4, TEXT), List.of(it.kind().number(), it.text())))
+                .map(it ->
+                    new RecordValue(
+                        List.of(SqlType.INT4, TEXT), List.of(it.kind().number(), it.text())))
                 .iterator();
           });
     }
@@ -52,16 +58,21 @@ final class DebugFunctions {
           return lexeme == null ? null : lexemes(lexeme);
         });
     registry
-        .rows("ts_debug(regconfig,text) record", (a, site) -> debug(Configurations.of(integer(a, 0), site.context()), text(a, 1)))
+        .rows(
+            "ts_debug(regconfig,text) record",
+            (a, site) -> debug(Configurations.of(integer(a, 0), site.context()), text(a, 1)))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     registry
-        .rows("ts_debug(text) record", (a, site) -> debug(Configurations.current(site.context()), text(a, 0)))
+        .rows(
+            "ts_debug(text) record",
+            (a, site) -> debug(Configurations.current(site.context()), text(a, 0)))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
   }
 
   private static void requireParser(@Nullable Object parser) {
     if (!Arrays.asList(PARSER_OID, "default", "pg_catalog.default").contains(parser)) {
-      throw new SqlException(SqlState.UNDEFINED_OBJECT, "text search parser \"" + parser + "\" does not exist");
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT, "text search parser \"" + parser + "\" does not exist");
     }
   }
 
@@ -71,11 +82,13 @@ final class DebugFunctions {
 
   private static Iterator<RecordValue> debug(Configuration configuration, String text) {
     SqlType dictionary = SqlType.of(TypeKind.REGDICTIONARY);
-    List<SqlType> types = List.of(TEXT, TEXT, TEXT, SqlType.array(dictionary), dictionary, SqlType.array(TEXT));
+    List<SqlType> types =
+        List.of(TEXT, TEXT, TEXT, SqlType.array(dictionary), dictionary, SqlType.array(TEXT));
     List<RecordValue> rows = new ArrayList<>();
     for (DocumentParser.Token token : DocumentParser.parse(text)) {
       List<Dictionary> asked = configuration.dictionaries(token.kind());
-      Dictionary first = asked.stream().filter(it -> it.lexize(token.text()) != null).findFirst().orElse(null);
+      Dictionary first =
+          asked.stream().filter(it -> it.lexize(token.text()) != null).findFirst().orElse(null);
       rows.add(
           new RecordValue(
               types,

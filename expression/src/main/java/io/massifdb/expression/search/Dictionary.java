@@ -1,8 +1,9 @@
 package io.massifdb.expression.search;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.tartarus.snowball.SnowballStemmer;
 
 /// Turns a token into a lexeme.

@@ -1,14 +1,15 @@
 package io.massifdb.expression.search;
 
-import java.util.ArrayList;
-import java.util.function.Consumer;
 import io.massifdb.expression.memory.Headroom;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Locale;
 import io.massifdb.kvapi.admission.Work;
 /// Cuts a text into the tokens of PostgreSQL's default parser. Where several kinds fit, a host or
 /// an address goes before a file name, and that before a word or a number.
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
 final class DocumentParser {
   record Token(TokenKind kind, String text) {}
 
@@ -39,10 +40,12 @@ final class DocumentParser {
 
   static List<Token> parse(String text) {
     List<Token> all = new ArrayList<>();
-    parse(text, token -> {
-      Headroom.requireNext(all.size());
-      all.add(token);
-    });
+    parse(
+        text,
+        token -> {
+          Headroom.requireNext(all.size());
+          all.add(token);
+        });
     return all;
   }
 
@@ -66,7 +69,9 @@ final class DocumentParser {
     } else if (text.isDigit(start)) {
       number();
     } else if (!symbol()) {
-      emit(TokenKind.BLANK, text.skip(start + 1, i -> !text.isAlphanumeric(i) && !text.is(i, "<-+&/")));
+      emit(
+          TokenKind.BLANK,
+          text.skip(start + 1, i -> !text.isAlphanumeric(i) && !text.is(i, "<-+&/")));
     }
   }
 
@@ -85,7 +90,8 @@ final class DocumentParser {
 
   private boolean symbol() {
     return switch (text.at(start)) {
-      case '-', '+' -> text.isDigit(start + 1) && decimal(text.skipDigits(start + 1), TokenKind.INT);
+      case '-', '+' ->
+          text.isDigit(start + 1) && decimal(text.skipDigits(start + 1), TokenKind.INT);
       case '&' -> emit(TokenKind.ENTITY, Markup.entity(text, start));
       case '~', '/', '.' -> emit(TokenKind.FILE, Markup.file(text, start, false));
       default -> false;
@@ -145,7 +151,9 @@ final class DocumentParser {
       end = text.skipDigits(end + 1);
     }
     if (dots > 1) {
-      return whole == TokenKind.INT ? emit(TokenKind.BLANK, start + 1) : emit(TokenKind.VERSION, end);
+      return whole == TokenKind.INT
+          ? emit(TokenKind.BLANK, start + 1)
+          : emit(TokenKind.VERSION, end);
     }
     return emit(TokenKind.SFLOAT, exponent(end)) || emit(dots == 0 ? whole : TokenKind.FLOAT, end);
   }
@@ -172,7 +180,9 @@ final class DocumentParser {
     tokens.accept(new Token(whole, text.between(start, end)));
     while (start < end) {
       int part = partEnd(start);
-      emit(kind(part, TokenKind.HWORD_ASCIIPART, TokenKind.HWORD_PART, TokenKind.HWORD_NUMPART), part);
+      emit(
+          kind(part, TokenKind.HWORD_ASCIIPART, TokenKind.HWORD_PART, TokenKind.HWORD_NUMPART),
+          part);
       if (text.is(start, "-") && text.isAlphanumeric(start + 1)) {
         emit(TokenKind.BLANK, start + 1);
       }
@@ -189,7 +199,9 @@ final class DocumentParser {
 
   /// Where the labels end that go on from here.
   private int labelsEnd(int from) {
-    return text.skip(from, i -> text.isAsciiAlphanumeric(i) || (text.is(i, ".-_") && text.isAsciiAlphanumeric(i + 1)));
+    return text.skip(
+        from,
+        i -> text.isAsciiAlphanumeric(i) || (text.is(i, ".-_") && text.isAsciiAlphanumeric(i + 1)));
   }
 
   /// A host ends with the last label of two or more letters behind a dot, or with its port.
@@ -224,7 +236,8 @@ final class DocumentParser {
     }
     int pathEnd =
         text.is(end, "/")
-            ? text.skip(end, i -> text.at(i) > ' ' && text.at(i) < 127 && !text.is(i, "\"<>\\^`{|}"))
+            ? text.skip(
+                end, i -> text.at(i) > ' ' && text.at(i) < 127 && !text.is(i, "\"<>\\^`{|}"))
             : end;
     if (pathEnd <= end + 1) {
       return emit(TokenKind.HOST, end);

@@ -1,19 +1,21 @@
 package io.massifdb.expression.search;
 
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.memory.Headroom;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import io.massifdb.kvapi.admission.Work;
 import static java.nio.charset.StandardCharsets.UTF_8;
 /// `ts_headline`: chooses the stretches of a document that show the query best, and marks the
 /// query's words in them.
+
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.memory.Headroom;
+import io.massifdb.kvapi.admission.Work;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 final class Headline {
   /// @param hit whether the query has its lexeme
   private record Piece(TokenKind kind, String text, String lexeme, int place, boolean hit) {
@@ -32,9 +34,11 @@ final class Headline {
 
   /// How many words and hits stand before each piece.
   private final int[] wordsBefore;
+
   private final int[] hitsBefore;
 
-  private Headline(Configuration configuration, String text, TsQuery query, HeadlineOptions options) {
+  private Headline(
+      Configuration configuration, String text, TsQuery query, HeadlineOptions options) {
     this.query = query;
     this.options = options;
     List<TsQuery.Term> terms = query.terms();
@@ -46,7 +50,9 @@ final class Headline {
       Configuration.Analysis analysis = configuration.analyze(token);
       String lexeme = analysis == null ? "" : analysis.lexeme();
       place += analysis == null ? 0 : 1;
-      Piece piece = new Piece(token.kind(), token.text(), lexeme, place, Each.any(terms, it -> it.covers(lexeme)));
+      Piece piece =
+          new Piece(
+              token.kind(), token.text(), lexeme, place, Each.any(terms, it -> it.covers(lexeme)));
       int at = pieces.size();
       wordsBefore[at + 1] = wordsBefore[at] + (piece.isWord() ? 1 : 0);
       hitsBefore[at + 1] = hitsBefore[at] + (piece.hit() ? 1 : 0);
@@ -54,7 +60,8 @@ final class Headline {
     }
   }
 
-  static String of(Configuration configuration, String text, TsQuery query, HeadlineOptions options) {
+  static String of(
+      Configuration configuration, String text, TsQuery query, HeadlineOptions options) {
     Headline headline = new Headline(configuration, text, query, options);
     if (options.fragments() != 0) {
       headline.chooseFragments();
@@ -64,7 +71,9 @@ final class Headline {
       headline.chooseOne();
     }
     if (headline.shown.isEmpty()) {
-      for (int i = 0; i < headline.pieces.size() && headline.wordsBefore[i] < options.wordsMin(); i++) {
+      for (int i = 0;
+          i < headline.pieces.size() && headline.wordsBefore[i] < options.wordsMin();
+          i++) {
         headline.shown.set(i);
       }
     }
@@ -121,7 +130,10 @@ final class Headline {
     for (Stretch cover : covers()) {
       Stretch it = fitted(cover);
       // The whole cover counts most, then the hits, then a good end.
-      long score = (it.last() >= cover.last() ? 1L << 40 : 0) + 2L * hits(it) + (isPoorEnd(it.last()) ? 0 : 1);
+      long score =
+          (it.last() >= cover.last() ? 1L << 40 : 0)
+              + 2L * hits(it)
+              + (isPoorEnd(it.last()) ? 0 : 1);
       if (score > bestScore) {
         best = it;
         bestScore = score;
@@ -142,7 +154,9 @@ final class Headline {
     if (words(first, last) >= options.wordsMax()) {
       int dropped = 0;
       int count = words(first, last);
-      for (int i = Math.min(last + 1, cover.last()); count - dropped > options.wordsMin() && isPoorEnd(i); i--) {
+      for (int i = Math.min(last + 1, cover.last());
+          count - dropped > options.wordsMin() && isPoorEnd(i);
+          i--) {
         dropped += words(i, i);
         last = i - 1;
       }
@@ -167,15 +181,19 @@ final class Headline {
   private void chooseFragments() {
     List<Stretch> candidates = new ArrayList<>();
     for (Stretch cover : covers()) {
-      for (int first = cover.first(); first <= cover.last(); first = candidates.getLast().last() + 1) {
+      for (int first = cover.first();
+          first <= cover.last();
+          first = candidates.getLast().last() + 1) {
         candidates.add(fragment(first, cover.last()));
       }
     }
     candidates.sort(
-        Comparator.comparingInt((Stretch it) -> -hits(it)).thenComparingInt(it -> words(it.first(), it.last())));
+        Comparator.comparingInt((Stretch it) -> -hits(it))
+            .thenComparingInt(it -> words(it.first(), it.last())));
     int chosen = 0;
     for (Stretch candidate : candidates) {
-      if (chosen < options.fragments() && shown.get(candidate.first(), candidate.last() + 1).isEmpty()) {
+      if (chosen < options.fragments()
+          && shown.get(candidate.first(), candidate.last() + 1).isEmpty()) {
         show(candidate);
         chosen++;
       }
@@ -209,7 +227,9 @@ final class Headline {
       first++;
     }
     int last = core.last();
-    while (last + 1 < pieces.size() && words(first, last) < options.wordsMax() && !shown.get(last + 1)) {
+    while (last + 1 < pieces.size()
+        && words(first, last) < options.wordsMax()
+        && !shown.get(last + 1)) {
       last++;
     }
     while (last > core.last() && isPoorEnd(last)) {

@@ -1,16 +1,17 @@
 package io.massifdb.expression.search;
 
-import io.massifdb.expression.eval.EvaluationContext;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.Objects;
-import java.util.regex.Pattern;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.type.SqlType;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 /// The last argument of `ts_headline`.
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 record HeadlineOptions(
     String start,
     String stop,
@@ -35,7 +36,8 @@ record HeadlineOptions(
               : it.group(3) != null ? it.group(3).replace("''", "'") : it.group(4));
     }
     if (!text.substring(end).matches("[\\s,]*")) {
-      throw new SqlException(SqlState.SYNTAX_ERROR, "invalid parameter list format: \"" + text + "\"");
+      throw new SqlException(
+          SqlState.SYNTAX_ERROR, "invalid parameter list format: \"" + text + "\"");
     }
     HeadlineOptions options =
         new HeadlineOptions(
@@ -47,7 +49,9 @@ record HeadlineOptions(
             number(take(given, "ShortWord", "3")),
             number(take(given, "MaxFragments", "0")),
             take(given, "HighlightAll", "").matches("(?i)1|on|t|true|y|yes"));
-    given.keySet().forEach(name -> require(false, "unrecognized headline parameter: \"" + name + "\""));
+    given
+        .keySet()
+        .forEach(name -> require(false, "unrecognized headline parameter: \"" + name + "\""));
     if (!options.all) {
       require(options.wordsMin < options.wordsMax, "MinWords should be less than MaxWords");
       require(options.wordsMin > 0, "MinWords should be positive");

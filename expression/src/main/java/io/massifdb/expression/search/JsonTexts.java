@@ -1,22 +1,24 @@
 package io.massifdb.expression.search;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.JsonText;
 import java.util.ArrayList;
 import java.util.HashSet;
-import io.massifdb.expression.text.JsonText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.Set;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import java.util.function.UnaryOperator;
 /// The texts in a JSON document, for searching and for headlines.
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 final class JsonTexts {
   private static final Set<String> KINDS = Set.of("string", "numeric", "boolean", "key", "all");
   private static final Pattern TOKEN =
-      Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\")(\\s*+:)?|(true|false)|(-?[0-9][0-9.eE+-]*+)|\\s++");
+      Pattern.compile(
+          "(\"(?:[^\"\\\\]++|\\\\.)*+\")(\\s*+:)?|(true|false)|(-?[0-9][0-9.eE+-]*+)|\\s++");
 
   private JsonTexts() {}
 
@@ -48,7 +50,8 @@ final class JsonTexts {
     for (Matcher it = TOKEN.matcher(json); it.find(); ) {
       if (it.group(1) != null && kinds.contains(it.group(2) != null ? "key" : "string")) {
         texts.add((String) JsonText.parse(it.group(1)));
-      } else if ((it.group(3) != null && kinds.contains("boolean")) || (it.group(4) != null && kinds.contains("numeric"))) {
+      } else if ((it.group(3) != null && kinds.contains("boolean"))
+          || (it.group(4) != null && kinds.contains("numeric"))) {
         texts.add(it.group());
       }
     }

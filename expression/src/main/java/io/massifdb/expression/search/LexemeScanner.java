@@ -1,12 +1,14 @@
 package io.massifdb.expression.search;
 
-import io.massifdb.expression.codec.ByteReader;
-import io.massifdb.expression.codec.ByteWriter;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import io.massifdb.expression.text.TextEncoding;
 import static java.nio.charset.StandardCharsets.UTF_8;
 /// What the text forms of vectors and queries share: words, bare or in quotes.
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.ByteReader;
+import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.text.TextEncoding;
+
 final class LexemeScanner {
   final String text;
   private final String type;
@@ -41,13 +43,13 @@ final class LexemeScanner {
     boolean quoted = accept('\'');
     while (true) {
       char next = peek();
-      boolean ends =
-          next == 0 || Character.isWhitespace(next) || delimiters.indexOf(next) >= 0;
+      boolean ends = next == 0 || Character.isWhitespace(next) || delimiters.indexOf(next) >= 0;
       if (quoted ? accept('\'') && peek() != '\'' : ends && !(next == ':' && word.isEmpty())) {
         break;
       }
       if (accept('\\') && peek() == 0) {
-        throw new SqlException(SqlState.SYNTAX_ERROR, "there is no escaped character: \"" + text + "\"");
+        throw new SqlException(
+            SqlState.SYNTAX_ERROR, "there is no escaped character: \"" + text + "\"");
       }
       if (peek() == 0) {
         throw syntaxError();
@@ -70,7 +72,8 @@ final class LexemeScanner {
   }
 
   SqlException syntaxError() {
-    return new SqlException(SqlState.SYNTAX_ERROR, "syntax error in " + type + ": \"" + text + "\"");
+    return new SqlException(
+        SqlState.SYNTAX_ERROR, "syntax error in " + type + ": \"" + text + "\"");
   }
 
   /// 3 for A down to 0 for D; -1 for another letter.

@@ -1,24 +1,34 @@
 package io.massifdb.expression.search;
 
-import java.util.function.Consumer;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.eval.EvaluationContext;
-import java.util.List;
-import io.massifdb.expression.inverted.OperatorClass;
-import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.inverted.TermQuery;
-import io.massifdb.expression.inverted.TermScheme;
-import io.massifdb.expression.type.TypeKind;
 import static java.nio.charset.StandardCharsets.UTF_8;
 /// Indexes a `tsvector` by its lexemes. Weights, positions and negations are left to the test of
 /// the row.
+
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.inverted.OperatorClass;
+import io.massifdb.expression.inverted.TermQuery;
+import io.massifdb.expression.inverted.TermScheme;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import java.util.List;
+import java.util.function.Consumer;
+
 public final class LexemeTerms implements TermScheme {
   private LexemeTerms() {}
 
   public static List<OperatorClass> classes() {
     return Each.map(
         List.of("gin", "gist"),
-        method -> new OperatorClass("tsvector_ops", method, true, "", "tsvector", it -> it.kind() == TypeKind.TSVECTOR, new LexemeTerms()));
+        method ->
+            new OperatorClass(
+                "tsvector_ops",
+                method,
+                true,
+                "",
+                "tsvector",
+                it -> it.kind() == TypeKind.TSVECTOR,
+                new LexemeTerms()));
   }
 
   @Override
@@ -39,7 +49,8 @@ public final class LexemeTerms implements TermScheme {
   private static TermQuery query(TsQuery query) {
     return switch (query) {
       case TsQuery.Empty _ -> TermQuery.NONE;
-      case TsQuery.Term it -> it.prefix() ? TermQuery.prefix(it.word().getBytes(UTF_8)) : TermQuery.term(it.word());
+      case TsQuery.Term it ->
+          it.prefix() ? TermQuery.prefix(it.word().getBytes(UTF_8)) : TermQuery.term(it.word());
       case TsQuery.Operation it ->
           switch (it.operator()) {
             case NOT -> TermQuery.ALL;

@@ -1,7 +1,9 @@
 package io.massifdb.expression.search;
 
 import java.util.function.IntPredicate;
+
 /// Recognizes tags, entities and file names. Each method gives the end of what it finds, or -1.
+
 final class Markup {
   private Markup() {}
 
@@ -52,7 +54,9 @@ final class Markup {
         quote = text.at(at);
       } else if (text.is(at, ">")) {
         return at + 1;
-      } else if (!text.isAsciiAlphanumeric(at) && !text.isSpace(at) && !text.is(at, "=-_#/:.&?%~")) {
+      } else if (!text.isAsciiAlphanumeric(at)
+          && !text.isSpace(at)
+          && !text.is(at, "=-_#/:.&?%~")) {
         return -1;
       }
     }

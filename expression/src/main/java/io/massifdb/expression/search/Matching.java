@@ -1,13 +1,13 @@
 package io.massifdb.expression.search;
 
-import java.util.HashSet;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import io.massifdb.expression.search.TsQuery.Operation;
 import io.massifdb.expression.search.TsQuery.Operator;
 import io.massifdb.expression.search.TsQuery.Term;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Decides whether a document satisfies a query.
 final class Matching {

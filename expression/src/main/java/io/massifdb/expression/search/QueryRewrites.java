@@ -1,13 +1,13 @@
 package io.massifdb.expression.search;
 
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.search.TsQuery.Operation;
+import io.massifdb.expression.search.TsQuery.Operator;
+import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import io.massifdb.expression.collect.Each;
 import java.util.List;
-import io.massifdb.kvapi.admission.Work;
-import io.massifdb.expression.search.TsQuery.Operation;
-import io.massifdb.expression.search.TsQuery.Operator;
 
 /// Makes queries of queries: `ts_rewrite` and `querytree`.
 final class QueryRewrites {
@@ -32,12 +32,16 @@ final class QueryRewrites {
     TsQuery left = indexable(it.left());
     TsQuery right = indexable(it.right());
     boolean open = left instanceof TsQuery.Empty || right instanceof TsQuery.Empty;
-    return open && it.operator() == Operator.OR ? TsQuery.EMPTY : TsQuery.join(it.operator(), left, right, it.distance());
+    return open && it.operator() == Operator.OR
+        ? TsQuery.EMPTY
+        : TsQuery.join(it.operator(), left, right, it.distance());
   }
 
   /// The operands of AND and of OR match in any order and grouping.
   static TsQuery rewrite(TsQuery query, TsQuery target, TsQuery substitute) {
-    return target instanceof TsQuery.Empty ? query : replaced(sorted(query), sorted(target), substitute);
+    return target instanceof TsQuery.Empty
+        ? query
+        : replaced(sorted(query), sorted(target), substitute);
   }
 
   private static boolean commutes(Operation operation) {
@@ -69,7 +73,8 @@ final class QueryRewrites {
       return query;
     }
     return commutes(it)
-        ? sortedOperands(it).stream().reduce(TsQuery.EMPTY, (right, left) -> TsQuery.join(it.operator(), left, right, 0))
+        ? sortedOperands(it).stream()
+            .reduce(TsQuery.EMPTY, (right, left) -> TsQuery.join(it.operator(), left, right, 0))
         : new Operation(it.operator(), sorted(it.left()), sorted(it.right()), it.distance());
   }
 
@@ -89,14 +94,21 @@ final class QueryRewrites {
       TsQuery right = replaced(it.right(), target, substitute);
       return it.operator() == Operator.NOT
           ? TsQuery.not(right)
-          : TsQuery.join(it.operator(), replaced(it.left(), target, substitute), right, it.distance());
+          : TsQuery.join(
+              it.operator(), replaced(it.left(), target, substitute), right, it.distance());
     }
     List<TsQuery> rest = operands(it, it.operator());
     List<TsQuery> wanted = operands(target, it.operator());
     boolean part =
-        wanted.size() > 1 && wanted.stream().allMatch(each -> Each.any(rest, own -> ORDER.compare(own, each) == 0));
+        wanted.size() > 1
+            && wanted.stream()
+                .allMatch(each -> Each.any(rest, own -> ORDER.compare(own, each) == 0));
     if (part) {
-      wanted.forEach(each -> rest.stream().filter(own -> ORDER.compare(own, each) == 0).findFirst().ifPresent(rest::remove));
+      wanted.forEach(each ->
+          rest.stream()
+              .filter(own -> ORDER.compare(own, each) == 0)
+              .findFirst()
+              .ifPresent(rest::remove));
     }
     rest.replaceAll(each -> replaced(each, target, substitute));
     if (part) {

@@ -1,13 +1,13 @@
 package io.massifdb.expression.search;
 
 import io.massifdb.expression.Limits;
-import java.util.regex.Pattern;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import java.util.function.UnaryOperator;
 import io.massifdb.expression.search.TsQuery.Operation;
 import io.massifdb.expression.search.TsQuery.Operator;
 import io.massifdb.expression.search.TsQuery.Term;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /// Reads queries: with the operators of `tsquery`, or as people type them into a search box.
 final class QuerySyntax {
@@ -186,7 +186,11 @@ final class QuerySyntax {
       return new Trimmed(TsQuery.EMPTY, width, width);
     }
     TsQuery both =
-        TsQuery.join(it.operator(), left.query(), right.query(), phrase ? Math.min(gap, TsQuery.DISTANCE_MAX) : 0);
+        TsQuery.join(
+            it.operator(),
+            left.query(),
+            right.query(),
+            phrase ? Math.min(gap, TsQuery.DISTANCE_MAX) : 0);
     if (phrase) {
       return new Trimmed(both, noLeft ? gap : left.before(), noRight ? gap : right.after());
     }

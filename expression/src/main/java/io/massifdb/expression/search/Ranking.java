@@ -1,24 +1,24 @@
 package io.massifdb.expression.search;
 
-import java.util.ArrayList;
-import io.massifdb.expression.value.ArrayValue;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.SortedSet;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import io.massifdb.kvapi.admission.Work;
 import io.massifdb.expression.search.TsQuery.Operation;
 import io.massifdb.expression.search.TsQuery.Operator;
 import io.massifdb.expression.search.TsQuery.Term;
 import io.massifdb.expression.search.TsVector.Lexeme;
 import io.massifdb.expression.search.TsVector.Position;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.kvapi.admission.Work;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// `ts_rank` and `ts_rank_cd`. Every step has the precision that it has in PostgreSQL, so that the
 /// digits agree.
@@ -46,11 +46,13 @@ final class Ranking {
     if (given.dimensions().size() != 1 || given.size() < weights.length) {
       throw new SqlException(
           SqlState.ARRAY_SUBSCRIPT_ERROR,
-          "array of weight " + (given.dimensions().size() != 1 ? "must be one-dimensional" : "is too short"));
+          "array of weight "
+              + (given.dimensions().size() != 1 ? "must be one-dimensional" : "is too short"));
     }
     for (int i = 0; i < weights.length; i++) {
       if (!(given.values().get(i) instanceof Double weight)) {
-        throw new SqlException(SqlState.NULL_VALUE_NOT_ALLOWED, "array of weight must not contain nulls");
+        throw new SqlException(
+            SqlState.NULL_VALUE_NOT_ALLOWED, "array of weight must not contain nulls");
       }
       if (weight > 1) {
         throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "weight out of range");
@@ -79,7 +81,8 @@ final class Ranking {
       return 0;
     }
     boolean all =
-        query instanceof Operation top && (top.operator() == Operator.AND || top.operator() == Operator.PHRASE);
+        query instanceof Operation top
+            && (top.operator() == Operator.AND || top.operator() == Operator.PHRASE);
     float rank = all && terms.size() > 1 ? closeness(terms.values()) : frequency(terms.values());
     rank = rank < 0 ? 1e-20f : rank;
     rank = has(1) ? (float) (rank / (Math.log(length() + 1) / Math.log(2))) : rank;
@@ -107,7 +110,9 @@ final class Ranking {
             heaviestAt = n;
           }
         }
-        rank = (float) (rank + (heaviest + sum - heaviest / (heaviestAt * heaviestAt)) / 1.64493406685);
+        rank =
+            (float)
+                (rank + (heaviest + sum - heaviest / (heaviestAt * heaviestAt)) / 1.64493406685);
       }
     }
     return rank / terms.size();
@@ -138,7 +143,9 @@ final class Ranking {
         int distance = Math.abs(first.place() - second.place());
         if (distance != 0 || one.positions().isEmpty() || other.positions().isEmpty()) {
           float near =
-              distance == 0 || distance > 100 ? 1e-30f : (float) (1 / (1.005 + 0.05 * Math.exp(distance / 1.5 - 2)));
+              distance == 0 || distance > 100
+                  ? 1e-30f
+                  : (float) (1 / (1.005 + 0.05 * Math.exp(distance / 1.5 - 2)));
           float pair = (float) Math.sqrt(weights[first.weight()] * weights[second.weight()] * near);
           rank = rank < 0 ? pair : (float) (1 - (1.0 - rank) * (1.0 - pair));
         }

@@ -1,21 +1,22 @@
 package io.massifdb.expression.search;
 
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.value.ArrayValue;
-import java.util.Arrays;
-import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.expression.text.JsonText;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import java.util.function.UnaryOperator;
-import static io.massifdb.expression.function.Arguments.text;
 import static io.massifdb.expression.function.Arguments.bytes;
 import static io.massifdb.expression.function.Arguments.integer;
 import static io.massifdb.expression.function.Arguments.small;
+import static io.massifdb.expression.function.Arguments.text;
+
+import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.Function.Flag;
+import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.search.TsQuery.Operator;
 import io.massifdb.expression.search.TsQuery.Term;
+import io.massifdb.expression.text.JsonText;
+import io.massifdb.expression.value.ArrayValue;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// The functions of text search that read documents and queries, rank them and show headlines.
 public final class SearchFunctions {
@@ -47,7 +48,9 @@ public final class SearchFunctions {
     registry.strict(
         signature.replace("(", "(regconfig,"),
         (a, site) ->
-            function.call(Configurations.of(integer(a, 0), site.context()), Arrays.copyOfRange(a, 1, a.length)));
+            function.call(
+                Configurations.of(integer(a, 0), site.context()),
+                Arrays.copyOfRange(a, 1, a.length)));
     ofSession(registry, signature, function);
   }
 
@@ -74,7 +77,8 @@ public final class SearchFunctions {
   }
 
   private static void registerParsing(FunctionRegistry registry) {
-    configured(registry, "to_tsvector(text) tsvector", (c, a) -> c.vector(List.of(text(a, 0))).datum());
+    configured(
+        registry, "to_tsvector(text) tsvector", (c, a) -> c.vector(List.of(text(a, 0))).datum());
     for (String json : List.of("json", "jsonb")) {
       configured(
           registry,
@@ -85,26 +89,43 @@ public final class SearchFunctions {
           json + "_to_tsvector(" + json + ",jsonb) tsvector",
           (c, a) -> c.vector(JsonTexts.of(text(a, 0), JsonTexts.kinds(text(a, 1)))).datum());
     }
-    configured(registry, "to_tsquery(text) tsquery", (c, a) -> QuerySyntax.parse(text(a, 0), phrases(c)).datum());
     configured(
-        registry, "websearch_to_tsquery(text) tsquery", (c, a) -> QuerySyntax.parseWeb(text(a, 0), phrases(c)).datum());
-    configured(registry, "plainto_tsquery(text) tsquery", (c, a) -> plain(c, text(a, 0), Operator.AND).datum());
-    configured(registry, "phraseto_tsquery(text) tsquery", (c, a) -> plain(c, text(a, 0), Operator.PHRASE).datum());
+        registry,
+        "to_tsquery(text) tsquery",
+        (c, a) -> QuerySyntax.parse(text(a, 0), phrases(c)).datum());
+    configured(
+        registry,
+        "websearch_to_tsquery(text) tsquery",
+        (c, a) -> QuerySyntax.parseWeb(text(a, 0), phrases(c)).datum());
+    configured(
+        registry,
+        "plainto_tsquery(text) tsquery",
+        (c, a) -> plain(c, text(a, 0), Operator.AND).datum());
+    configured(
+        registry,
+        "phraseto_tsquery(text) tsquery",
+        (c, a) -> plain(c, text(a, 0), Operator.PHRASE).datum());
     ofSession(registry, "get_current_ts_config() regconfig", (c, _) -> c.oid());
   }
 
   private static void registerMatching(FunctionRegistry registry) {
     for (String name : List.of("@@", "@@@", "ts_match_vq")) {
-      registry.strict(name + "(tsvector,tsquery) bool", (a, _) -> Matching.matches(vector(a, 0), query(a, 1)));
+      registry.strict(
+          name + "(tsvector,tsquery) bool", (a, _) -> Matching.matches(vector(a, 0), query(a, 1)));
     }
     for (String name : List.of("@@", "@@@", "ts_match_qv")) {
-      registry.strict(name + "(tsquery,tsvector) bool", (a, _) -> Matching.matches(vector(a, 1), query(a, 0)));
+      registry.strict(
+          name + "(tsquery,tsvector) bool", (a, _) -> Matching.matches(vector(a, 1), query(a, 0)));
     }
-    ofSession(registry, "@@(text,tsquery) bool", (c, a) -> Matching.matches(c.vector(List.of(text(a, 0))), query(a, 1)));
+    ofSession(
+        registry,
+        "@@(text,tsquery) bool",
+        (c, a) -> Matching.matches(c.vector(List.of(text(a, 0))), query(a, 1)));
     ofSession(
         registry,
         "@@(text,text) bool",
-        (c, a) -> Matching.matches(c.vector(List.of(text(a, 0))), plain(c, text(a, 1), Operator.AND)));
+        (c, a) ->
+            Matching.matches(c.vector(List.of(text(a, 0))), plain(c, text(a, 1), Operator.AND)));
   }
 
   private static void registerRanks(FunctionRegistry registry) {
@@ -120,14 +141,20 @@ public final class SearchFunctions {
   private static Ranking ranking(@Nullable Object[] a) {
     ArrayValue weights = a[0] instanceof ArrayValue given ? given : null;
     int at = weights == null ? 0 : 1;
-    return new Ranking(weights, vector(a, at), query(a, at + 1), a.length > at + 2 ? small(a, at + 2) : 0);
+    return new Ranking(
+        weights, vector(a, at), query(a, at + 1), a.length > at + 2 ? small(a, at + 2) : 0);
   }
 
   private static void registerHeadlines(FunctionRegistry registry) {
     for (String rest : List.of(",tsquery) ", ",tsquery,text) ")) {
-      configured(registry, "ts_headline(text" + rest + "text", (c, a) -> headlines(c, a).apply(text(a, 0)));
       configured(
-          registry, "ts_headline(json" + rest + "json", (c, a) -> JsonTexts.withStrings(text(a, 0), headlines(c, a)));
+          registry,
+          "ts_headline(text" + rest + "text",
+          (c, a) -> headlines(c, a).apply(text(a, 0)));
+      configured(
+          registry,
+          "ts_headline(json" + rest + "json",
+          (c, a) -> JsonTexts.withStrings(text(a, 0), headlines(c, a)));
       configured(
           registry,
           "ts_headline(jsonb" + rest + "jsonb",
@@ -135,7 +162,8 @@ public final class SearchFunctions {
     }
   }
 
-  private static UnaryOperator<String> headlines(Configuration configuration, @Nullable Object[] a) {
+  private static UnaryOperator<String> headlines(
+      Configuration configuration, @Nullable Object[] a) {
     TsQuery query = query(a, 1);
     HeadlineOptions options = HeadlineOptions.parse(a.length > 2 ? text(a, 2) : "");
     return document -> Headline.of(configuration, document, query, options);

@@ -1,7 +1,9 @@
 package io.massifdb.expression.search;
 
 import java.util.Locale;
+
 /// What PostgreSQL's default parser finds in a text, in the order of its numbers.
+
 public enum TokenKind {
   ASCIIWORD("Word, all ASCII"),
   WORD("Word, all letters"),

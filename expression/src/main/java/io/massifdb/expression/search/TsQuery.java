@@ -1,16 +1,18 @@
 package io.massifdb.expression.search;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import io.massifdb.expression.codec.ByteWriter;
-import java.util.Deque;
-import io.massifdb.expression.memory.Headroom;
-import io.massifdb.expression.Limits;
-import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 /// A query as a tree. The datum's bytes compare as PostgreSQL compares queries, except that weights
 /// and prefix marks, which come last, tell queries apart.
+
+import io.massifdb.expression.Limits;
+import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.memory.Headroom;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
 @SuppressWarnings("EnumOrdinal")
 public sealed interface TsQuery {
   TsQuery EMPTY = new Empty();

@@ -1,18 +1,18 @@
 package io.massifdb.expression.search;
 
-import io.massifdb.expression.codec.ByteReader;
-import io.massifdb.expression.codec.ByteWriter;
-import io.massifdb.expression.type.DataType;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.Limits;
-import java.util.List;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.text.TextEncoding;
+import io.massifdb.expression.codec.ByteReader;
+import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.search.TsQuery.Operation;
 import io.massifdb.expression.search.TsQuery.Operator;
 import io.massifdb.expression.search.TsQuery.Term;
+import io.massifdb.expression.text.TextEncoding;
+import io.massifdb.expression.type.DataType;
+import io.massifdb.expression.type.SqlType;
+import java.util.List;
 
 /// The text and binary forms of `tsquery`.
 @SuppressWarnings("EnumOrdinal")
@@ -42,7 +42,8 @@ public final class TsQueryType implements DataType {
         out.append(term.admits(weight) ? "DCBA".substring(weight, weight + 1) : "");
       }
     } else if (query instanceof Operation it) {
-      int level = List.of(Operator.OR, Operator.AND, Operator.PHRASE, Operator.NOT).indexOf(it.operator());
+      int level =
+          List.of(Operator.OR, Operator.AND, Operator.PHRASE, Operator.NOT).indexOf(it.operator());
       out.append(level < outer ? "( " : "");
       print(it.left(), level, out);
       out.append(

@@ -1,21 +1,23 @@
 package io.massifdb.expression.search;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.nio.ByteBuffer;
-import io.massifdb.expression.codec.ByteWriter;
-import java.util.Collections;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.memory.Headroom;
-import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import java.util.TreeMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 /// A document as its distinct lexemes, in the order of their code points. The datum's bytes compare
 /// as PostgreSQL compares vectors; `docs/formats/search.md` has their layout.
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.memory.Headroom;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
 public record TsVector(List<Lexeme> lexemes) {
   static final int POSITION_MAX = 16_383;
   static final int POSITIONS_MAX = 256;
@@ -83,9 +85,15 @@ public record TsVector(List<Lexeme> lexemes) {
     Builder both = new Builder();
     lexemes.forEach(it -> both.add(it.word(), it.positions()));
     int shift =
-        lexemes.stream().flatMap(it -> it.positions().stream()).mapToInt(Position::place).max().orElse(0);
+        lexemes.stream()
+            .flatMap(it -> it.positions().stream())
+            .mapToInt(Position::place)
+            .max()
+            .orElse(0);
     for (Lexeme lexeme : other.lexemes) {
-      both.add(lexeme.word(), Each.map(lexeme.positions(), it -> new Position(it.place() + shift, it.weight())));
+      both.add(
+          lexeme.word(),
+          Each.map(lexeme.positions(), it -> new Position(it.place() + shift, it.weight())));
     }
     return both.build();
   }

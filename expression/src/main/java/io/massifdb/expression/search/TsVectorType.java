@@ -1,17 +1,17 @@
 package io.massifdb.expression.search;
 
-import java.util.ArrayList;
-import io.massifdb.expression.codec.ByteReader;
-import io.massifdb.expression.codec.ByteWriter;
-import io.massifdb.expression.type.DataType;
-import io.massifdb.expression.eval.EvaluationContext;
-import java.util.List;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.text.TextEncoding;
+import io.massifdb.expression.codec.ByteReader;
+import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.search.TsVector.Lexeme;
 import io.massifdb.expression.search.TsVector.Position;
+import io.massifdb.expression.text.TextEncoding;
+import io.massifdb.expression.type.DataType;
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
 
 /// The text and binary forms of `tsvector`.
 public final class TsVectorType implements DataType {
@@ -34,7 +34,8 @@ public final class TsVectorType implements DataType {
         throw in.syntaxError();
       }
       if (place == 0) {
-        throw new SqlException(SqlState.SYNTAX_ERROR, "wrong position info in tsvector: \"" + in.text + "\"");
+        throw new SqlException(
+            SqlState.SYNTAX_ERROR, "wrong position info in tsvector: \"" + in.text + "\"");
       }
       int weight = in.peek() == '*' ? 3 : LexemeScanner.weight(in.peek());
       in.at += weight < 0 ? 0 : 1;

@@ -1,14 +1,15 @@
 package io.massifdb.expression.search;
 
-import java.util.stream.Collectors;
-import io.massifdb.expression.function.FunctionRegistry;
-import java.util.Map;
-import java.text.Normalizer;
-import java.util.Objects;
-import java.util.stream.Stream;
-import static io.massifdb.expression.function.Arguments.text;
 import static io.massifdb.expression.function.Arguments.integer;
+import static io.massifdb.expression.function.Arguments.text;
+
 import io.massifdb.expression.function.Function.Flag;
+import io.massifdb.expression.function.FunctionRegistry;
+import java.text.Normalizer;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The extension `unaccent`: letters without their marks, by Unicode's decompositions, and ASCII
 /// for the letters and signs that have none.
@@ -16,10 +17,11 @@ public final class Unaccent {
   /// Each word is a character and what it becomes.
   private static final Map<Integer, String> SPELLED =
       Stream.of(
-              ("ÆAE æae ÐD ðd ØO øo ÞTH þth ßss ẞSS ĐD đd ĦH ħh ıi ĸq ĿL ŀl ŁL łl ŉ'n ŊN ŋn ŒOE œoe ŦT ŧt"
-                      + " ƀb ƁB ƇC ƈc ƉD ƊD ƐE ɛe ƑF ƒf ƓG ƗI ɨi ƘK ƙk ƚl ƝN ɲn ƤP ƥp ƬT ƭt ƲV ʋv ƳY ƴy ƵZ ƶz"
-                      + " ǤG ǥg ɓb ɗd ɖd ɠg ɡg ɪi ʉu ɄU ЁЕ ёе ¡! ¿? ©(C) ®(R) «<< »>> ±+/- ×* ÷/ ‐- ‑- ‒- –- —-"
-                      + " ―- −- ‘' ’' ‚, ‛' “\" ”\" „,, ‟\" ′' ″\" ‹< ›> ⁄/ ʹ' ʺ\" ʻ' ʼ' ʽ' ˈ' ˆ^ ˜~ ‖|| \u00ad-")
+              ("ÆAE æae ÐD ðd ØO øo ÞTH þth ßss ẞSS ĐD đd ĦH ħh ıi ĸq ĿL ŀl ŁL łl ŉ'n ŊN ŋn ŒOE œoe"
+                   + " ŦT ŧt ƀb ƁB ƇC ƈc ƉD ƊD ƐE ɛe ƑF ƒf ƓG ƗI ɨi ƘK ƙk ƚl ƝN ɲn ƤP ƥp ƬT ƭt ƲV"
+                   + " ʋv ƳY ƴy ƵZ ƶz ǤG ǥg ɓb ɗd ɖd ɠg ɡg ɪi ʉu ɄU ЁЕ ёе ¡! ¿? ©(C) ®(R) «<< »>>"
+                   + " ±+/- ×* ÷/ ‐- ‑- ‒- –- —- ―- −- ‘' ’' ‚, ‛' “\" ”\" „,, ‟\" ′' ″\" ‹< ›> ⁄/"
+                   + " ʹ' ʺ\" ʻ' ʼ' ʽ' ˈ' ˆ^ ˜~ ‖|| \u00ad-")
                   .split(" ", -1))
           .collect(Collectors.toMap(it -> it.codePointAt(0), it -> it.substring(1)));
 
@@ -30,7 +32,9 @@ public final class Unaccent {
     registry
         .strict(
             "unaccent(regdictionary,text) text",
-            (a, _) -> Objects.requireNonNullElse(Configurations.dictionary(integer(a, 0)).lexize(text(a, 1)), text(a, 1)))
+            (a, _) ->
+                Objects.requireNonNullElse(
+                    Configurations.dictionary(integer(a, 0)).lexize(text(a, 1)), text(a, 1)))
         .with(Flag.STABLE);
   }
 
@@ -67,6 +71,7 @@ public final class Unaccent {
   }
 
   private static boolean isAccent(int point) {
-    return (point >= 0x300 && point <= 0x362) || (point >= 0x20dd && point <= 0x20e4 && point != 0x20e1);
+    return (point >= 0x300 && point <= 0x362)
+        || (point >= 0x20dd && point <= 0x20e4 && point != 0x20e1);
   }
 }

@@ -1,12 +1,12 @@
 package io.massifdb.expression.text;
 
-import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.ByteWriter;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.function.json.JsonPathParser;
 import io.massifdb.expression.function.json.JsonPathText;
+import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.RowType;
@@ -47,7 +47,9 @@ public final class TextParser {
           REGPROCEDURE,
           REGOPER,
           REGOPERATOR,
-REGCOLLATION, REGCONFIG, REGDICTIONARY,
+          REGCOLLATION,
+          REGCONFIG,
+          REGDICTIONARY,
           REGCLASS,
           REGTYPE,
           REGROLE,
@@ -213,8 +215,10 @@ REGCOLLATION, REGCONFIG, REGDICTIONARY,
       case REGCLASS -> new SqlException(SqlState.UNDEFINED_TABLE, "relation " + quoted);
       case REGTYPE -> new SqlException(SqlState.UNDEFINED_OBJECT, "type " + quoted);
       case REGROLE -> new SqlException(SqlState.UNDEFINED_OBJECT, "role " + quoted);
-      case REGCONFIG -> new SqlException(SqlState.UNDEFINED_OBJECT, "text search configuration " + quoted);
-      case REGDICTIONARY -> new SqlException(SqlState.UNDEFINED_OBJECT, "text search dictionary " + quoted);
+      case REGCONFIG ->
+          new SqlException(SqlState.UNDEFINED_OBJECT, "text search configuration " + quoted);
+      case REGDICTIONARY ->
+          new SqlException(SqlState.UNDEFINED_OBJECT, "text search dictionary " + quoted);
       case REGCOLLATION -> new SqlException(SqlState.UNDEFINED_OBJECT, "collation " + quoted);
       case REGOPER, REGOPERATOR ->
           new SqlException(SqlState.UNDEFINED_FUNCTION, "operator does not exist: " + name);

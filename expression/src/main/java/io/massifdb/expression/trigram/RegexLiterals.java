@@ -1,15 +1,17 @@
 package io.massifdb.expression.trigram;
 
-import java.util.ArrayList;
 import io.massifdb.expression.Limits;
-import java.util.List;
-import java.util.regex.Pattern;
 import io.massifdb.expression.inverted.TermQuery;
 /// Finds the pieces of text that every match of a regular expression has. It passes over what it
 /// does not understand, which only makes the query wider.
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
 final class RegexLiterals {
   /// Options, constraints, named classes and escapes with arguments.
-  private static final Pattern UNCOMMON = Pattern.compile("^\\*\\*\\*|\\(\\?[^:]|\\[[:.=]|\\\\[0-9cuUxQ]");
+  private static final Pattern UNCOMMON =
+      Pattern.compile("^\\*\\*\\*|\\(\\?[^:]|\\[[:.=]|\\\\[0-9cuUxQ]");
 
   private final String pattern;
   private final java.util.function.Function<String, TermQuery> containing;
@@ -20,7 +22,8 @@ final class RegexLiterals {
     this.containing = containing;
   }
 
-  static TermQuery query(String pattern, java.util.function.Function<String, TermQuery> containing) {
+  static TermQuery query(
+      String pattern, java.util.function.Function<String, TermQuery> containing) {
     boolean deep = pattern.chars().filter(it -> it == '(').count() > Limits.PARENTHESES;
     if (deep || UNCOMMON.matcher(pattern).find()) {
       return TermQuery.ALL;

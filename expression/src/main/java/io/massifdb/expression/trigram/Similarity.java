@@ -3,7 +3,9 @@ package io.massifdb.expression.trigram;
 import io.massifdb.expression.eval.EvaluationContext;
 import java.util.Locale;
 import java.util.Objects;
+
 /// The three measures of `pg_trgm`, each with its function, its operators and its threshold.
+
 public enum Similarity {
   SIMILARITY("0.3", "%", "%", "<->", "<->"),
   WORD_SIMILARITY("0.6", "<%", "%>", "<<->", "<->>"),
@@ -15,7 +17,12 @@ public enum Similarity {
   final String distance;
   final String reversedDistance;
 
-  Similarity(String defaultThreshold, String test, String reversedTest, String distance, String reversedDistance) {
+  Similarity(
+      String defaultThreshold,
+      String test,
+      String reversedTest,
+      String distance,
+      String reversedDistance) {
     this.defaultThreshold = defaultThreshold;
     this.test = test;
     this.reversedTest = reversedTest;
@@ -36,7 +43,8 @@ public enum Similarity {
   }
 
   double threshold(EvaluationContext context) {
-    return Double.parseDouble(Objects.requireNonNullElse(context.setting(setting()), defaultThreshold));
+    return Double.parseDouble(
+        Objects.requireNonNullElse(context.setting(setting()), defaultThreshold));
   }
 
   float of(String first, String second) {

@@ -1,27 +1,34 @@
 package io.massifdb.expression.trigram;
 
-import java.util.ArrayList;
-import java.util.function.Consumer;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
-import java.util.stream.IntStream;
-import java.util.List;
 import io.massifdb.expression.inverted.OperatorClass;
-import java.util.function.Predicate;
-import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.inverted.TermQuery;
 import io.massifdb.expression.inverted.TermScheme;
-import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.search.Dictionary;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /// Indexes a text by its trigrams, for similarity, LIKE, equality and regular expressions.
 public final class TrigramTerms implements TermScheme {
   private TrigramTerms() {}
 
   public static List<OperatorClass> classes() {
-    Predicate<SqlType> texts = it -> it.kind() == TypeKind.TEXT || it.kind() == TypeKind.VARCHAR || it.kind() == TypeKind.CITEXT;
+    Predicate<SqlType> texts =
+        it ->
+            it.kind() == TypeKind.TEXT
+                || it.kind() == TypeKind.VARCHAR
+                || it.kind() == TypeKind.CITEXT;
     return Each.map(
-        List.of("gin", "gist"), method -> new OperatorClass(method + "_trgm_ops", method, false, "pg_trgm", "text", texts, new TrigramTerms()));
+        List.of("gin", "gist"),
+        method ->
+            new OperatorClass(
+                method + "_trgm_ops", method, false, "pg_trgm", "text", texts, new TrigramTerms()));
   }
 
   @Override
@@ -33,7 +40,8 @@ public final class TrigramTerms implements TermScheme {
 
   @Override
   public boolean supports(Operator operator) {
-    return List.of("%", "%>", "%>>", "=", "~~", "~~*", "~", "~*").contains(operator.nameWithColumnFirst());
+    return List.of("%", "%>", "%>>", "=", "~~", "~~*", "~", "~*")
+        .contains(operator.nameWithColumnFirst());
   }
 
   @Override
@@ -51,7 +59,10 @@ public final class TrigramTerms implements TermScheme {
 
   /// No measure exceeds the share of the text's trigrams that the other has.
   private static TermQuery similar(String text, double threshold) {
-    List<TermQuery> terms = IntStream.of(Trigrams.of(text).distinct()).mapToObj(it -> TermQuery.term(Trigrams.bytes(it))).toList();
+    List<TermQuery> terms =
+        IntStream.of(Trigrams.of(text).distinct())
+            .mapToObj(it -> TermQuery.term(Trigrams.bytes(it)))
+            .toList();
     int needed = 1;
     while (needed <= terms.size() && (float) needed / terms.size() < threshold) {
       needed++;
@@ -77,12 +88,19 @@ public final class TrigramTerms implements TermScheme {
 
   /// The trigrams of every text that has this piece, at whose ends words may go on.
   private static TermQuery containing(String piece) {
-    int[] points = Dictionary.lowerCase(piece).codePoints().map(it -> Trigrams.isOfWord(it) ? it : ' ').toArray();
+    int[] points =
+        Dictionary.lowerCase(piece)
+            .codePoints()
+            .map(it -> Trigrams.isOfWord(it) ? it : ' ')
+            .toArray();
     List<TermQuery> terms = new ArrayList<>();
     for (int i = 1; i < points.length; i++) {
       boolean afterBlank = points[i - 1] == ' ';
       if (afterBlank ? points[i] != ' ' : i > 1) {
-        terms.add(TermQuery.term(Trigrams.bytes(Trigrams.pack(afterBlank ? ' ' : points[i - 2], points[i - 1], points[i]))));
+        terms.add(
+            TermQuery.term(
+                Trigrams.bytes(
+                    Trigrams.pack(afterBlank ? ' ' : points[i - 2], points[i - 1], points[i]))));
       }
     }
     return TermQuery.and(terms);

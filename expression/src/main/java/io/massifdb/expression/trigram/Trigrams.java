@@ -1,14 +1,15 @@
 package io.massifdb.expression.trigram;
 
-import java.util.Arrays;
-import java.util.BitSet;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.massifdb.expression.memory.Headroom;
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
+import io.massifdb.expression.search.Dictionary;
 import io.massifdb.expression.search.LegacyChecksum;
 import io.massifdb.kvapi.admission.Work;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import io.massifdb.expression.search.Dictionary;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /// The trigrams of a text, in its order. A trigram is three bytes in an `int`: its characters, or a
 /// hash of them if they are not all ASCII.
@@ -50,7 +51,8 @@ record Trigrams(int[] all, BitSet wordStarts) {
     if ((first | second | third) < 128) {
       return first << 16 | second << 8 | third;
     }
-    int hash = LegacyChecksum.of(new String(new int[] {first, second, third}, 0, 3).getBytes(UTF_8));
+    int hash =
+        LegacyChecksum.of(new String(new int[] {first, second, third}, 0, 3).getBytes(UTF_8));
     return Integer.reverseBytes(hash) >>> 8;
   }
 

@@ -1,10 +1,5 @@
 package io.massifdb.expression.type;
 
-import io.massifdb.expression.hstore.HstoreType;
-import io.massifdb.expression.ltree.LtreeType;
-import io.massifdb.expression.search.TsQueryType;
-import io.massifdb.expression.search.TsVectorType;
-import java.util.UUID;
 import static io.massifdb.expression.type.TypeKind.Representation.BYTES;
 import static io.massifdb.expression.type.TypeKind.Representation.DOUBLE;
 import static io.massifdb.expression.type.TypeKind.Representation.LONG;
@@ -13,10 +8,15 @@ import static io.massifdb.expression.type.TypeKind.Representation.OBJECT;
 import io.massifdb.expression.bit.BitType;
 import io.massifdb.expression.citext.CitextType;
 import io.massifdb.expression.geometry.ShapeType;
+import io.massifdb.expression.hstore.HstoreType;
+import io.massifdb.expression.ltree.LtreeType;
 import io.massifdb.expression.money.MoneyType;
 import io.massifdb.expression.range.RangeType;
+import io.massifdb.expression.search.TsQueryType;
+import io.massifdb.expression.search.TsVectorType;
 import io.massifdb.expression.type.DataType.Datum;
 import io.massifdb.expression.vector.Vector;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -258,7 +258,9 @@ public enum TypeKind {
 
   /// The oldest format version whose nodes know the type, as far as that matters to this build.
   public int since() {
-if (this == REGCONFIG || this == REGDICTIONARY) { return 6; }
+    if (this == REGCONFIG || this == REGDICTIONARY) {
+      return 6;
+    }
     return maker != null || catalogName.equals("regconfig") || catalogName.equals("regdictionary")
         ? 6
         : 5;
@@ -301,7 +303,8 @@ if (this == REGCONFIG || this == REGDICTIONARY) { return 6; }
           REGOPER,
           REGOPERATOR,
           REGCOLLATION,
-REGCONFIG, REGDICTIONARY,
+          REGCONFIG,
+          REGDICTIONARY,
           REGCLASS,
           REGTYPE,
           REGROLE,

@@ -1,6 +1,5 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.And;
 import io.massifdb.expression.Expression.ArrayConstructor;
@@ -22,6 +21,7 @@ import io.massifdb.expression.Expression.Quantified;
 import io.massifdb.expression.Expression.RowConstructor;
 import io.massifdb.expression.Expression.When;
 import io.massifdb.expression.function.RoutineFunctions;
+import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -207,7 +207,10 @@ public final class ExpressionTree {
 
   private static boolean isSessionFree(Expression node) {
     return switch (node) {
-      case Call call -> !call.function().isStable() && !call.function().isGatewayOnly() && !Configurations.needsCatalog(call);
+      case Call call ->
+          !call.function().isStable()
+              && !call.function().isGatewayOnly()
+              && !Configurations.needsCatalog(call);
       case Cast cast ->
           isSessionFree(cast.operand().type(), cast.type())
               && !RoutineFunctions.areCalledBy(cast.type());

@@ -1,6 +1,5 @@
 package io.massifdb.planner.translate;
 
-import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.And;
 import io.massifdb.expression.Expression.Call;
@@ -13,6 +12,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
 import io.massifdb.expression.function.Function;
+import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.access.DateBounds;
 import io.massifdb.planner.plan.ExpressionTree;

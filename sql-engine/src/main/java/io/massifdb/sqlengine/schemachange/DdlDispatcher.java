@@ -1,9 +1,9 @@
 package io.massifdb.sqlengine.schemachange;
 
-import io.massifdb.ddl.extension.Extensions;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.DdlStatements;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.extension.Extensions;
 import io.massifdb.ddl.index.Reindexing;
 import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.publication.Publications;
@@ -56,7 +56,8 @@ final class DdlDispatcher {
               executor.routines()::setting);
       case Statement.DefineType define -> DdlStatements.defineType(define, context);
       case Statement.DefinePolicy define -> Policies.define(define.change(), context);
-      case Statement.DefineExtension define -> Extensions.define(define.change(), services.version().confirmActive(6), context);
+      case Statement.DefineExtension define ->
+          Extensions.define(define.change(), services.version().confirmActive(6), context);
       case Statement.DefinePublication define -> Publications.define(define.change(), context);
       case Statement.CreateIndex create -> DdlStatements.createIndex(create, context);
       case Statement.DefineTrigger define -> Triggers.define(define.change(), context);

@@ -1,17 +1,17 @@
 package io.massifdb.sqlengine.settings;
 
-import java.math.BigDecimal;
-import io.massifdb.expression.search.Configurations;
-import io.massifdb.expression.trigram.Similarity;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.PostgresSetting;
+import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.text.DateStyle;
 import io.massifdb.expression.text.IntervalStyle;
 import io.massifdb.expression.text.TextEncoding;
+import io.massifdb.expression.trigram.Similarity;
 import io.massifdb.expression.zone.TimeZoneSetting;
 import io.massifdb.kvapi.trace.TraceParent;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -137,9 +137,21 @@ public record SettingDefinition(
     define("client_min_messages", Kind.TEXT, "notice", false, null, "Least notice that is sent");
     define(
         "extra_float_digits", Kind.FLOAT_DIGITS, "1", false, null, "Shortest exact text above 0");
-    define(Configurations.SETTING, Kind.SEARCH_CONFIGURATION, Configurations.DEFAULT, false, null, "Configuration of text search functions that name none");
+    define(
+        Configurations.SETTING,
+        Kind.SEARCH_CONFIGURATION,
+        Configurations.DEFAULT,
+        false,
+        null,
+        "Configuration of text search functions that name none");
     for (Similarity measure : Similarity.values()) {
-      define(measure.setting(), Kind.FRACTION, measure.defaultThreshold(), false, null, "Least similarity that the operator accepts");
+      define(
+          measure.setting(),
+          Kind.FRACTION,
+          measure.defaultThreshold(),
+          false,
+          null,
+          "Least similarity that the operator accepts");
     }
     define("bytea_output", Kind.BYTEA_OUTPUT, "hex", false, null, "Form of bytea");
     define(
@@ -448,7 +460,8 @@ public record SettingDefinition(
   }
 
   private String fraction(String value) {
-    if (!value.strip().matches("([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE]-?[0-9]{1,2})?") || Double.parseDouble(value) > 1) {
+    if (!value.strip().matches("([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE]-?[0-9]{1,2})?")
+        || Double.parseDouble(value) > 1) {
       throw invalid(value);
     }
     return new BigDecimal(value.strip()).stripTrailingZeros().toPlainString();

@@ -1,9 +1,9 @@
 package io.massifdb.sqlfrontend.deparse;
 
-import io.massifdb.expression.collect.Each;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.deparse.Printed.Shape;
@@ -74,8 +74,11 @@ final class CallPrinter {
                 ? printer.objects.ofRoutine(routine)
                 : keyword ? name.toUpperCase(Locale.ROOT) : Printer.name(name));
     if (routine == null) {
-text.insert(0, printer.objects.extensions.functionQualifier(name, () -> Each.map(call.arguments(), conversions::converted)));
-}
+      text.insert(
+          0,
+          printer.objects.extensions.functionQualifier(
+              name, () -> Each.map(call.arguments(), conversions::converted)));
+    }
     text.append('(').append(arguments(call));
     if (!call.order().isEmpty()) {
       text.append(

@@ -1,24 +1,25 @@
 package io.massifdb.sqlfrontend.deparse;
 
-import io.massifdb.sqlfrontend.bind.BindContext;
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.CatalogExtensions;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.extension.Extension;
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.extension.ExtensionUses;
-import io.massifdb.expression.function.FunctionLibrary;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.massifdb.expression.text.Quoting;
-import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.SqlType;
-import java.util.function.Supplier;
-import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.expression.type.UserType;
-import static java.util.Objects.requireNonNull;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.search.Dictionary;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.UserType;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The names of what belongs to extensions and to text search. The stored style puts an extension's
 /// object in `pg_catalog`, with a mark by which its uses are found; the others give it its schema
@@ -38,7 +39,9 @@ final class ExtensionTexts {
     if (owner == null) {
       return "";
     }
-    return stores ? SystemSchemas.PG_CATALOG + "." + ExtensionUses.mark(owner) : extensions.qualifier(owner, searchPath);
+    return stores
+        ? SystemSchemas.PG_CATALOG + "." + ExtensionUses.mark(owner)
+        : extensions.qualifier(owner, searchPath);
   }
 
   String type(SqlType type) {
@@ -64,7 +67,9 @@ final class ExtensionTexts {
 
   /// What stands before the name of a function of the library.
   String functionQualifier(String name, Supplier<List<SqlType>> arguments) {
-    return stores && Extension.alwaysKnownFunctions().contains(name) ? "" : qualifier(owner(name, arguments));
+    return stores && Extension.alwaysKnownFunctions().contains(name)
+        ? ""
+        : qualifier(owner(name, arguments));
   }
 
   String operator(String symbol, Supplier<List<SqlType>> operands) {
@@ -77,11 +82,18 @@ final class ExtensionTexts {
 
   /// The text of a constant of type `regconfig`: a user's configuration is stored by its oid.
   String configuration(String text) {
-    Long oid = text.matches("[0-9]{1,10}") ? Long.valueOf(text) : extensions.configurationOid(Quoting.parseIdentifier(text), searchPath);
+    Long oid =
+        text.matches("[0-9]{1,10}")
+            ? Long.valueOf(text)
+            : extensions.configurationOid(Quoting.parseIdentifier(text), searchPath);
     if (oid == null) {
-      throw new SqlException(SqlState.UNDEFINED_OBJECT, "text search configuration \"" + text + "\" does not exist");
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT, "text search configuration \"" + text + "\" does not exist");
     }
-    String name = stores && extensions.configuration(oid) != null ? null : extensions.configurationName(oid, searchPath);
+    String name =
+        stores && extensions.configuration(oid) != null
+            ? null
+            : extensions.configurationName(oid, searchPath);
     return name == null ? oid.toString() : name;
   }
 
@@ -91,6 +103,8 @@ final class ExtensionTexts {
     if (found == null) {
       return text;
     }
-    return stores ? found.name() : requireNonNull(extensions.dictionaryName(found.oid(), searchPath));
+    return stores
+        ? found.name()
+        : requireNonNull(extensions.dictionaryName(found.oid(), searchPath));
   }
 }

@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.deparse;
 
-import io.massifdb.expression.collect.Each;
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.deparse.Printed.Shape;
@@ -36,7 +36,8 @@ final class PredicatePrinter {
     Expr left = operator.left();
     if (left == null) {
       String operand = printer.operand(conversions.shown(operator.right()));
-      return printer.operation(spelled(operator.symbol(), operator.right()) + " " + operand, Shape.OPERATION);
+      return printer.operation(
+          spelled(operator.symbol(), operator.right()) + " " + operand, Shape.OPERATION);
     }
     return binary(operator.symbol(), left, operator.right());
   }
@@ -71,7 +72,8 @@ final class PredicatePrinter {
   }
 
   private String spelled(String symbol, Expr... operands) {
-    return printer.objects.extensions.operator(symbol, () -> Each.map(List.of(operands), conversions::converted));
+    return printer.objects.extensions.operator(
+        symbol, () -> Each.map(List.of(operands), conversions::converted));
   }
 
   private static boolean isPlain(Expr.Row row) {
@@ -239,7 +241,8 @@ final class PredicatePrinter {
     return printer.operation(
         printer.operand(value)
             + " "
-            + printer.objects.extensions.operator(symbol, () -> List.of(conversions.converted(left), element))
+            + printer.objects.extensions.operator(
+                symbol, () -> List.of(conversions.converted(left), element))
             + (all ? " ALL (" : " ANY (")
             + printer.operand(values)
             + ")",

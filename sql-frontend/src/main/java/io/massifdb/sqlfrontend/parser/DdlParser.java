@@ -340,11 +340,11 @@ final class DdlParser {
       return new CollationParser(statements).drop();
     }
     if (word.is("extension")) {
- return new ExtensionParser(statements).drop();
-}
+      return new ExtensionParser(statements).drop();
+    }
     if (word.is("text")) {
- return new ExtensionParser(statements).dropConfigurations();
-}
+      return new ExtensionParser(statements).dropConfigurations();
+    }
     if (word.is("cast")) {
       return new TypeParser(statements).dropCast();
     }

@@ -1,28 +1,25 @@
 package io.massifdb.sqlfrontend.parser;
 
-import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.DOT;
-import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.SCONST;
-import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.EQ;
-import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.RPAREN;
-import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LPAREN;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.COMMA;
-import org.apache.calcite.sql.parser.SqlParserPos;
-import java.util.ArrayList;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.DOT;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.EQ;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LPAREN;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.RPAREN;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.SCONST;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
+import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.ExtensionChange;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import io.massifdb.sqlfrontend.parser.generated.ParseException;
-import io.massifdb.expression.text.Quoting;
-import io.massifdb.expression.SqlException;
 import org.apache.calcite.sql.SqlIdentifier;
-import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.lexer.SqlToken;
-import io.massifdb.sqlfrontend.tree.Statement;
-import static io.massifdb.sqlfrontend.parser.MassifGrammarConstants.COMMA;
-import static io.massifdb.sqlfrontend.parser.MassifGrammarConstants.EQ;
-import static io.massifdb.sqlfrontend.parser.MassifGrammarConstants.LPAREN;
-import static io.massifdb.sqlfrontend.parser.MassifGrammarConstants.RPAREN;
+import org.apache.calcite.sql.parser.SqlParserPos;
 
 /// CREATE, ALTER and DROP of extensions and text search configurations, from behind the word
 /// EXTENSION or TEXT.
@@ -54,17 +51,20 @@ final class ExtensionParser {
     }
     Extension extension = Extension.named(name);
     if (extension == null) {
-      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "extension \"" + name + "\" is not available")
+      throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED, "extension \"" + name + "\" is not available")
           .withHint("pg_available_extensions lists the extensions that are built in.")
           .withPosition(in.position(at));
     }
-    return new Statement.DefineExtension(new ExtensionChange.Create(extension, ifNotExists, schema, version));
+    return new Statement.DefineExtension(
+        new ExtensionChange.Create(extension, ifNotExists, schema, version));
   }
 
   Statement alter() throws ParseException {
     String name = statements.word();
     if (in.accept("update")) {
-      return new Statement.DefineExtension(new ExtensionChange.Update(name, in.accept("to") ? statements.optionValue() : null));
+      return new Statement.DefineExtension(
+          new ExtensionChange.Update(name, in.accept("to") ? statements.optionValue() : null));
     }
     if (in.word(1, "add") || in.word(1, "drop")) {
       throw in.unsupported("changing the members of an extension", in.peek(1));
@@ -76,7 +76,8 @@ final class ExtensionParser {
 
   Statement drop() throws ParseException {
     boolean ifExists = statements.ifExists();
-    return new Statement.DefineExtension(new ExtensionChange.Drop(words(), ifExists, statements.cascade()));
+    return new Statement.DefineExtension(
+        new ExtensionChange.Drop(words(), ifExists, statements.cascade()));
   }
 
   private List<String> words() throws ParseException {
@@ -116,7 +117,8 @@ final class ExtensionParser {
       in.accept(DOT);
       String parser = in.next().value;
       if (!parser.equals("default")) {
-        throw new SqlException(SqlState.UNDEFINED_OBJECT, "text search parser \"" + parser + "\" does not exist");
+        throw new SqlException(
+            SqlState.UNDEFINED_OBJECT, "text search parser \"" + parser + "\" does not exist");
       }
     }
     in.expect(RPAREN);

@@ -91,8 +91,8 @@ final class StandardTables {
     tables.addAll(PublicationCatalog.tables());
     tables.addAll(PartitionCatalog.tables());
     tables.addAll(fixed());
-tables.addAll(ExtensionCatalog.tables());
-tables.addAll(SearchCatalog.tables());
+    tables.addAll(ExtensionCatalog.tables());
+    tables.addAll(SearchCatalog.tables());
     tables.addAll(information());
     EMPTY.forEach(name -> tables.add(new EmptyTable(name)));
     EMPTY_INFORMATION.forEach(

@@ -2,9 +2,10 @@ package io.massifdb.sqlfrontend.tree;
 
 import io.massifdb.expression.extension.Extension;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.apache.calcite.sql.SqlIdentifier;
 /// What CREATE, ALTER and DROP say of extensions and of text search configurations.
+import org.jspecify.annotations.Nullable;
+
 public sealed interface ExtensionChange {
 
   /// The command tag.
@@ -19,7 +20,8 @@ public sealed interface ExtensionChange {
     };
   }
 
-  record Create(Extension extension, boolean ifNotExists, @Nullable String schema, @Nullable String version)
+  record Create(
+      Extension extension, boolean ifNotExists, @Nullable String schema, @Nullable String version)
       implements ExtensionChange {}
 
   record Update(String name, @Nullable String version) implements ExtensionChange {}
@@ -29,20 +31,24 @@ public sealed interface ExtensionChange {
   record Drop(List<String> names, boolean ifExists, boolean cascade) implements ExtensionChange {}
 
   /// @param source null for one that begins without mappings
-  record CreateConfiguration(SqlIdentifier name, @Nullable SqlIdentifier source) implements ExtensionChange {}
+  record CreateConfiguration(SqlIdentifier name, @Nullable SqlIdentifier source)
+      implements ExtensionChange {}
 
   record AlterConfiguration(SqlIdentifier name, Action action) implements ExtensionChange {}
 
-  record DropConfigurations(List<SqlIdentifier> names, boolean ifExists, boolean cascade) implements ExtensionChange {}
+  record DropConfigurations(List<SqlIdentifier> names, boolean ifExists, boolean cascade)
+      implements ExtensionChange {}
 
   /// What ALTER TEXT SEARCH CONFIGURATION does.
   sealed interface Action {}
 
   /// @param adds whether the tokens must have no mapping yet
-  record SetMapping(List<String> tokens, List<SqlIdentifier> dictionaries, boolean adds) implements Action {}
+  record SetMapping(List<String> tokens, List<SqlIdentifier> dictionaries, boolean adds)
+      implements Action {}
 
   /// @param tokens empty for all
-  record ReplaceDictionary(List<String> tokens, SqlIdentifier old, SqlIdentifier next) implements Action {}
+  record ReplaceDictionary(List<String> tokens, SqlIdentifier old, SqlIdentifier next)
+      implements Action {}
 
   record DropMapping(List<String> tokens, boolean ifExists) implements Action {}
 

@@ -1,7 +1,7 @@
 package io.massifdb.expression.function.system;
 
-import io.massifdb.expression.search.Configuration;
 import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.search.Configuration;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.RecordValue;
 import java.util.List;

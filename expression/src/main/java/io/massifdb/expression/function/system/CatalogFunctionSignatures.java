@@ -1,10 +1,9 @@
 package io.massifdb.expression.function.system;
 
-import io.massifdb.expression.extension.Extension;
-import java.util.Objects;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
@@ -12,6 +11,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -258,8 +258,9 @@ registry.rows("pg_partition_ancestors(regclass) regclass", (a, site) -> site.con
     }
     SqlType type = SqlType.fromOid((int) oid, typmod);
     if (type != null && Extension.of(type) != null) {
- return Objects.requireNonNullElse(context.catalog().display(TypeKind.REGTYPE, oid), type.sqlName());
-}
+      return Objects.requireNonNullElse(
+          context.catalog().display(TypeKind.REGTYPE, oid), type.sqlName());
+    }
     if (type == null) {
       String name = oid < FIRST_USER_OID ? null : context.catalog().display(TypeKind.REGTYPE, oid);
       return name == null ? "???" : name;

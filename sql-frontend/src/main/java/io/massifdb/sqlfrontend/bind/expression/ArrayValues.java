@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import io.massifdb.expression.function.Function;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.geometry.ShapeFunctions;
@@ -125,7 +125,8 @@ public final class ArrayValues {
     Expr.Index index = subscript.indexes().getFirst();
     Expr key = index.upper();
     if (subscript.indexes().size() > 1 || index.slice() || key == null) {
-      throw Errors.at(whole.position(), SqlState.FEATURE_NOT_SUPPORTED, "hstore allows only one subscript");
+      throw Errors.at(
+          whole.position(), SqlState.FEATURE_NOT_SUPPORTED, "hstore allows only one subscript");
     }
     List<RexNode> operands = new ArrayList<>(List.of(whole.rex()));
     operands.add(coercion.argument(expressions.bind(key), SqlType.TEXT, "a subscript"));
@@ -133,7 +134,8 @@ public final class ArrayValues {
     if (assigned != null) {
       operands.add(coercion.argument(expressions.bind(assigned), SqlType.TEXT, "the assignment"));
     }
-    Function function = FunctionLibrary.functions(assigned == null ? "fetchval" : "hstore_set").getFirst();
+    Function function =
+        FunctionLibrary.functions(assigned == null ? "fetchval" : "hstore_set").getFirst();
     return binding.call(function.result(), true, new ResolvedOperator(function), operands);
   }
 

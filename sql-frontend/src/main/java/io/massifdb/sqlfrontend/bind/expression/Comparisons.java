@@ -1,11 +1,11 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import io.massifdb.catalog.CatalogExtensions;
-import io.massifdb.expression.extension.Extension;
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
@@ -56,8 +56,10 @@ public final class Comparisons {
     String name = symbol.equals("-") && LogPositions.are(left, right) ? "pg_wal_lsn_diff" : symbol;
     ResolvedFunction resolved = resolve(name, Value.types(values), position);
     // Values of an extension's type bring their operators along.
-    if (resolved.arguments().getFirst().kind().category() == 'S' && Extension.of(resolved.function()) == Extension.PG_TRGM
-        && !new CatalogExtensions(binding.context().catalog(), binding.context().databaseId()).provides(Extension.PG_TRGM, null)) {
+    if (resolved.arguments().getFirst().kind().category() == 'S'
+        && Extension.of(resolved.function()) == Extension.PG_TRGM
+        && !new CatalogExtensions(binding.context().catalog(), binding.context().databaseId())
+            .provides(Extension.PG_TRGM, null)) {
       throw Errors.at(position, FunctionLibrary.undefined(name, Value.types(values)));
     }
     List<RexNode> operands = new Coercion(binding).implicit(values, resolved.arguments());

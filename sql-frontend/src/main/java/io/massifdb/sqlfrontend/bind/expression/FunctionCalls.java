@@ -1,7 +1,6 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.catalog.CatalogExtensions;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Function;
@@ -80,7 +79,9 @@ final class FunctionCalls {
             Value.types(arguments),
             call.position());
     if (!provides(call, resolved.function())) {
-      throw Errors.at(call.position(), FunctionLibrary.undefined(String.join(".", call.name()), Value.types(arguments)));
+      throw Errors.at(
+          call.position(),
+          FunctionLibrary.undefined(String.join(".", call.name()), Value.types(arguments)));
     }
     requirePlain(call);
     if (WRITING.contains(name)) {
@@ -100,7 +101,9 @@ final class FunctionCalls {
 
   /// The functions of the library that the name can mean in this database.
   List<Function> candidates(Expr.Call call) {
-    return FunctionLibrary.functions(call.simpleName()).stream().filter(it -> provides(call, it)).toList();
+    return FunctionLibrary.functions(call.simpleName()).stream()
+        .filter(it -> provides(call, it))
+        .toList();
   }
 
   private boolean provides(Expr.Call call, Function function) {
@@ -112,7 +115,9 @@ final class FunctionCalls {
   /// The library's functions are in the system's schemas, or in that of their extension.
   private String name(Expr.Call call, List<Value> arguments) {
     List<String> parts = call.name();
-    if (parts.size() > 1 && !SystemSchemas.isSystem(parts.get(parts.size() - 2)) && candidates(call).isEmpty()) {
+    if (parts.size() > 1
+        && !SystemSchemas.isSystem(parts.get(parts.size() - 2))
+        && candidates(call).isEmpty()) {
       throw Errors.at(
           call.position(),
           FunctionLibrary.undefined(String.join(".", parts), Value.types(arguments)));

@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import io.massifdb.expression.extension.Extension;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -10,6 +9,7 @@ import io.massifdb.catalog.routine.RoutineParameter.Mode;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.function.RoutineFunctions;

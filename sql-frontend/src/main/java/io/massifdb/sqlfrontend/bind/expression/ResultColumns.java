@@ -49,7 +49,10 @@ entry("pg_partition_tree", "relid regclass, parentrelid regclass, isleaf bool, l
           entry("pgp_armor_headers", "key text, value text"),
           entry("ts_token_type", "tokid int4, alias text, description text"),
           entry("ts_parse", "tokid int4, token text"),
-          entry("ts_debug", "alias text, description text, token text, dictionaries regdictionary[], dictionary regdictionary, lexemes text[]"),
+          entry(
+              "ts_debug",
+              "alias text, description text, token text, dictionaries regdictionary[], dictionary"
+                  + " regdictionary, lexemes text[]"),
           entry("unnest(tsvector)", "lexeme text, positions int2[], weights text[]"),
           entry("json_each", "key text, value json"),
           entry("jsonb_each", "key text, value jsonb"),
@@ -84,7 +87,8 @@ entry("pg_partition_tree", "relid regclass, parentrelid regclass, isleaf bool, l
     if (name.equals("pg_stat_statements")) {
       return SqlType.row(StatisticsFunctions.statementType());
     }
-    List<RowType.Field> fields = NAMED.get(name.equals("unnest") ? function.function().signature() : name);
+    List<RowType.Field> fields =
+        NAMED.get(name.equals("unnest") ? function.function().signature() : name);
     return fields == null || fields.size() == 1
         ? function.result()
         : SqlType.row(RowType.of(fields));

@@ -14,7 +14,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.Function.Flag;
-import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.type.RowType;
@@ -69,7 +68,9 @@ final class RoutineCalls {
     List<Value> arguments = arguments(names);
     boolean named = Each.any(names, it -> !it.isEmpty());
     List<Function> library = new FunctionCalls(expressions).candidates(call);
-    boolean mayBeBuiltIn = !library.isEmpty() || (call.name().size() == 1 && !StoredText.isReference(call.simpleName()));
+    boolean mayBeBuiltIn =
+        !library.isEmpty()
+            || (call.name().size() == 1 && !StoredText.isReference(call.simpleName()));
     Overloads overloads = new Overloads(call, names, Value.types(arguments));
     Overloads.Match match =
         overloads.choose(routines, named || procedure ? List.of() : library, this::isBefore);

@@ -1,35 +1,36 @@
 package io.massifdb.sqlfrontend.system.extension;
 
-import java.util.function.BiConsumer;
-import java.util.ArrayList;
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.CatalogExtensions;
-import io.massifdb.expression.search.Configurations;
-import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.extension.DefinedConfiguration;
-import io.massifdb.expression.collect.Each;
-import java.util.EnumMap;
-import io.massifdb.expression.extension.Extension;
 import io.massifdb.catalog.extension.ExtensionUses;
-import io.massifdb.sqlfrontend.system.FixedTable;
-import io.massifdb.sqlfrontend.system.FunctionCatalog;
-import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.InstalledExtension;
-import java.util.List;
-import io.massifdb.sqlfrontend.system.ListedTable;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.massifdb.sqlfrontend.system.pgcatalog.PgDescription;
-import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.FixedTable;
+import io.massifdb.sqlfrontend.system.FunctionCatalog;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.SyntheticOids;
-import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.system.SystemTable;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
-import io.massifdb.expression.type.TypeKind;
-import static java.util.Objects.requireNonNull;
-import io.massifdb.expression.function.Function;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgDescription;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// The extensions of a database as the system tables show them. One that is in use without having
 /// been created is shown in `public`, so that a dump creates it.
@@ -46,7 +47,8 @@ public final class ExtensionCatalog {
   public ExtensionCatalog(DatabaseView database) {
     this.database = database;
     names(database).installations().extensions().forEach(it -> installed.put(it.extension(), it));
-    long fallback = database.schema(SystemSchemas.PUBLIC).map(DatabaseView.SchemaView::oid).orElse(0L);
+    long fallback =
+        database.schema(SystemSchemas.PUBLIC).map(DatabaseView.SchemaView::oid).orElse(0L);
     for (Extension extension : Extension.values()) {
       if (!extension.isPermanent()
           && !installed.containsKey(extension)
@@ -63,11 +65,15 @@ public final class ExtensionCatalog {
   public static List<SystemTable> tables() {
     FixedTable permanent = new FixedTable("pg_extension");
     return List.of(
-        table("pg_extension", (rows, database) -> {
-          rows.addAll(permanent.content());
-          new ExtensionCatalog(database).fillInstalled(rows);
-        }),
-        table("pg_available_extensions", (rows, database) -> new ExtensionCatalog(database).fillAvailable(rows)));
+        table(
+            "pg_extension",
+            (rows, database) -> {
+              rows.addAll(permanent.content());
+              new ExtensionCatalog(database).fillInstalled(rows);
+            }),
+        table(
+            "pg_available_extensions",
+            (rows, database) -> new ExtensionCatalog(database).fillAvailable(rows)));
   }
 
   static SystemTable table(String name, BiConsumer<RowSet, DatabaseView> filler) {
@@ -91,7 +97,9 @@ public final class ExtensionCatalog {
       return SystemSchemas.PG_CATALOG_OID;
     }
     InstalledExtension found = installed.get(owner);
-    return found == null ? 0 : found.schemaId() == 0 ? SystemSchemas.PG_CATALOG_OID : found.schemaId();
+    return found == null
+        ? 0
+        : found.schemaId() == 0 ? SystemSchemas.PG_CATALOG_OID : found.schemaId();
   }
 
   public static @Nullable Extension ownerOfType(long oid) {
@@ -106,7 +114,9 @@ public final class ExtensionCatalog {
 
   public static @Nullable Extension owner(FunctionCatalog.OperatorEntry entry) {
     return FunctionLibrary.functions(entry.name()).stream()
-        .filter(it -> it.arguments().getLast().oid() == entry.right() && (entry.left() == 0 || it.arguments().getFirst().oid() == entry.left()))
+        .filter(it ->
+            it.arguments().getLast().oid() == entry.right()
+                && (entry.left() == 0 || it.arguments().getFirst().oid() == entry.left()))
         .findFirst()
         .map(Extension::of)
         .orElse(null);
@@ -167,7 +177,12 @@ public final class ExtensionCatalog {
 
   private void addMember(RowSet rows, long catalog, long object, @Nullable Extension owner) {
     if (owner != null && installed.containsKey(owner)) {
-      rows.add().set("classid", catalog).set("objid", object).set("refclassid", OID).set("refobjid", oid(owner)).set("deptype", "e");
+      rows.add()
+          .set("classid", catalog)
+          .set("objid", object)
+          .set("refclassid", OID)
+          .set("refobjid", oid(owner))
+          .set("deptype", "e");
     }
   }
 
@@ -176,11 +191,15 @@ public final class ExtensionCatalog {
     List<PgDescription.Description> all = new ArrayList<>();
     Installations installations = names(database).installations();
     for (InstalledExtension each : installations.extensions()) {
-      Optional.ofNullable(each.comment()).ifPresent(it -> all.add(new PgDescription.Description(oid(each.extension()), OID, 0, it)));
+      Optional.ofNullable(each.comment())
+          .ifPresent(
+              it -> all.add(new PgDescription.Description(oid(each.extension()), OID, 0, it)));
     }
     for (DefinedConfiguration each : installations.configurations()) {
       Optional.ofNullable(each.comment())
-          .ifPresent(it -> all.add(new PgDescription.Description(each.oid(), SearchCatalog.CONFIGURATIONS, 0, it)));
+          .ifPresent(it ->
+              all.add(
+                  new PgDescription.Description(each.oid(), SearchCatalog.CONFIGURATIONS, 0, it)));
     }
     return all;
   }
@@ -188,6 +207,7 @@ public final class ExtensionCatalog {
   /// The name of an extension's type, with the schema unless the search path has it.
   public static String typeName(SqlType type, DatabaseView database) {
     Extension owner = Extension.of(type);
-    return (owner == null ? "" : names(database).qualifier(owner, database.searchPath())) + type.displayName();
+    return (owner == null ? "" : names(database).qualifier(owner, database.searchPath()))
+        + type.displayName();
   }
 }

@@ -245,13 +245,12 @@ case "acldefault" -> AclItems.defaults(text(arguments, 0), oid(arguments, 1), da
                   database.visible(relation.name()).filter(relation::equals).isPresent())
               .orElse(null);
       case "pg_ts_config_is_visible" -> SearchCatalog.isVisible(TypeKind.REGCONFIG, oid, database);
-      case "pg_ts_dict_is_visible" -> SearchCatalog.isVisible(TypeKind.REGDICTIONARY, oid, database);
+      case "pg_ts_dict_is_visible" ->
+          SearchCatalog.isVisible(TypeKind.REGDICTIONARY, oid, database);
       case "pg_type_is_visible" -> typeIsVisible(oid);
       case "pg_function_is_visible" -> FunctionCatalog.function(oid) == null ? null : (Object) true;
       // There are no such objects.
-      case "pg_conversion_is_visible",
-          "pg_statistics_obj_is_visible" ->
-          null;
+      case "pg_conversion_is_visible", "pg_statistics_obj_is_visible" -> null;
       // Everything else lives in pg_catalog, which is always searched.
       default -> true;
     };

@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.system.function;
 
-import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
@@ -18,6 +17,7 @@ import io.massifdb.sqlfrontend.system.ConstraintView.KeyConstraint;
 import io.massifdb.sqlfrontend.system.ConstraintView.Reference;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.TableIndex;
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.system.function;
 
-import io.massifdb.sqlfrontend.system.extension.SearchCatalog;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.SystemSchemas;
@@ -18,6 +17,7 @@ import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FunctionCatalog;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
+import io.massifdb.sqlfrontend.system.extension.SearchCatalog;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgCollation;
 import io.massifdb.sqlfrontend.system.routine.RoutineRows;
 import io.massifdb.sqlfrontend.system.routine.RoutineTexts;

@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
-import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
@@ -17,6 +16,7 @@ import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.SyntheticOids;
 import io.massifdb.sqlfrontend.system.TableIndex;
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
-import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -9,6 +8,7 @@ import io.massifdb.sqlfrontend.system.ConstraintView;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

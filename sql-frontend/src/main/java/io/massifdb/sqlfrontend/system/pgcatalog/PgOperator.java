@@ -1,11 +1,10 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
-import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
-import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FunctionCatalog;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 
 /// `pg_catalog.pg_operator`: the operators of the function library.
 public final class PgOperator extends ListedTable {
@@ -18,7 +17,9 @@ public final class PgOperator extends ListedTable {
     ExtensionCatalog extensions = new ExtensionCatalog(database);
     for (FunctionCatalog.OperatorEntry entry : FunctionCatalog.operators()) {
       long schema = extensions.namespace(ExtensionCatalog.owner(entry));
-      if (schema == 0) { continue; }
+      if (schema == 0) {
+        continue;
+      }
       rows.add()
           .set("oid", entry.oid())
           .set("oprname", entry.name())

@@ -1,13 +1,12 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
-import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
-import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FunctionCatalog;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.sqlfrontend.system.routine.RoutineRows;
 
 /// `pg_catalog.pg_proc`: the function library and users' routines.
@@ -24,7 +23,9 @@ public final class PgProc extends ListedTable {
     ExtensionCatalog extensions = new ExtensionCatalog(database);
     for (FunctionCatalog.Entry entry : FunctionCatalog.functions()) {
       long schema = extensions.namespace(ExtensionCatalog.owner(entry));
-      if (schema == 0) { continue; }
+      if (schema == 0) {
+        continue;
+      }
       Function function = entry.function();
       boolean variadic = function != null && function.variadic();
       rows.add()

@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
-import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.DomainType;
@@ -10,6 +9,7 @@ import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.NodeTrees;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
