@@ -110,7 +110,7 @@ public final class DdlRunner {
     writer.commandComplete(DdlTags.of(parsed.statement(), rowsWritten));
   }
 
-  private void changeCatalog(Statement statement, boolean alone, String sql, Arguments arguments) {
+  private void changeCatalog(Statement statement, boolean onlyStatement, String sql, Arguments arguments) {
     CatalogSnapshot before = withDefinitionsResolved();
     session.user().requireRole(before);
     DdlContext context = contexts.of(before);
@@ -156,7 +156,7 @@ change = ReplicatedTables.settled(change, statement, before);
     RowRewrite.requireAlone(change);
     change = IndexIds.madeUnique(before, change, context.newId());
     Set<Long> knownEmpty = new TreeSet<>();
-boolean alone = isAlone(statement) && !PartitionUpkeep.spansTree(before, change.catalog());
+boolean alone = onlyStatement && !PartitionUpkeep.spansTree(before, change.catalog());
     // A job has no session in which to call routines.
     boolean inJob = alone && !indexesByRoutine(change);
     Set<Long> own = fences.ownTables(before, change, knownEmpty, inJob);

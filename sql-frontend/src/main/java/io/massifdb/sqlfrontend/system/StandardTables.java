@@ -26,6 +26,7 @@ import io.massifdb.sqlfrontend.system.informationschema.InformationSequences;
 import io.massifdb.sqlfrontend.system.informationschema.InformationTableConstraints;
 import io.massifdb.sqlfrontend.system.informationschema.InformationTablePrivileges;
 import io.massifdb.sqlfrontend.system.informationschema.InformationTables;
+import io.massifdb.sqlfrontend.system.informationschema.InformationTriggers;
 import io.massifdb.sqlfrontend.system.informationschema.InformationViews;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgAttrdef;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgAttribute;
@@ -65,6 +66,7 @@ import io.massifdb.sqlfrontend.system.pgcatalog.PgStatProgressCopy;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgStatProgressCreateIndex;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgTables;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgTimezones;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgTrigger;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgType;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgUser;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgViews;
@@ -130,6 +132,7 @@ final class StandardTables {
         new PgGroup(),
         new PgSettings(),
         new PgTables(),
+        new PgTrigger(),
         new PgViews(),
         new PgMatviews(),
         new PgPolicy(),
@@ -180,6 +183,7 @@ final class StandardTables {
         new InformationDomains(),
         new InformationRoutines(),
         new InformationParameters(),
+        new InformationTriggers(),
         new InformationViews(),
         new InformationSequences(),
         new InformationTableConstraints(),
@@ -235,10 +239,9 @@ final class StandardTables {
           "pg_statistic_ext",
           "pg_subscription",
           "pg_transform",
-          "pg_trigger",
           "pg_user_mapping",
           "pg_user_mappings");
 
   private static final List<String> EMPTY_INFORMATION =
-      List.of("domain_constraints", "foreign_tables", "triggers", "user_defined_types");
+      List.of("domain_constraints", "foreign_tables", "user_defined_types");
 }

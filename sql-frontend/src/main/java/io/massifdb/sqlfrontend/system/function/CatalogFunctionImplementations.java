@@ -122,6 +122,8 @@ case "pg_get_keywords" -> CatalogSets.keywords();
       case "pg_get_expr" -> expressions(text(arguments, 0), flag(arguments, 2));
       case "pg_get_indexdef" -> indexDefinition(arguments);
       case "pg_get_constraintdef" -> constraintDefinition(oid(arguments, 0), flag(arguments, 1));
+      case "pg_get_triggerdef" ->
+          TriggerTexts.definition(database, oid(arguments, 0), flag(arguments, 1));
       case "pg_get_viewdef" -> viewDefinition(arguments);
       case "pg_get_userbyid" ->
           database
@@ -143,8 +145,7 @@ case "pg_get_keywords" -> CatalogSets.keywords();
 case "pg_get_partition_constraintdef" -> PartitionTexts.constraint(oid(arguments, 0), database);
 case "pg_get_ruledef" -> rule(oid(arguments, 0));
       // Their objects do not exist here, so that every oid is an unknown one.
-      case "pg_get_triggerdef",
-          "pg_get_functiondef",
+      case "pg_get_functiondef",
           "pg_get_function_sqlbody",
           
           "pg_get_statisticsobjdef_columns" ->

@@ -4,6 +4,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.sqlfrontend.system.ConstraintView;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
@@ -40,6 +41,10 @@ public final class PgDescription extends ListedTable {
     List<Description> found = new ArrayList<>();
     found.addAll(ExtensionCatalog.descriptions(database));
     for (TableDescriptor table : database.tables()) {
+      for (Trigger trigger : table.triggers().list()) {
+        Optional.ofNullable(trigger.comment())
+            .ifPresent(text -> found.add(new Description(trigger.oid(), PgTrigger.OID, 0, text)));
+      }
       for (TableProperties.Comment comment : table.properties().comments()) {
         describe(table, comment).ifPresent(found::add);
       }
